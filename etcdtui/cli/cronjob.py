@@ -23,7 +23,7 @@ _KUBEADM = "/etc/kubernetes/pki/etcd"
 _KUBEADM_FILES = ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key")
 _HOME, _SETTINGS, _TLS, _LOGIN = "/home/etcdtui", "/etc/etcdtui", "/etc/etcdtui-tls", "/etc/etcdtui-login"
 _DAILY = "0 3 * * *"
-_PATIENCE = 30
+_ETCD_TIMEOUT = 30
 """Seconds to wait for etcd: nobody watches the job, and it may start on a busy machine."""
 
 
@@ -108,7 +108,7 @@ def _pod(name: str, profile: str, image: str, volumes: Mapping[str, Any], *, sta
     container = {
         "name": "etcdtui",
         "image": image or f"etcdtui:{etcdtui.__version__}",
-        "args": ["snapshot", "save", profile, "--config", file, f"--timeout={_PATIENCE}"],
+        "args": ["snapshot", "save", profile, "--config", file, f"--timeout={_ETCD_TIMEOUT}"],
         "env": [{"name": "HOME", "value": _HOME}],
         "envFrom": [{"secretRef": {"name": f"{name}-storage", "optional": True}}],
         "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}, "limits": {"memory": "512Mi"}},

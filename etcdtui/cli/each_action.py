@@ -15,7 +15,7 @@ from etcdtui.errors import UsageError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.session import Session
 
-_PATIENCE = 86_400.0
+_STEP_END_WAIT = 86_400.0
 """Seconds to wait for the end of a step after a signal; a second one stops at once."""
 
 
@@ -29,7 +29,7 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
         raise UsageError("--save and --override are for one cluster", "name one")
     if not (args.yes or args.dry_run):
         raise UsageError("several clusters are not confirmed one by one", "use --yes or --dry-run")
-    stop = Stop(_PATIENCE)
+    stop = Stop(_STEP_END_WAIT)
     return run_on_each(profiles, args, partial(_reply, args, given, stop), read_only=False, stop=stop)
 
 

@@ -12,7 +12,7 @@ from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.runner import PATIENCE, PAUSE
+from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
 from etcdtui.runtime.session import Session
 
 
@@ -25,7 +25,7 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
         keep = "use --keep or --revision; `etcdtui record` keeps the history"
         revision, _ = revision_at(session.profile, time.time() - span, keep)
         given = {**{name: value for name, value in given.items() if name != "last"}, "revision": revision}
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + GUARD_WAIT
     while True:
         snapshot = wait_for_snapshot(session, timeout)
         try:

@@ -23,7 +23,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 from etcdtui.ops.engine.guards import is_temporary
-from etcdtui.ops.engine.runner import PATIENCE, PAUSE
+from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
 from etcdtui.ops.maintenance import save_snapshot
 from etcdtui.ops.maintenance.snapshots import directory_for
 from etcdtui.runtime.session import Session
@@ -180,7 +180,7 @@ def _with_quorum(session: Session, timeout: float, *, allow_stale: bool) -> Clus
 
     Raises GuardRefused: there is no quorum, and stale data is not allowed.
     """
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + GUARD_WAIT
     while True:
         snapshot = wait_for_snapshot(session, timeout)
         quorum = quorum_status(snapshot)

@@ -19,7 +19,7 @@ from types import FrameType
 from etcdtui.exit_codes import after_signal
 
 SIGNALS = (signal.SIGTERM, signal.SIGHUP)
-PATIENCE = 1.8
+ORDERLY_END_WAIT = 1.8
 """Seconds after a signal in which the main thread may end the process in an orderly way."""
 
 
@@ -42,7 +42,7 @@ def at_last(callback: Callable[[], object]) -> None:
 
 
 def _end(code: int) -> None:
-    time.sleep(PATIENCE)
+    time.sleep(ORDERLY_END_WAIT)
     for callback in _Request.last:
         with contextlib.suppress(Exception):
             callback()

@@ -26,14 +26,14 @@ from etcdtui.runtime.worker import run_all
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
 
-PATIENCE = 5.0
+DIAGNOSIS_TIMEOUT = 5.0
 """Seconds that all of it may take; what is not found by then is left out."""
 _CONNECT = 2.0
 _DAY = 86_400.0
 
 
 def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-    """Return the findings that a snapshot does not show; blocks for `PATIENCE` seconds at most."""
+    """Return the findings that a snapshot does not show; blocks for `DIAGNOSIS_TIMEOUT` seconds at most."""
     found: list[Finding] = []
 
     def read_for(
@@ -46,7 +46,7 @@ def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ..
     reads = (
         partial(read_for, read, row) for row in snapshot.rows for read in (_log, _data, _peer_certificate)
     )
-    run_all(reads, "diagnose", PATIENCE)
+    run_all(reads, "diagnose", DIAGNOSIS_TIMEOUT)
     return tuple(dict.fromkeys([*found, *_earlier_revision(snapshot)]))
 
 

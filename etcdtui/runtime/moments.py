@@ -21,7 +21,7 @@ from etcdtui.runtime.keys import KeyReader, reports, was_compacted
 if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
-_PATIENCE = 120.0
+_HISTORY_TIMEOUT = 120.0
 """Seconds that reading it may take."""
 _GAP = 60.0
 """Seconds without a record after which the revision of a time is only a guess."""
@@ -83,7 +83,7 @@ class ClusterMoment:
         rows = self._session.snapshot().rows
         url = next(r.endpoint for r in rows if r.reading.answered or r.state is State.NOT_PERMITTED)
         return self._session.reader(url).watch(
-            *prefix_range(b""), _PATIENCE, revision=revision, previous=True
+            *prefix_range(b""), _HISTORY_TIMEOUT, revision=revision, previous=True
         )
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
@@ -126,7 +126,7 @@ class LastValues:
         if self.first >= self._cluster.revision:
             return
         # Of all keys: the last change says that there are no more.
-        with closing(reports(self._cluster.watch(self.first + 1), _PATIENCE)) as found:
+        with closing(reports(self._cluster.watch(self.first + 1), _HISTORY_TIMEOUT)) as found:
             for report in found:
                 for event in report.events:
                     if event.deleted:
@@ -140,7 +140,7 @@ class LastValues:
                 reached = report.events and report.events[-1].key.mod_revision >= self._cluster.revision
                 if reached and not report.more:
                     return
-        raise DeadlineExceeded(f"the changes of the cluster could not be read within {_PATIENCE:g} s")
+        raise DeadlineExceeded(f"the changes of the cluster could not be read within {_HISTORY_TIMEOUT:g} s")
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
         names = sorted(key for key in self._deleted if key.startswith(prefix))

@@ -66,7 +66,7 @@ SLOW = 10.0
 """Seconds after which the member list is read again though nothing was applied."""
 GRACE = 0.3
 """Seconds a tick waits for slower endpoints, as over SSH, unless something has changed."""
-PATIENCE = 4
+DEADLINES_PER_READING = 4
 """Deadlines that a reading may last, a lost route included, before its endpoint counts as unknown."""
 LATE = 0.25
 """Share of a deadline by which this process may itself be late before its silence proves anything."""
@@ -163,7 +163,7 @@ class Poller:
     @property
     def patience(self) -> float:
         """Return the seconds after which an endpoint that is still being read counts as unknown."""
-        return PATIENCE * self.timeout + 2
+        return DEADLINES_PER_READING * self.timeout + 2
 
     def refresh_now(self) -> None:
         """Read everything now, also endpoints that refuse us; does not block."""

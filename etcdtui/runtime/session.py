@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 TIMELINE = 2000
 """Events kept."""
-PATIENCE = 3.0
+FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster without any answer is reported as down: it may be starting."""
 ELECTION = 5.0
 """Seconds that voters may disagree about the leader before the timeline says so."""
@@ -391,7 +391,7 @@ class Session:
         return bool(self._latest.answers) or self._waited_long()
 
     def _waited_long(self) -> bool:
-        return time.monotonic() - self._began >= PATIENCE
+        return time.monotonic() - self._began >= FIRST_ANSWER_WAIT
 
     def _publish(self, events: list[Event]) -> None:
         with self._lock:

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 PAUSE = 0.3
 """Seconds without a key or click before a guarded panel accepts any: nobody reads it in less."""
-PATIENCE = 2.0
+DRAWN_WAIT = 2.0
 """Seconds until a terminal is asked again whether it has drawn a panel."""
 _ROUNDS = 2
 """Visits to every widget on a key's path: its action posts a message, whose handler may post another."""
@@ -177,7 +177,7 @@ class InputApp(App[ReturnType]):
     def _ask(self, column: int) -> None:
         if isinstance(self._driver, Terminal):
             self._driver.ask_cursor(2, column)
-            self.set_timer(PATIENCE, lambda: self._unanswered(column))
+            self.set_timer(DRAWN_WAIT, lambda: self._unanswered(column))
         elif self._hidden is not None:
             self._hidden.allow()
 

@@ -40,7 +40,7 @@ GONE = frozenset({errno.EIO, errno.ENXIO, errno.EPIPE, errno.EBADF})
 """Errors of a write after the terminal has hung up."""
 _MAX_QUEUED = 20
 """Queued writes from which on the terminal is behind. Textual's queue holds 30; the start takes fewer."""
-_PATIENCE = 0.5
+_LAST_OUTPUT_WAIT = 0.5
 """Seconds to wait until the terminal has taken the last output."""
 _RESTORE = b"".join(b"\x1b[" + mode for mode in (
     b"?2004l", b"?7h", b"?1000l", b"?1003l", b"?1015l", b"?1006l", b"<u", b"?1049l", b"?25h", b"?1004l"
@@ -161,7 +161,7 @@ class Terminal(LinuxDriver):
         """Stop writing; drop output that the terminal does not take in time."""
         if self._writer_thread is not None:
             self._writer_thread._queue.put(None)
-            self._writer_thread.join(_PATIENCE)
+            self._writer_thread.join(_LAST_OUTPUT_WAIT)
             self._end_writer(self._writer_thread)
             self.attrs_before = None
 

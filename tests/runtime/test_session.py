@@ -269,7 +269,7 @@ def watched(url: str) -> Iterator[None]:
 def test_plans_that_cannot_be_read_are_told_and_hold_up_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("etcdtui.runtime.session.PATIENCE", 0)
+    monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
     # Nobody can list a file, not even root.
     (tmp_path / "plans").touch()
     watch = Watch()
@@ -289,7 +289,7 @@ def test_a_fault_behind_a_snapshot_stops_no_reading(tmp_path: Path, monkeypatch:
         raise LookupError("unforeseen")
 
     monkeypatch.setattr("etcdtui.runtime.session.initial_event", fault)
-    monkeypatch.setattr("etcdtui.runtime.session.PATIENCE", 0)
+    monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
     watch = Watch()
     provider = EndpointsProvider("test", ["http://127.0.0.1:1"])
     session = Session(provider, profile="test", refresh=0.05, store=PlanStore(tmp_path))

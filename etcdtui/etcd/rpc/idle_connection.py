@@ -9,7 +9,7 @@ from collections.abc import Callable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.http2 import GOAWAY, PREFACE, SETTINGS, Http2Connection, frame
 
-_PATIENCE = 5.0
+_CONNECT_TIMEOUT = 5.0
 """Seconds for each part of connecting."""
 
 
@@ -18,7 +18,7 @@ class IdleConnection(Http2Connection):
 
     def __init__(self, target: Target) -> None:
         # Nothing secret is sent, and no answer is trusted.
-        super().__init__(target, _PATIENCE, verify=False)
+        super().__init__(target, _CONNECT_TIMEOUT, verify=False)
         self._greeted = False
 
     def is_greeted(self) -> bool:

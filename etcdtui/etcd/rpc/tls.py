@@ -11,7 +11,7 @@ from etcdtui.etcd.access import ClientTls, Target
 if TYPE_CHECKING:
     import ssl
 
-_PATIENCE = 5.0
+_CONNECT_TIMEOUT = 5.0
 """Seconds for each part of connecting."""
 
 
@@ -34,7 +34,7 @@ def is_unix(target: Target) -> bool:
 
 
 def connect(
-    target: Target, timeout: float = _PATIENCE, protocol: str = "h2", *, verify: bool = False
+    target: Target, timeout: float = _CONNECT_TIMEOUT, protocol: str = "h2", *, verify: bool = False
 ) -> socket.socket:
     """Return a connection to the endpoint, with TLS where it wants that. Raises OSError or ValueError.
 

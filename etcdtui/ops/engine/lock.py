@@ -87,7 +87,7 @@ def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
     return "wait for its end"
 
 
-PATIENCE = 4.0
+ELECTION_WAIT = 4.0
 """Seconds to retry calls about the lock while enough voters answer, as during an election."""
 _PAUSE = 0.2
 _ROUNDS = 5
@@ -159,7 +159,7 @@ def _patiently(context: Context, call: Callable[[], T]) -> T:
         EtcdError: the lock cannot be used: there is no quorum, no space or no permission.
         LockUnknown: the cluster has a leader, and yet all tries failed.
     """
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + ELECTION_WAIT
     while True:
         try:
             return call()

@@ -55,9 +55,9 @@ from etcdtui.providers.patience import patiently
 
 PAUSE = 0.1
 """Seconds between two evaluations of guards or a verification."""
-PATIENCE = 8.0
+GUARD_WAIT = 8.0
 """Seconds to wait for guards that refuse for a reason that may pass, such as an election."""
-PATIENCE_MIDWAY = 30.0
+GUARD_WAIT_MIDWAY = 30.0
 """The same after the first step: a late plan is better than an incomplete one."""
 
 
@@ -226,7 +226,7 @@ class _Run:
 
     def _guard(self, step: Step) -> None:
         """Evaluate the guards until they allow the step, or refuse it for good."""
-        deadline = time.monotonic() + (PATIENCE_MIDWAY if self.index else PATIENCE)
+        deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
             patient = self.override is None and guards.is_temporary(self.snapshot)

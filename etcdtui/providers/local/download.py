@@ -32,7 +32,7 @@ SHA256 = {
 """etcd's name of an architecture and the sum of its archive, by Python's name."""
 RELEASES = "https://github.com/etcd-io/etcd/releases/download"
 PROGRAMS = ("etcd", "etcdctl", "etcdutl")
-PATIENCE = 8.0
+SILENCE_TIMEOUT = 8.0
 """Seconds without a byte after which it is given up."""
 LIMIT = 180.0
 """Seconds that all of it may take."""
@@ -55,7 +55,7 @@ class Download:
 
     def _read(self) -> None:
         try:
-            with urllib.request.urlopen(self._url, timeout=PATIENCE) as answer:  # noqa: S310
+            with urllib.request.urlopen(self._url, timeout=SILENCE_TIMEOUT) as answer:  # noqa: S310
                 self.size = int(answer.headers.get("Content-Length") or 0)
                 while part := answer.read(1 << 16):
                     self.data += part
@@ -98,7 +98,7 @@ def has_current(cache_dir: Path) -> bool:
     return version is not None and version >= OLDEST_PATCHED and not known_defect(version)
 
 
-def fetch(releases: str, machine: str, patience: float = PATIENCE, limit: float = LIMIT) -> Path:
+def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit: float = LIMIT) -> Path:
     """Download the release, check it and unpack its programs; return their folder. Raises ProviderError.
 
     Args:

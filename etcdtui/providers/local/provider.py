@@ -182,7 +182,7 @@ SETTLE = 0.3
 KILL_WAIT = 5.0
 """Seconds that a process may take to end after SIGKILL."""
 _RESTART_PAUSE = 0.3
-PATIENCE = 1.0
+SIGTERM_WAIT = 1.0
 """Seconds from SIGTERM to SIGKILL when the whole cluster is stopped.
 
 Followers end in about 10 ms. The leader would spend 7 s on a transfer of its leadership to members that
@@ -301,13 +301,13 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
             errors = self._start(None, settle)
         except BaseException:
             # Also if a signal has interrupted it.
-            self._stop(self.started_here, PATIENCE)
+            self._stop(self.started_here, SIGTERM_WAIT)
             raise
         # The member of a node that joined later may have been removed: the others keep running.
         bootstrapped = {n.name for n in self._cluster.spec.nodes if n.initial_state == "new"}
         fatal = [error for name, error in errors.items() if name in bootstrapped]
         if fatal and self._launched:
-            self._stop(self.started_here, PATIENCE)
+            self._stop(self.started_here, SIGTERM_WAIT)
             raise fatal[0]
         self.notes += tuple(map(str, errors.values()))
 
@@ -417,7 +417,7 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         if stop:
             self.shutdown()
 
-    def shutdown(self, *, everything: bool = False, patience: float = PATIENCE) -> tuple[str, ...]:
+    def shutdown(self, *, everything: bool = False, patience: float = SIGTERM_WAIT) -> tuple[str, ...]:
         """Stop the nodes that were started here: SIGTERM to all at once, after `patience` seconds SIGKILL.
 
         May be called again, from any thread, also while another thread is starting a node, and whatever the

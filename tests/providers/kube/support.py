@@ -30,7 +30,7 @@ from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.runner import PATIENCE, PAUSE
+from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
@@ -77,7 +77,7 @@ def names(place: Place, pod: str = "etcd-0") -> list[str]:
 def prepared(session: Session, action: str, name: str = "", **options: Any) -> Plan:
     """The plan of an action that must be possible, as the command makes it: a member may be silent for a
     moment, or there is an election, and what then stands against it is looked at again."""
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + GUARD_WAIT
     while True:
         shot = session.fresh(5)
         row = shot.find(name) if name else None

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import State
 from etcdtui.providers.discovery import in_context
 from etcdtui.providers.kube.statefulset.selection import SYSTEM
 from etcdtui.runtime.fleet import Fleet
-from etcdtui.ui.input import PATIENCE
+from etcdtui.ui.input import DRAWN_WAIT
 from tests.cli.command import Cli
 from tests.labs.kube import settings
 from tests.providers.kube.support import as_printed, on_a_terminal, read_until
@@ -111,6 +111,6 @@ def test_the_console_lets_choose_and_opens_what_was_chosen(place: Place, tmp_pat
     with on_a_terminal(cli, "launch", "--context", place.kube.context, "-n", place.name) as master:
         read_until(master, b"Select an etcd cluster")
         # This terminal never says that it has drawn the panel: keys count after a while.
-        time.sleep(3 * PATIENCE)
+        time.sleep(3 * DRAWN_WAIT)
         os.write(master, b"j\r")
         read_until(master, f"StatefulSet {place.name}/two: 0 wanted".encode())

@@ -16,7 +16,7 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 CHECK = "drift"
 CRASH_LOOP = 3
 """Restarts after which a container that has failed again is in a crash loop."""
-PATIENCE = 60.0
+KUBELET_WAIT = 60.0
 """Seconds beyond its grace period in which a busy kubelet may still report that a pod has ended."""
 LOST = (
     "has already been bootstrapped",
@@ -155,7 +155,7 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
         status = pod_state(pod, state.etcd.container)
         reason, summary = waiting_reason(pod, state.etcd.container), sanitize(status.summary, 160)
         if (ends := timestamp_of(pod["metadata"].get("deletionTimestamp"))) is not None:
-            if now - ends > PATIENCE:
+            if now - ends > KUBELET_WAIT:
                 where = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - ends)} ago on {where}"
                 yield _warning(f"{text}: kill the pod once that machine is certainly off", "kill-node")

@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.host.settings import for_data_only
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action
 
-PATIENCE = 15.0
+PROBE_WAIT = 15.0
 """Seconds for a probe that a change waits for: on a busy host, slow is better than half done."""
 POLL = 0.2
 SETTLE = 1.5
@@ -177,7 +177,7 @@ class Service:
             or host.unit_property("SubState") != "auto-restart"
         ):
             return 0.0
-        return min(seconds_of(host.unit_property("RestartUSec")) + PATIENCE, RESTART_WAIT)
+        return min(seconds_of(host.unit_property("RestartUSec")) + PROBE_WAIT, RESTART_WAIT)
 
     def started(self, waits: float = 0.0, ended: str = "") -> str:
         """Wait until it runs after it was started. Raises NodeError with etcd's own message if it ended.
@@ -276,7 +276,7 @@ class Service:
 
     def _state(self) -> tuple[RunState, str, int | None]:
         host = self.host
-        return describe(host.probe(PATIENCE), host.etcd, host.configured, "")
+        return describe(host.probe(PROBE_WAIT), host.etcd, host.configured, "")
 
     def command(self, verb: str, pid: int | None = None) -> Command:
         """Return the command of ``start``, ``stop`` (with SIGTERM) or ``kill`` (with SIGKILL).
