@@ -99,7 +99,7 @@ class Placed(Protocol):
         """Return a unique identity, such as a UID; empty while it is unknown. Must not block."""
 
 
-class NodesLock(Protocol):
+class NodeLock(Protocol):
     """The lock on the nodes of a cluster, while it is held."""
 
     def lost(self) -> bool:
@@ -133,7 +133,7 @@ class Lockable(Protocol):
         """Return who has locked the nodes, None if nobody has; changes nothing. Raises ProviderError."""
         ...
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodesLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Lock the nodes.
 
         Args:

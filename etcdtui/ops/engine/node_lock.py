@@ -7,7 +7,8 @@ import contextlib
 from etcdtui.errors import GuardRefused, NodesLocked, ProviderError
 from etcdtui.ops.engine.lock_owner import LockOwner
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.providers.base import Lockable, NodesLock, Provider
+from etcdtui.providers import base
+from etcdtui.providers.base import Lockable, Provider
 
 _ON_NODES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 
@@ -31,7 +32,7 @@ class NodeLock:
     def __init__(self, provider: Provider, plan: Plan, holder: LockOwner) -> None:
         self._provider = provider if isinstance(provider, Lockable) else None
         self._holder = holder.encode().decode()
-        self._lock: NodesLock | None = None
+        self._lock: base.NodeLock | None = None
         self.wanted = any(step.verb.startswith(_ON_NODES) for step in plan.steps)
         """Whether the plan acts on nodes, so that etcd may go down while it runs."""
         self.problem = ""

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.budgets import Budgets
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
-    from etcdtui.providers.kube.statefulset.plan_lock import PlanLock
+    from etcdtui.providers.kube.statefulset.node_lock import Lease
     from etcdtui.providers.kube.statefulset.scaling import Scaling
 
 EXIT_LOG_LINES = 60
@@ -297,8 +297,8 @@ class KubeProvider(KubePods):
     describe_replace_volume = PartCall("scaling")
     replace_volume = PartCall("scaling")
 
-    nodes_locked = PartCall("plan_lock")
-    lock_nodes = PartCall("plan_lock")
+    nodes_locked = PartCall("lease")
+    lock_nodes = PartCall("lease")
 
     describe_archive = PartCall("data_dir")
     archive = PartCall("data_dir")
@@ -385,11 +385,11 @@ class KubeProvider(KubePods):
         return DataDir(self, self.lifecycle, self.scaling)
 
     @cached_property
-    def plan_lock(self) -> PlanLock:
+    def lease(self) -> Lease:
         """Locks the pods while a plan runs."""
-        from etcdtui.providers.kube.statefulset.plan_lock import PlanLock
+        from etcdtui.providers.kube.statefulset.node_lock import Lease
 
-        return PlanLock(self)
+        return Lease(self)
 
     def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
         """Return mismatches of replicas, pods, PVCs and members."""

@@ -1,4 +1,4 @@
-"""``cluster.json``, which lists the nodes of a local cluster, and the locks on its directory."""
+"""``cluster.json``, which lists the nodes of a local cluster, and the lock on its directory."""
 
 from __future__ import annotations
 
@@ -12,16 +12,13 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodesLocked, ProviderError
+from etcdtui.errors import ProviderError
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.untrusted import read_json
 from etcdtui.paths import read_private, replace_file
 
 LOCK_FILE = ".lock"
 """Held while nodes are started or stopped, or ``cluster.json`` is written."""
-PLAN_LOCK = ".plan-lock"
-"""Held while a plan runs."""
-_ATTEMPTS = 5
 
 
 def write_json(path: Path, value: Mapping[str, Any], *, durable: bool = False) -> None:
@@ -100,62 +97,6 @@ def _acquire(descriptor: int, directory: Path, deadline: float) -> None:
                     "try again in a moment",
                 ) from None
         time.sleep(0.01)
-
-
-class PlanLock:
-    """The lock on the nodes (`NodesLock`), held by this process; the kernel releases it when that ends.
-
-    Args:
-        holder: one line for others, written to the file.
-
-    Raises NodesLocked or ProviderError.
-    """
-
-    def __init__(self, directory: Path, holder: str) -> None:
-        self._descriptor: int | None = _open_plan_lock(directory)
-        for left in reversed(range(_ATTEMPTS)):
-            try:
-                fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                break
-            except BlockingIOError:
-                # `plan_lock_holder` holds it for a moment, too.
-                time.sleep(0.02)
-            if not left:
-                found = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
-                self.release()
-                raise NodesLocked(found, forcible=False)
-        os.ftruncate(self._descriptor, 0)
-        os.pwrite(self._descriptor, holder.encode(), 0)
-
-    def lost(self) -> bool:
-        """Return whether it was released."""
-        return self._descriptor is None
-
-    def release(self) -> None:
-        descriptor, self._descriptor = self._descriptor, None
-        if descriptor is not None:
-            os.close(descriptor)
-
-
-def plan_lock_holder(directory: Path) -> NodesLocked | None:
-    """Return who has locked the nodes, None if nobody has. Raises ProviderError."""
-    if not (directory / PLAN_LOCK).exists():
-        return None
-    descriptor = _open_plan_lock(directory)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return NodesLocked(os.pread(descriptor, 4096, 0).decode(errors="replace"), forcible=False)
-    finally:
-        os.close(descriptor)
-    return None
-
-
-def _open_plan_lock(directory: Path) -> int:
-    try:
-        return os.open(directory / PLAN_LOCK, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
-    except OSError as error:
-        raise ProviderError(f"{directory}: cannot be locked: {error.strerror}") from None
 
 
 CLUSTER_FILE = "cluster.json"

@@ -33,9 +33,10 @@ from etcdtui.providers.local.cluster import (
     join_error,
     may_join_later,
 )
-from etcdtui.providers.local.cluster_file import CLUSTER_FILE, PlanLock, locked, plan_lock_holder
+from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalRestores
 from etcdtui.providers.local.node import LocalNode, send, wait_gone
+from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.recovery import LocalRecovery
@@ -243,12 +244,12 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return f"local:{self._cluster.spec.token}"
 
     def nodes_locked(self) -> NodesLocked | None:
-        return plan_lock_holder(self.directory)
+        return who_locked(self.directory)
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> PlanLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """See `Lockable`. It cannot be forced: the lock ends with the process that holds it."""
         del force
-        return PlanLock(self.directory, holder)
+        return NodeLock(self.directory, holder)
 
     def node_names(self) -> tuple[str, ...]:
         """Return the names of the nodes in order."""

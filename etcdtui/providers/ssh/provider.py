@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.endpoint import TunneledEndpoint
     from etcdtui.providers.ssh.host.detect import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.host.plan_lock import HostsLock
+    from etcdtui.providers.ssh.host.node_lock import NodeLock
     from etcdtui.providers.ssh.host.provisioning import Provisioning
 
 CLIENT_PORT = 2379
@@ -405,13 +405,13 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def nodes_locked(self) -> NodesLocked | None:
         """Return who holds the hosts; None for nobody. Raises ProviderError."""
-        from etcdtui.providers.ssh.host.plan_lock import who_locked
+        from etcdtui.providers.ssh.host.node_lock import who_locked
 
         return who_locked(self._data_dirs())
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> HostsLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Lock all hosts that can be reached. Raises NodesLocked or ProviderError."""
-        from etcdtui.providers.ssh.host.plan_lock import lock_hosts
+        from etcdtui.providers.ssh.host.node_lock import lock_hosts
 
         return lock_hosts(self._data_dirs(), holder, force=force)
 

@@ -44,7 +44,7 @@ exec cat > /dev/null
 
 
 @dataclass(frozen=True, slots=True)
-class HostsLock:
+class NodeLock:
     """The hosts that are locked, each by a command that runs there."""
 
     commands: tuple[Background, ...]
@@ -59,7 +59,7 @@ class HostsLock:
             command.close()
 
 
-def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -> HostsLock:
+def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -> NodeLock:
     """Lock all hosts that can be reached: two consoles that reach one of them in common exclude each other.
 
     Raises NodesLocked, or ProviderError where none can be locked.
@@ -69,7 +69,7 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
     """
     mode = "force" if force else "take"
     found = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], mode, holder))
-    held = HostsLock(tuple(command for command, words in found if words[0] == "held"))
+    held = NodeLock(tuple(command for command, words in found if words[0] == "held"))
     if taken := _taken(found):
         held.release()
         raise taken

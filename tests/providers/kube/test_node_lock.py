@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from etcdtui.errors import NodesLocked
-from etcdtui.providers.kube.statefulset import plan_lock
+from etcdtui.providers.kube.statefulset import node_lock
 from tests.providers.kube.support import provider_on
 from tests.support.kube import Place, wait_until
 
@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(200)]
 def test_a_lease_is_held_by_one_console_until_that_is_gone(
     three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(plan_lock, "DURATION", 4.0)
+    monkeypatch.setattr(node_lock, "DURATION", 4.0)
     with provider_on(three) as first, provider_on(three) as second:
         assert second.nodes_locked() is None
         lock = first.lock_nodes("the first")
@@ -28,19 +28,19 @@ def test_a_lease_is_held_by_one_console_until_that_is_gone(
         other.release()
         assert first.nodes_locked() is None
         # One whose console dies renews it no more.
-        monkeypatch.setattr(plan_lock.HeldLease, "_renew", lambda _self: None)
+        monkeypatch.setattr(node_lock.NodeLock, "_renew", lambda _self: None)
         first.lock_nodes("a dead one")
         monkeypatch.undo()
-        monkeypatch.setattr(plan_lock, "DURATION", 4.0)
+        monkeypatch.setattr(node_lock, "DURATION", 4.0)
         second.lock_nodes("the second").release()
         # A console whose clock is years behind.
-        renewed = plan_lock._renewed
+        renewed = node_lock._renewed
 
         def late(name: str) -> dict[str, str]:
             spec = renewed(name)
             return {**spec, "renewTime": f"2020{spec['renewTime'][4:]}"}
 
-        monkeypatch.setattr(plan_lock, "_renewed", late)
+        monkeypatch.setattr(node_lock, "_renewed", late)
         lock = first.lock_nodes("the first")
         with pytest.raises(NodesLocked):
             second.lock_nodes("the second")

@@ -27,7 +27,7 @@ _PAUSE = 0.5
 """Seconds between two readings of a Lease that may be held."""
 
 
-class PlanLock:
+class Lease:
     """The Lease of one StatefulSet."""
 
     def __init__(self, client: StatefulSetClient) -> None:
@@ -38,7 +38,7 @@ class PlanLock:
         lease = self._read()
         return _taken(lease) if lease is not None and self._is_held(lease) else None
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> HeldLease:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Take the Lease, also from a console that has ended. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
         wanted = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewed(name)}
@@ -47,7 +47,7 @@ class PlanLock:
             if lease is not None and not force and self._is_held(lease):
                 raise _taken(lease)
             try:
-                return HeldLease(self, name, self.write(wanted, lease))
+                return NodeLock(self, name, self.write(wanted, lease))
             except ApiError as error:
                 # Another console was faster.
                 if error.status != 409:
@@ -91,11 +91,11 @@ class PlanLock:
         return False
 
 
-class HeldLease:
+class NodeLock:
     """The Lease that this console holds and renews."""
 
-    def __init__(self, lock: PlanLock, name: str, lease: Json) -> None:
-        self._lock, self._name, self._lease = lock, name, lease
+    def __init__(self, lease: Lease, name: str, written: Json) -> None:
+        self._lease, self._name, self._written = lease, name, written
         self._renewed = boottime()
         self._ended = threading.Event()
         self._keeper = threading.Thread(target=self._renew, name="etcdtui-lease", daemon=True)
@@ -111,14 +111,14 @@ class HeldLease:
         self._ended.set()
         self._keeper.join()
         if ours:
-            self._lock.write({"spec": {"holderIdentity": ""}}, self._lease)
+            self._lease.write({"spec": {"holderIdentity": ""}}, self._written)
 
     def _renew(self) -> None:
         while not self._ended.wait(DURATION / RENEWALS):
             sent = boottime()
             with contextlib.suppress(ProviderError):
                 try:
-                    self._lease = self._lock.write({"spec": _renewed(self._name)}, self._lease)
+                    self._written = self._lease.write({"spec": _renewed(self._name)}, self._written)
                     self._renewed = sent
                 except ApiError as error:
                     if error.status == 409:

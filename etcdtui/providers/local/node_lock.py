@@ -1,0 +1,70 @@
+"""Lock on the nodes of a local cluster: a file in its directory."""
+
+from __future__ import annotations
+
+import fcntl
+import os
+import time
+from pathlib import Path
+
+from etcdtui.errors import NodesLocked, ProviderError
+
+LOCK_FILE = ".plan-lock"
+"""Held while a plan runs."""
+_ATTEMPTS = 5
+
+
+class NodeLock:
+    """The lock on the nodes, held by this process; the kernel releases it when that ends.
+
+    Args:
+        holder: one line for others, written to the file.
+
+    Raises NodesLocked or ProviderError.
+    """
+
+    def __init__(self, directory: Path, holder: str) -> None:
+        self._descriptor: int | None = _open(directory)
+        for left in reversed(range(_ATTEMPTS)):
+            try:
+                fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                break
+            except BlockingIOError:
+                # `who_locked` holds it for a moment, too.
+                time.sleep(0.02)
+            if not left:
+                found = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
+                self.release()
+                raise NodesLocked(found, forcible=False)
+        os.ftruncate(self._descriptor, 0)
+        os.pwrite(self._descriptor, holder.encode(), 0)
+
+    def lost(self) -> bool:
+        """Return whether it was released."""
+        return self._descriptor is None
+
+    def release(self) -> None:
+        descriptor, self._descriptor = self._descriptor, None
+        if descriptor is not None:
+            os.close(descriptor)
+
+
+def who_locked(directory: Path) -> NodesLocked | None:
+    """Return who has locked the nodes, None if nobody has. Raises ProviderError."""
+    if not (directory / LOCK_FILE).exists():
+        return None
+    descriptor = _open(directory)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return NodesLocked(os.pread(descriptor, 4096, 0).decode(errors="replace"), forcible=False)
+    finally:
+        os.close(descriptor)
+    return None
+
+
+def _open(directory: Path) -> int:
+    try:
+        return os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+    except OSError as error:
+        raise ProviderError(f"{directory}: cannot be locked: {error.strerror}") from None
