@@ -9,10 +9,10 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 Merge = Callable[[Sequence[Any]], Any]
-OfSet = TypeVar("OfSet", bound=StatefulSetClient)
+OfSet = TypeVar("OfSet", bound=KubeProviderBase)
 """The provider of one StatefulSet."""
 
 

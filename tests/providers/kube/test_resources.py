@@ -20,7 +20,7 @@ from etcdtui.providers.kube.bootstrap.steps import refusal_of
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.client import KubernetesEvents
+from etcdtui.providers.kube.statefulset.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.findings import drift
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set

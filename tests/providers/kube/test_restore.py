@@ -13,7 +13,7 @@ from etcdtui.model.bootstrap import Tls
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.client import HELPER_TIMEOUT
+from etcdtui.providers.kube.statefulset.provider_base import HELPER_TIMEOUT
 from etcdtui.runtime.session import Session
 from tests.providers.kube.sets import Shape, objects
 from tests.providers.kube.support import Console, as_somebody, console_on, documented_rules, names

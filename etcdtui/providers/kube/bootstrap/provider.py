@@ -30,7 +30,7 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.provider import CONNECT, KubeProvider
-from etcdtui.providers.kube.statefulset.client import MARGIN, POLL, short_call
+from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGER
 from etcdtui.providers.kube.statefulset.state import has_started
 from etcdtui.providers.pki import PkiStore

@@ -8,7 +8,7 @@ from typing import Any
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.api import Api
-from etcdtui.providers.kube.statefulset.client import POLL
+from etcdtui.providers.kube.statefulset.provider_base import POLL
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]

@@ -23,7 +23,7 @@ from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
 from etcdtui.providers.kube.bootstrap.pvcs import own_pvcs, pvcs_of, release_pvcs
 from etcdtui.providers.kube.connection.api import Api, ApiError
-from etcdtui.providers.kube.statefulset.client import POLL, short_call
+from etcdtui.providers.kube.statefulset.provider_base import POLL, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
 from etcdtui.providers.pki import PkiStore
 

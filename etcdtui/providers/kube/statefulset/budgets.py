@@ -11,7 +11,7 @@ from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient, short_call
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = Mapping[str, Any]
@@ -20,7 +20,7 @@ Json = Mapping[str, Any]
 class Budgets:
     """Reads the PodDisruptionBudgets, and keeps etcdtui's own at the quorum."""
 
-    def __init__(self, client: StatefulSetClient) -> None:
+    def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
     def min_available(self) -> int | None:

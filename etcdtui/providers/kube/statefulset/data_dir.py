@@ -16,9 +16,9 @@ from etcdtui.providers.data_dir import ShellFiles, StoredData, inspect
 from etcdtui.providers.disks import Disk, measure
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient
 from etcdtui.providers.kube.statefulset.helper_pod import LONG, SCRATCH, SHORT, Helper, HelperPods
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 
 NOTE = "as-it-started"
@@ -101,7 +101,7 @@ synced "$data"
 class DataDir:
     """The data directories of stopped pods: archived, restored and read in a helper pod."""
 
-    def __init__(self, client: StatefulSetClient, lifecycle: Lifecycle, scaling: Scaling) -> None:
+    def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle, scaling: Scaling) -> None:
         self._client = client
         self._lifecycle = lifecycle
         self._scaling = scaling

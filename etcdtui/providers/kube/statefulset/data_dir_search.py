@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import execute
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient
 from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.variables import inserted, resolved
@@ -33,7 +33,7 @@ class Dirs(NamedTuple):
     """Whether the write-ahead log is in another directory."""
 
 
-def with_data_dir(client: StatefulSetClient) -> StatefulSetState:
+def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
     """Return the state, with the data directory if the template, a pod or a ConfigMap tells it.
 
     Raises:
@@ -59,7 +59,7 @@ def with_data_dir(client: StatefulSetClient) -> StatefulSetState:
     return client.refresh_all()
 
 
-def _ask(client: StatefulSetClient, pod: str) -> Dirs | None:
+def _ask(client: KubeProviderBase, pod: str) -> Dirs | None:
     """Return what a pod tells: the open files of its etcd, or else the beginning of its log."""
     found = None
     with contextlib.suppress(ProviderError):
@@ -92,7 +92,7 @@ def of_log(text: str) -> Dirs | None:
     return Dirs((data[1] or data[2]).rstrip(), wal is not None) if data else None
 
 
-def _written(client: StatefulSetClient, data: Json) -> Iterator[Dirs]:
+def _written(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
     """Yield the directories in the scripts, files and variables of ConfigMaps."""
     reader, container = client.reader(), resolved(data)
 

@@ -26,9 +26,9 @@ from etcdtui.providers.kube.connection.websocket import (
     exit_code,
     run_until,
 )
-from etcdtui.providers.kube.statefulset.client import MARGIN, POLL, StatefulSetClient, short_call
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import OF_SET, command_of, container_of
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from etcdtui.providers.sole_member import READY, flags_alone
@@ -220,7 +220,7 @@ class Helper:
 class HelperPods:
     """Creates helper pods and runs programs in them."""
 
-    def __init__(self, client: StatefulSetClient) -> None:
+    def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
         self._shells: dict[str, bool] = {}
 

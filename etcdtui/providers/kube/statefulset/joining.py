@@ -17,8 +17,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient, short_call
 from etcdtui.providers.kube.statefulset.picture import EtcdSet
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     command_of,
@@ -195,7 +195,7 @@ def _in_words(words: list[str], name: str, value: str) -> bool:
 class Joining:
     """Changes the settings that all pods of a StatefulSet share."""
 
-    def __init__(self, client: StatefulSetClient) -> None:
+    def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
     def propose(self, names: Iterable[str]) -> tuple[NewNode, ...]:

@@ -15,9 +15,9 @@ from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError
-from etcdtui.providers.kube.statefulset.client import MARGIN, StatefulSetClient, short_call
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.picture import DATA_DIR, STOPPED_FROM, EtcdSet
+from etcdtui.providers.kube.statefulset.provider_base import MARGIN, KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     command_of,
@@ -49,7 +49,7 @@ def require_creation(state: StatefulSetState) -> None:
 class Lifecycle:
     """Changes the pods of a StatefulSet, but not the number of members."""
 
-    def __init__(self, client: StatefulSetClient) -> None:
+    def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
     # -- start -----------------------------------------------------------------------------

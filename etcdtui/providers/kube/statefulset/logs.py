@@ -7,13 +7,13 @@ from itertools import islice
 
 from etcdtui.errors import NodeError
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 SILENCE = 3600.0
 """Seconds without a line after which following counts as broken."""
 
 
-class PodLogs(StatefulSetClient):
+class PodLogs(KubeProviderBase):
     """The logs of etcd in the pods."""
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ from typing import Any
 from etcdtui.errors import NodesLocked, ProviderError
 from etcdtui.providers.base import boottime
 from etcdtui.providers.kube.connection.api import ApiError, Json
-from etcdtui.providers.kube.statefulset.client import StatefulSetClient
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import timestamp_of
 
 DURATION = 15.0
@@ -30,7 +30,7 @@ _PAUSE = 0.5
 class Lease:
     """The Lease of one StatefulSet."""
 
-    def __init__(self, client: StatefulSetClient) -> None:
+    def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
     def nodes_locked(self) -> NodesLocked | None:

@@ -17,11 +17,11 @@ from etcdtui.model.untrusted import read_yaml
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.client import MARGIN, POLL, StatefulSetClient, short_call
 from etcdtui.providers.kube.statefulset.findings import LOST
 from etcdtui.providers.kube.statefulset.joining import Joining
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, host_of
+from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import line_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
@@ -36,7 +36,7 @@ CREATED = 40.0
 class Scaling:
     """Adds and removes pods with their settings in a ConfigMap and their volumes."""
 
-    def __init__(self, client: StatefulSetClient, lifecycle: Lifecycle) -> None:
+    def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle) -> None:
         self._client = client
         self._lifecycle = lifecycle
         self._joining = Joining(client)
