@@ -84,6 +84,11 @@ class RunState(StrEnum):
         return self in (RunState.RUNNING, RunState.STARTING, RunState.FROZEN)
 
     @property
+    def may_serve(self) -> bool:
+        """Whether etcd's process runs or is starting: of a frozen one nothing can be expected."""
+        return self in (RunState.RUNNING, RunState.STARTING)
+
+    @property
     def has_ended(self) -> bool:
         """Whether etcd's process is certainly gone."""
         return self in (RunState.STOPPED, RunState.FAILED)

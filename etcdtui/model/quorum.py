@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
 from etcdtui.model.advertised import advertises_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState, State
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
 
 
 def quorum_of(voters: int) -> int:
@@ -78,8 +78,7 @@ def is_responding(row: EndpointRow) -> bool:
 
 def runs(row: EndpointRow) -> bool:
     """Return whether a row's member answers, or its process runs."""
-    ready = (RunState.RUNNING, RunState.STARTING)
-    return is_responding(row) or (row.node is not None and row.node.run_state in ready)
+    return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)
 
 
 def too_few_run(snapshot: ClusterSnapshot) -> bool:
@@ -179,9 +178,9 @@ def is_unknown(row: EndpointRow) -> bool:
     return row.state is State.NOT_PERMITTED
 
 
-def after_losing(snapshot: ClusterSnapshot, keys: Iterable[str]) -> QuorumStatus:
+def after_losing(snapshot: ClusterSnapshot, rows: Iterable[EndpointRow]) -> QuorumStatus:
     """Return the budget once the members of these rows no longer answer; the voter count stays."""
-    lost = set(keys)
+    lost = {row.key for row in rows}
     voters = snapshot.voters
     healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(snapshot, row))
     return QuorumStatus(len(voters), healthy, snapshot.members_known)
@@ -214,7 +213,7 @@ def loss_sentence(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
         return (
             f"{name} is down; start it{f' and {missing - 1} more' if missing > 1 else ''} to restore quorum"
         )
-    after = after_losing(snapshot, [row.key])
+    after = after_losing(snapshot, [row])
     left = f"{after.healthy} of {after.voters} voters healthy"
     if now.is_uncertain:
         return f"Quorum unknown, and so is the effect if {name} fails"

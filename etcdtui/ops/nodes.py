@@ -7,12 +7,12 @@ from typing import Any
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
-from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
 from etcdtui.ops.engine.data_checks import StartCheck, check_start, check_votes
 from etcdtui.ops.engine.executors import killable, startable
-from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail, without
+from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, StartStop
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
@@ -76,7 +76,7 @@ def _keeps_data(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
     Args: ``members`` and ``nodes`` as for ``quorum-after-loss``; ``reason``.
     """
-    after = without(snapshot, lost_rows(args, snapshot))
+    after = after_losing(snapshot, lost_rows(args, snapshot))
     if snapshot.members_known and after.has_quorum:
         return Answer(False, args["reason"], True)
     text = f"{args['reason']}; {after.healthy} of {after.voters} voters would keep theirs"
@@ -228,7 +228,7 @@ def budget_sentence(snapshot: ClusterSnapshot, row: EndpointRow, then: str = "th
         return "the member list is unknown, and so is the effect on quorum"
     if not row.is_voter:
         return f"quorum does not change: {quorum_status(snapshot).sentence()}"
-    after = without(snapshot, (row,))
+    after = after_losing(snapshot, [row])
     if is_down(snapshot, row):
         return f"{sanitize(row.name)} is already down: {quorum_status(snapshot).sentence()}"
     if not after.has_quorum:

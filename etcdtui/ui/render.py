@@ -295,7 +295,7 @@ def _loss(snapshot: ClusterSnapshot, row: EndpointRow) -> Span:
     text = sanitize(loss_sentence(snapshot, row))
     if not row.is_voter or not quorum_status(snapshot).known:
         return Span(text)
-    after = after_losing(snapshot, [row.key])
+    after = after_losing(snapshot, [row])
     if not after.has_quorum:
         return Span(text, "bad")
     return Span(text, "ok" if after.failure_tolerance else "warn")

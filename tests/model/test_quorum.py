@@ -84,7 +84,9 @@ def test_losing_members_counts_each_once(count: int, data: st.DataObject) -> Non
     leader = min(up, default=0)
     snap = snapshot(listed, {url(n): answer(n, leader) if n in up else down() for n in range(1, count + 1)})
     assert quorum_status(snap) == QuorumStatus(count, len(up))
-    assert after_losing(snap, [f"{n:x}" for n in lost]) == QuorumStatus(count, len(up - lost))
+    assert after_losing(snap, [row for row in snap.rows if row.member_id in lost]) == QuorumStatus(
+        count, len(up - lost)
+    )
 
 
 def test_learners_have_no_vote() -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
-from etcdtui.model.quorum import QuorumStatus, is_healthy_voter, is_responding, quorum_status
+from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 
@@ -236,14 +236,6 @@ def lost_rows(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
     )
 
 
-def without(snapshot: ClusterSnapshot, lost: tuple[EndpointRow, ...]) -> QuorumStatus:
-    """Return the quorum status once these rows' members are down; they still count as voters."""
-    gone = {row.key for row in lost}
-    voters = snapshot.voters
-    healthy = sum(row.key not in gone and is_healthy_voter(snapshot, row) for row in voters)
-    return QuorumStatus(len(voters), healthy, snapshot.members_known)
-
-
 def _has_ended(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
     """Return whether the provider currently reports that the process has ended or is frozen."""
     return not snapshot.provider_error and row.node is not None and row.node.run_state.cannot_answer
@@ -346,7 +338,7 @@ def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if problem := _may_be_voter(snapshot, lost):
         return problem
     voting = [row for row in snapshot.voters if row.key in {r.key for r in lost}]
-    after = without(snapshot, lost)
+    after = after_losing(snapshot, lost)
     if not voting:
         return Answer(True, f"no voter is affected: {quorum_status(snapshot).sentence()}")
     names = _and([sanitize(row.name) for row in voting])

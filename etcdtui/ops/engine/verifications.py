@@ -9,14 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import describe_node, node_detail
 from etcdtui.ops.engine.plan import Args, Check
-
-_MAY_SERVE = (RunState.RUNNING, RunState.STARTING)
-"""Of a frozen process nothing can be expected, although it is there."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +70,7 @@ def _not_running(node: Node | None, name: str) -> CheckResult | None:
     if node.run_state.has_ended:
         # Its service manager may be about to restart it.
         return CheckResult(False, describe_node(node), lost=True, stable_for=3.0)
-    return None if node.run_state in _MAY_SERVE else CheckResult(False, describe_node(node))
+    return None if node.run_state.may_serve else CheckResult(False, describe_node(node))
 
 
 def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
@@ -82,9 +79,9 @@ def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
     Without a member list, as while all nodes are down, every node counts as a voter.
     """
     if not snapshot.members_known:
-        return sum(n.run_state in _MAY_SERVE for n in snapshot.nodes), quorum_of(len(snapshot.nodes))
+        return sum(n.run_state.may_serve for n in snapshot.nodes), quorum_of(len(snapshot.nodes))
     up = sum(
-        row.reading.answered or (row.node is not None and row.node.run_state in _MAY_SERVE)
+        row.reading.answered or (row.node is not None and row.node.run_state.may_serve)
         for row in snapshot.voters
     )
     return up, quorum_of(len(snapshot.voters))
