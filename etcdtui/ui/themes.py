@@ -58,35 +58,6 @@ class ThemeSpec(NamedTuple):
         return Theme(name=self.name, dark=self.dark, ansi=self.ansi, variables=variables, **kwargs)
 
 
-DARK = ThemeSpec(
-    DEFAULT,
-    Path("dark.yaml"),
-    dark=True,
-    ansi=False,
-    colors={
-        "primary": "#5fa8d3",
-        "secondary": "#7a8fa6",
-        "accent": "#5fa8d3",
-        "foreground": "#d5dce4",
-        "background": "#12161b",
-        "surface": "#181d24",
-        "panel": "#1f262f",
-        "success": "#7fb985",
-        "warning": "#e5b567",
-        "error": "#f58288",
-    },
-    variables={
-        "tone-leader": "#8cd0ff",
-        "tone-learner": "#c3a6ff",
-        "tone-dim": "#99a2ab",
-        "bar": "#1b222a",
-        "cursor": "#2c333a",
-        "cursor-blurred": "#242a30",
-    },
-)
-"""The content of the shipped ``dark.yaml``, so that the first frame does not wait for a YAML parser."""
-
-
 def for_terminal(name: str, *, no_color: bool) -> str:
     """Return the name of the theme to use: the configured one, or `PLAIN` if the terminal has no colors.
 
@@ -225,8 +196,6 @@ def available_themes(dirs: list[Path] | None = None) -> tuple[dict[str, ThemeSpe
 def find_theme(name: str) -> tuple[ThemeSpec | None, list[ConfigError]]:
     """Return a theme by name, and the errors of invalid files. Reads few files: the first frame waits."""
     failed: list[ConfigError] = []
-    if name == DEFAULT and not any(_files([paths.config_dir() / "themes"])):
-        return DARK, []
     for file in reversed([f for f in _files() if f.stem == name]):
         try:
             spec = load(file)

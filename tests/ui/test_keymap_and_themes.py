@@ -13,7 +13,7 @@ from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, keymap_problems, shown
-from etcdtui.ui.themes import DARK, available_themes, find_theme, load
+from etcdtui.ui.themes import available_themes, find_theme, load
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ACTIONS, ScriptedSession, healthy
 
@@ -60,9 +60,9 @@ def test_the_shipped_themes_are_fine() -> None:
     assert {"dark", "light", "high-contrast", "ansi", "plain"} <= loaded.keys()
 
 
-def test_the_built_in_default_is_the_shipped_file() -> None:
-    spec = load(paths.theme_dirs()[0] / "dark.yaml")
-    assert spec._replace(file=DARK.file) == DARK
+def test_the_default_is_read_from_the_shipped_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
+    assert find_theme("dark") == (load(paths.theme_dirs()[0] / "dark.yaml"), [])
 
 
 @pytest.mark.parametrize("name", ["dark", "light", "high-contrast", "ansi", "plain"])

@@ -123,8 +123,7 @@ class WizardApp(InputApp[Draft]):
         self._preflight_error = ""
         self._previewed = False
         self._timer: Timer | None = None
-        self.register_theme(themes.DARK.to_textual())
-        self.theme = themes.DEFAULT
+        self.use_theme(themes.DEFAULT)
         self.use_theme(themes.for_terminal(theme, no_color=self.no_color))
         self.own_theme = "" if theme else self.theme
 
