@@ -24,7 +24,7 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 
 # Every pair of sizes, bootstraps, kinds of TLS, users and versions of etcd, in both labs: some 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube
-	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/providers/kube/test_bootstrap_matrix.py
+	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
 
 check: lint test
 

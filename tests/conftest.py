@@ -105,7 +105,7 @@ def pytest_configure(config: pytest.Config) -> None:
     for name in [name for name in os.environ if name.startswith(("AWS_", "GOOGLE_", "AZURE_"))]:
         del os.environ[name]
     os.environ.update(NOWHERE)
-    # Files are given out in the order of the collection, which tests/providers/kube makes by their time.
+    # Files are given out in the order of the collection, which tests/labs/kube makes by their time.
     config.option.loadscopereorder = False
     for number, usual in ((signal.SIGHUP, signal.SIG_DFL), (signal.SIGINT, signal.default_int_handler)):
         if signal.getsignal(number) is signal.SIG_IGN:

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from tests.cli.command import Cli
-from tests.providers.kube.support import documented_rules
+from tests.labs.kube.support import documented_rules
 from tests.providers.local.support import wait_until
 from tests.support.etcd import running
 from tests.support.tools import GUARDED

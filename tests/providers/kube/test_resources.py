@@ -27,7 +27,7 @@ from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.resources import runs_etcd
 from etcdtui.providers.kube.statefulset.selectors import matches
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
-from tests.providers.kube.support import documented_rules
+from tests.labs.kube.support import documented_rules
 from tests.support.kube import MANIFESTS
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.providers.kube.support import console_on
+from tests.labs.kube.support import console_on
 from tests.runtime.watch import settled
 from tests.support.kube import Place, wait_until
 

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
-from tests.providers.kube.support import console_on, names
+from tests.labs.kube.support import console_on, names
 from tests.support.kube import Place, wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]

@@ -12,7 +12,7 @@ import pytest
 from etcdtui.model.cluster import ClusterSnapshot, RunState, State
 from tests.labs.kube import settings
 from tests.labs.kube.procs import Processes
-from tests.providers.kube.support import console_on
+from tests.labs.kube.support import console_on
 from tests.support.kube import Place
 
 pytestmark = [

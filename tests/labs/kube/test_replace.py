@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import RunState
-from tests.providers.kube.support import console_on, names
+from tests.labs.kube.support import console_on, names
 from tests.support.kube import Place, image, wait_until
 
 pytestmark = [

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.providers.kube.support import as_printed, console_on, names
+from tests.labs.kube.support import as_printed, console_on, names
 from tests.support.kube import Place
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.providers.kube.support import console_on
+from tests.labs.kube.support import console_on
 from tests.support.kube import Place
 from tests.support.ladder import climb, see_nothing_lost
 from tests.support.releases import DEBIAN

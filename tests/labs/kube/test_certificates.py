@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import ClusterSnapshot, State
-from tests.providers.kube.support import as_somebody, console_on, documented_rules
+from tests.labs.kube.support import as_somebody, console_on, documented_rules
 from tests.providers.local.support import wait_until
 from tests.support.kube import Kube, Place
 from tests.support.pki import make_pki

@@ -17,7 +17,7 @@ from etcdtui.model.cluster import ClusterSnapshot, State
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.reader import READ_INTERVAL
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from tests.providers.kube.support import (
+from tests.labs.kube.support import (
     Console,
     as_somebody,
     console_on,

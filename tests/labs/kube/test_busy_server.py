@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from etcdtui.providers.kube.connection.api import Api, ApiError
-from tests.providers.kube.support import console_on
+from tests.labs.kube.support import console_on
 from tests.runtime.watch import settled
 from tests.support.kube import Place
 

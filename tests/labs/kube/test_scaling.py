@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.errors import EtcdtuiError, PlanStale, UsageError
 from etcdtui.ops.engine.plan import Outcome
-from tests.providers.kube.support import as_somebody, console_on, documented_rules, leader_of, names
+from tests.labs.kube.support import as_somebody, console_on, documented_rules, leader_of, names
 from tests.support.consoles import cut_off, done
 from tests.support.kube import Place
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from tests.cli.command import Cli
-from tests.providers.kube.support import PATIENT, on_a_terminal, read_until
+from tests.labs.kube.support import PATIENT, on_a_terminal, read_until
 from tests.support.kube import Place
 from tests.support.tools import release
 

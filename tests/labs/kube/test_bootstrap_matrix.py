@@ -1,7 +1,7 @@
 """Bootstraps in Kubernetes in every pair of sizes, kinds of TLS, images and users.
 
 Nine combinations in which each value of one meets each of every other. The ordinary run has one that no
-other test has; all of them: ``pytest --matrix tests/providers/kube/test_bootstrap_matrix.py``.
+other test has; all of them: ``pytest --matrix tests/labs/kube/test_bootstrap_matrix.py``.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.kube.images import name
-from tests.providers.kube.support import READING, prepared
-from tests.providers.kube.test_bootstrap import objects, plan_for
+from tests.labs.kube.support import READING, prepared
+from tests.labs.kube.test_bootstrap import objects, plan_for
 from tests.support.consoles import bring_up
 from tests.support.etcd import TlsFiles
 from tests.support.kube import Place, image, wait_until

@@ -21,7 +21,7 @@ from tests.labs.kube import settings
 from tests.labs.kube.api import Api
 from tests.labs.kube.cluster import _apiserver
 from tests.labs.kube.procs import Processes
-from tests.providers.kube.test_undelete import etcd, objects
+from tests.labs.kube.test_undelete import etcd, objects
 from tests.support.kube import Kube, Place, wait_until
 from tests.support.tools import etcd as program
 

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from tests.providers.kube.support import console_on, hurried, names
+from tests.labs.kube.support import console_on, hurried, names
 from tests.support.kube import Place
 
 WHY = "exceeded quota: few"

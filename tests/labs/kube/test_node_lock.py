@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.errors import NodesLocked
 from etcdtui.providers.kube.statefulset import node_lock
-from tests.providers.kube.support import provider_on
+from tests.labs.kube.support import provider_on
 from tests.support.kube import Place, wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(200)]

@@ -14,8 +14,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.picture import read_set
-from tests.providers.kube.sets import Shape, objects
-from tests.providers.kube.support import (
+from tests.labs.kube.support import (
     Console,
     as_somebody,
     console_on,
@@ -23,6 +22,7 @@ from tests.providers.kube.support import (
     names,
     setting_back,
 )
+from tests.providers.kube.sets import Shape, objects
 from tests.support.kube import Place, image, namespace, wait_until
 from tests.support.writer import Writer
 

@@ -10,7 +10,7 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.kube.provider import KubeProvider
-from tests.providers.kube.support import Console, console_on, leader_of
+from tests.labs.kube.support import Console, console_on, leader_of
 from tests.support.kube import Place, wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]

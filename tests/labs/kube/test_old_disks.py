@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.kube import settings
-from tests.providers.kube.support import Console, console_on
+from tests.labs.kube.support import Console, console_on
 from tests.support.kube import Place, image
 
 pytestmark = [

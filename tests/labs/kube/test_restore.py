@@ -15,9 +15,9 @@ from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.provider_base import HELPER_TIMEOUT
 from etcdtui.runtime.session import Session
+from tests.labs.kube.support import Console, as_somebody, console_on, documented_rules, names
+from tests.labs.kube.test_bootstrap_matrix import Combination, session_for
 from tests.providers.kube.sets import Shape, objects
-from tests.providers.kube.support import Console, as_somebody, console_on, documented_rules, names
-from tests.providers.kube.test_bootstrap_matrix import Combination, session_for
 from tests.support.consoles import bring_up, cut_off, done
 from tests.support.kube import Place, image, wait_until
 

@@ -21,7 +21,7 @@ from etcdtui.model.cluster import State
 from etcdtui.model.log_line import stamp_of
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.cli.command import Cli
-from tests.providers.kube.support import (
+from tests.labs.kube.support import (
     as_somebody,
     console_on,
     documented_rules,

@@ -19,7 +19,7 @@ from etcdtui.runtime.fleet import Fleet
 from etcdtui.ui.input import DRAWN_WAIT
 from tests.cli.command import Cli
 from tests.labs.kube import settings
-from tests.providers.kube.support import as_printed, on_a_terminal, read_until
+from tests.labs.kube.support import as_printed, on_a_terminal, read_until
 from tests.support.kube import Kube, Place, image, wait_until
 from tests.support.pki import make_pki
 from tests.support.static_pod import as_kubeadm_names, start, static_etcd

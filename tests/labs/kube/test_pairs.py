@@ -2,7 +2,7 @@
 
 Some rules hold for all: no acknowledged write is lost; what is refused has changed nothing; what is done is
 what the action promises, and nothing else; and only what the documentation says is refused.
-The ordinary run has a few pairs; all of them: ``pytest --matrix tests/providers/kube/test_pairs.py``, which
+The ordinary run has a few pairs; all of them: ``pytest --matrix tests/labs/kube/test_pairs.py``, which
 takes some ten hours; a twentieth: ``--part 1/20``.
 """
 
@@ -21,8 +21,8 @@ import pytest
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.providers.kube.provider import KubeProvider
+from tests.labs.kube.support import Console, console_on, setting_back
 from tests.providers.kube.sets import SIZE, Shape, objects, pairs, refusal, shape_of
-from tests.providers.kube.support import Console, console_on, setting_back
 from tests.support.kube import Place, image, wait_until
 from tests.support.releases import BUILT
 from tests.support.writer import Writer

@@ -10,8 +10,8 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.kube.provider import KubeProvider
-from tests.providers.kube.support import console_on, names
-from tests.providers.kube.test_deviations import written
+from tests.labs.kube.support import console_on, names
+from tests.labs.kube.test_deviations import written
 from tests.support.kube import Place, image, wait_until
 
 pytestmark = [
