@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -95,6 +96,15 @@ def test_the_parts_of_an_operation_are_in_the_files_of_their_names() -> None:
         if function.__module__.rpartition(".")[2] in parts.keys() - {part}
     ]
     assert not strangers
+
+
+def test_the_name_of_a_test_file_says_what_it_needs() -> None:
+    def having(pattern: str, folder: str) -> list[Path]:
+        return [file for file in (ROOT / folder).rglob("test_*.py") if re.search(pattern, file.read_text())]
+
+    on_etcd = having(r"from tests\.support\.(consoles|etcd) ", "tests/ops")
+    assert on_etcd and not [file for file in on_etcd if not file.stem.endswith("_real")]
+    assert {file.parent for file in having(r"pytest\.mark\.kube", "tests")} == {ROOT / "tests/labs/kube"}
 
 
 def test_every_file_is_shown_by_the_architecture_or_by_the_first_line_of_its_folder() -> None:

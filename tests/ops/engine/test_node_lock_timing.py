@@ -16,7 +16,7 @@ from etcdtui.ops.engine.lock import UNPROTECTED, check_lock
 from etcdtui.ops.engine.lock_owner import LockOwner
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import run
-from tests.ops.engine.test_lock import taken as takes_the_key
+from tests.ops.engine.test_lock_timing import taken as takes_the_key
 from tests.ops.engine.test_runner_timing import planned
 from tests.ops.random_worlds import Seat, World
 from tests.ops.scripted import TTL, Clock, Cluster, clock

@@ -7,8 +7,8 @@ import pytest
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.upgrade_settings import of_command
 from etcdtui.ops.engine.guards import evaluate
-from tests.ops.members.test_members import JOIN, make, said, verbs, world
-from tests.ops.rolling.test_upgrade import ReleasesProvider
+from tests.ops.members.test_plans import JOIN, make, said, verbs, world
+from tests.ops.rolling.test_upgrade_plans import ReleasesProvider
 
 
 @pytest.mark.parametrize("version", ["3.6.0", "3.6.3"])

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import re
 import threading
 from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 from typing import cast
 
 import pytest
@@ -16,126 +14,20 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.ops.engine import guards
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
+from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import rest, undo
 from etcdtui.ops.recovery.executors import BUMP
 from etcdtui.providers.data_dir import StoredData
-from etcdtui.providers.local.provider import LocalProvider
 from tests.model.test_membership import seen
 from tests.ops.engine.test_data_checks import Disks, full
 from tests.ops.engine.test_resume_steps import left
-from tests.ops.recovery.test_recovery import NAME, saved, value
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
 from tests.providers.local.support import wait_until
-from tests.support.consoles import cluster, console, cut_off, done, prepare, ready
-from tests.support.tools import OLD_TOO
 
 UP, DOWN = seen(3), seen(3, down=(1, 2, 3))
 NOW = max(status.revision for status in UP.answers)
 UNUSED = "new-cluster-unused"
-
-
-def put(provider: LocalProvider, name: str, count: int) -> None:
-    """Acknowledged writes on one member."""
-    api = provider.dial(next(n for n in provider.nodes() if n.name == name).client_urls[0])
-    try:
-        for number in range(count):
-            api.put(b"late/%d" % number, b"x", 20)
-    finally:
-        api.close()
-
-
-@pytest.mark.timeout(120)
-@pytest.mark.parametrize("version", OLD_TOO)
-def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, version: str) -> None:
-    """Two of three members serve when the restore is interrupted, and are down when it is undone."""
-    with cluster(tmp_path / "c", 3, version) as provider:
-        with console(provider, tmp_path) as session:
-            old = ready(session).cluster_id
-            plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
-            starts = [number for number, step in enumerate(plan.steps) if step.verb == "node.start"]
-            cut_off(session, plan, starts[2], NAME)
-        serving = [plan.steps[number].args["node"] for number in starts[:2]]
-        with console(provider, tmp_path) as later:
-            wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
-            put(provider, serving[0], 100)
-            (interrupted,) = later.changes.interrupted()
-            refused = later.execute(later.changes.undo(interrupted))
-            assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
-            assert "the new cluster has taken 100 changes, which will be lost" in refused.message
-            # Once nobody answers, the locks of the consoles count as well.
-            for name in serving:
-                provider.stop_node(name, 20)
-            wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.undo(interrupted))
-            assert re.search(r"has taken 10\d changes, which will be lost", refused.message)
-            done(later.execute(later.changes.undo(interrupted), override=NAME))
-            assert ready(later).cluster_id == old
-            assert value(provider, "n1") == "red"
-
-
-@pytest.mark.timeout(120)
-def test_what_others_started_is_stopped_and_given_up_only_by_name(tmp_path: Path) -> None:
-    """A restore is interrupted before any start. Two of three are started by somebody else, and serve."""
-    with cluster(tmp_path / "c") as provider:
-        with console(provider, tmp_path) as session:
-            old = ready(session).cluster_id
-            plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
-            starts = [number for number, step in enumerate(plan.steps) if step.verb == "node.start"]
-            cut_off(session, plan, starts[0], NAME)
-        serving = [plan.steps[number].args["node"] for number in starts[:2]]
-        with console(provider, tmp_path) as later:
-
-            def serve() -> None:
-                for name in serving:
-                    provider.start_node(name)
-                wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
-
-            serve()
-            put(provider, serving[0], 100)
-            (interrupted,) = later.changes.interrupted()
-            for name in serving:
-                provider.stop_node(name, 20)
-            wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.undo(interrupted))
-            assert re.search(r"has taken 1\d\d changes, which will be lost", refused.message)
-            serve()
-            back = later.changes.undo(interrupted)
-            first = {step.args["node"] for step in back.steps[:2] if step.verb == "node.stop"}
-            assert first == set(serving)
-            done(later.execute(back, override=NAME))
-            assert ready(later).cluster_id == old
-            assert value(provider, "n1") == "red"
-
-
-@pytest.mark.timeout(120)
-def test_what_the_old_cluster_took_meanwhile_is_given_up_only_by_name(tmp_path: Path) -> None:
-    """A restore is interrupted with one node's data archived. The others are started, serve, and end."""
-    with cluster(tmp_path / "c") as provider:
-        with console(provider, tmp_path) as session:
-            ready(session)
-            plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
-            archives = [number for number, step in enumerate(plan.steps) if step.verb == "data.shelve"]
-            cut_off(session, plan, archives[1], NAME)
-        others = [plan.steps[number].args["node"] for number in archives[1:]]
-        with console(provider, tmp_path) as later:
-            wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
-            (interrupted,) = later.changes.interrupted()
-            assert not any(each.overridable for each in later.verdicts(later.changes.resume(interrupted)))
-            for name in others:
-                provider.start_node(name)
-            wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
-            put(provider, others[0], 100)
-            for name in others:
-                provider.stop_node(name, 20)
-            wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.resume(interrupted))
-            assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
-            assert re.search(r"served again: 1\d\d changes since this began will be lost", refused.message)
-
-
-# -- what the guard says ---------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(

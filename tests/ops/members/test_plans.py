@@ -25,7 +25,7 @@ from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
-from tests.ops.test_actions import Bare
+from tests.ops.test_plans import Bare
 from tests.ops.worlds import simple
 
 BY_ID = {a.id: a for a in ACTIONS if a.group == "members" and a.id != "move-leader"}

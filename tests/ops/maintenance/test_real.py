@@ -11,28 +11,17 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from hypothesis import given, settings
 
-from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, UsageError
+from etcdtui.errors import EtcdError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
-from etcdtui.model.cluster import ClusterSnapshot, EndpointStatus, State, revision_at, with_revision
-from etcdtui.model.quorum import is_healthy_voter
+from etcdtui.model.cluster import EndpointStatus, State
 from etcdtui.model.space import space_of
-from etcdtui.ops.engine import store
-from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.engine.plan import Check, Outcome, Plan
-from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
+from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.ops.engine.store import StepState, StepStatus, StoredPlan
-from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.maintenance import actions, executors
-from etcdtui.ops.maintenance.executors import still_compacts
+from etcdtui.ops.maintenance import executors
 from etcdtui.providers.base import Provider
 from etcdtui.runtime.session import Session
-from tests.model.build import snapshot, up
-from tests.ops.worlds import PlanningProvider, World, simple, worlds
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
 from tests.support.etcd import freeze, raise_alarm
@@ -66,55 +55,6 @@ def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> Non
 
 def free_bytes(session: Session) -> list[int]:
     return [space_of(status).free or 0 for status in session.fresh(3).answers]
-
-
-def test_a_revision_is_known_as_far_back_as_it_was_watched() -> None:
-    history = with_revision(with_revision(with_revision((), 0.0, 5), 4.0, 7), 12.0, 9)
-    assert history == ((0.0, 5), (12.0, 9))
-    assert [revision_at(history, when) for when in (-1.0, 0.0, 11.9, 99.0)] == [None, 5, 5, 9]
-    assert with_revision(history, 30.0, 2) == ((30.0, 2),)
-
-
-def test_a_member_that_still_compacts_is_known_by_what_it_has_in_use() -> None:
-    """The others were asked, or are done: it would copy the history into a file that stays as large."""
-
-    def used(*megabytes: float | None) -> ClusterSnapshot:
-        sizes = [None if each is None else int(each * 1e6) for each in megabytes]
-        return snapshot([up(n, db_size=40_000_000, db_size_in_use=each) for n, each in enumerate(sizes, 1)])
-
-    assert still_compacts(used(2, 39, 2.1), 2) == (39_000_000, 2_000_000)
-    assert still_compacts(used(2, 39, 2.1), 3) is None
-    assert still_compacts(used(39, 39.5, 38), 2) is None
-    assert still_compacts(used(0.02, 0.9, 0.02), 2) is None
-    assert still_compacts(used(None, 39, None), 2) is None
-    assert still_compacts(used(2, None, 2), 2) is None
-    assert still_compacts(used(2, 39), 7) is None
-
-
-@settings(max_examples=100, deadline=None)
-@given(worlds())
-def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
-    """Every voter that answers once, no learner, and the leader only when it leads no more."""
-    options = {"min_free_percent": 0, "min_free_bytes": 0}
-    try:
-        plan = actions.plan_defrag(Request(world.snapshot, PlanningProvider(), options=options, plan_id="p"))
-    except EtcdtuiError:
-        return
-    assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
-    order = [step.args["member"] for step in plan.steps if step.verb == "member.defrag"]
-    voters = {r.member_id for r in world.snapshot.voters if r.reading.answered}
-    assert len(order) == len(set(order))
-    assert set(order) == voters
-    leader = world.snapshot.leader_id
-    for number, step in enumerate(plan.steps):
-        if step.args.get("member") != leader or leader is None:
-            continue
-        assert order[-1] == leader
-        before = plan.steps[number - 1]
-        others = [
-            r for r in world.snapshot.voters if is_healthy_voter(world.snapshot, r) and r.member_id != leader
-        ]
-        assert (before.verb == "leader.move" and before.args["target"] != leader) == bool(others)
 
 
 @pytest.mark.timeout(120)
@@ -283,34 +223,6 @@ def test_a_member_that_came_to_lead_gives_its_leadership_away_first(tmp_path: Pa
         done = session.execute(plan, progress=lambda report: told.append(report.text))
         assert done.outcome is Outcome.DONE, done.message
         assert any(f"{first} leads now: moving leadership to n" in text for text in told)
-
-
-def test_a_defragmentation_that_was_cut_off_is_carried_out_again() -> None:
-    """What a compaction freed shows only at the next write: its verification may hold without it."""
-    shot = simple(3, leader=1)
-    plan = actions.plan_defrag(
-        Request(
-            shot,
-            PlanningProvider(),
-            options={"min_free_percent": 0, "min_free_bytes": 0, "pause": 0.0},
-            plan_id="p",
-        )
-    )
-    verify = plan.steps[0].verify
-    assert verify is not None and run_check(verify, shot).done
-    states = (StepState(StepStatus.RUNNING), *[StepState()] * (len(plan.steps) - 1))
-    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
-    assert [s.verb for s in finish_plan(left, shot, "q").steps] == [s.verb for s in plan.steps]
-
-
-def test_the_leader_is_not_blocked_while_another_can_lead() -> None:
-    shot = simple(3, leader=1)
-    leads = evaluate(Check("defrag-target", {"member": 1}), shot)
-    assert leads.ok
-    assert "n1 is the leader: leadership is transferred to n2 first" in leads.reason
-    assert evaluate(Check("defrag-target", {"member": 2}), shot).ok
-    gone = evaluate(Check("defrag-target", {"member": 2}), simple(3, down=(2,)))
-    assert (gone.ok, gone.overridable) == (False, False)
 
 
 @pytest.mark.timeout(150)

@@ -1,0 +1,48 @@
+"""When a recovery is offered, and from which survivor."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.errors import UsageError
+from etcdtui.model.cluster import RunState
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.guards import evaluate
+from etcdtui.ops.engine.plan import Check
+from etcdtui.ops.recovery import actions
+from tests.ops.worlds import PlanningProvider, simple
+
+
+def test_when_a_quorum_counts_as_lost_for_good() -> None:
+    gone = Check("quorum-gone", {})
+    whole = evaluate(gone, simple(3))
+    assert (whole.ok, whole.overridable) == (False, False)
+    assert "the cluster has its quorum" in whole.reason
+    stopped = evaluate(gone, simple(3, down=(2, 3)))
+    assert (stopped.ok, stopped.overridable) == (False, True)
+    assert "starting n2, n3 may bring the quorum back" in stopped.reason
+    shot = simple(3, down=(2, 3))
+    lost = tuple(replace(n, run_state=RunState.UNKNOWN) if n.pid is None else n for n in shot.nodes)
+    away = {n.name: n for n in lost}
+    rows = tuple(replace(r, node=away[r.node.name]) if r.node else r for r in shot.rows)
+    assert evaluate(gone, replace(shot, rows=rows, nodes=lost)).ok
+    unknown = evaluate(gone, replace(shot, members_known=False))
+    assert (unknown.ok, unknown.overridable) == (False, True)
+
+
+def test_the_survivor_with_the_highest_raft_index_is_proposed() -> None:
+    shot = simple(5, down=(1, 2, 3))
+
+    rows = []
+    for row in shot.rows:
+        status = row.reading.status
+        if status is not None and row.name == "n5":
+            row = replace(row, reading=replace(row.reading, status=replace(status, raft_index=120)))
+        rows.append(row)
+    request = Request(replace(shot, rows=tuple(rows)), PlanningProvider())
+    assert actions.best(request) == "n5"
+    assert actions.survivors(request)[:2] == ("n5", "n4")
+    with pytest.raises(UsageError, match=r"no member answers.*choose the node to recover from: n1, n2"):
+        actions.plan_recover_quorum(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))

@@ -1,0 +1,92 @@
+"""Rolling restarts of real etcd under a writer."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.ops.engine.executors import EXECUTORS
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.runner import run
+from etcdtui.ops.rolling.actions import ROLLING_RESTART
+from etcdtui.providers.local.provider import LocalProvider
+from tests.ops.rolling.test_plans import verbs
+from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy, wait_until
+from tests.support.etcd import freeze
+from tests.support.patience import patience
+from tests.support.provider import DirectContext
+from tests.support.writer import ELECTIONS, Writer
+
+
+def context_of(provider: LocalProvider, tmp_path: Path) -> DirectContext:
+    context = DirectContext(provider, AuditLog(tmp_path / "audit.jsonl"))
+    context.fresh(5)
+    return context
+
+
+@pytest.mark.timeout(150)
+@pytest.mark.parametrize(("count", "version"), [(3, "3.4"), pytest.param(5, "3.5", marks=pytest.mark.long)])
+def test_a_real_cluster_is_restarted_under_a_writer(tmp_path: Path, count: int, version: str) -> None:
+    with demo(tmp_path / "c", count, version=version) as provider:
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        before = {n.name: n.pid for n in provider.nodes()}
+        with Writer(provider.seeds()) as writer:
+            plan = ROLLING_RESTART.plan(Request(context.fresh(5), provider, plan_id="p1"))
+            leader = context.snapshot().leader_id
+            result = run(plan, context)
+            assert result.outcome is Outcome.DONE, result.message
+            tally = writer.verify()
+        after = {n.name: n.pid for n in provider.nodes()}
+        assert all(after[name] not in (None, pid) for name, pid in before.items())
+        assert context.fresh(5).leader_id not in (None, leader)
+        again = EXECUTORS["leader.move"]({"from": leader, "target": plan.member_ids[0]}, context)
+        assert again.endswith("leads already")
+        assert tally.lost == ()
+        assert tally.acknowledged > 100 / patience(1)
+        assert tally.longest_gap < patience(ELECTIONS)
+        context.close()
+
+
+def test_the_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
+    # An etcd of 3.5.0 to 3.5.2 that is killed while it applies a write may come back without it (13766).
+    with demo(tmp_path, 1, "3.4") as provider:
+        wait_healthy(provider)
+        with Writer(provider.seeds()) as writer:
+            writer.wait_for(5)
+            provider.kill_node("n1")
+            assert not healthy(provider.seeds()[0])
+            # It rests between two writes.
+            wait_until(lambda: bool(writer.errors), "a write fails")
+            provider.start_node("n1")
+            writer.wait_for(5)
+            writer.stop()
+            etcdctl(provider, "del", "writer/00000003")
+            etcdctl(provider, "put", "writer/00000004", "something else")
+            acknowledged, lost, gap = writer.verify()
+        assert acknowledged >= 10
+        assert lost == (3, 4)
+        assert gap > 0.1
+
+
+@pytest.mark.timeout(90)
+def test_a_frozen_node_is_brought_back_first(tmp_path: Path) -> None:
+    with demo(tmp_path / "c", 3) as provider:
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        victim = next(r.node for r in context.fresh(5).rows if r.state != "leader")
+        assert victim is not None
+        found = provider._cluster.node(victim.name).process()
+        assert found is not None
+        freeze(found.pid)
+        context.read_timeout = 0.7
+        plan = ROLLING_RESTART.plan(Request(context.fresh(5), provider, plan_id="p2"))
+        assert verbs(plan)[:2] == [f"stop {victim.name}", f"start {victim.name}"]
+        short = replace(plan, steps=plan.steps[:2])
+        result = run(short, context)
+        assert result.outcome is Outcome.DONE, result.message
+        context.close()
