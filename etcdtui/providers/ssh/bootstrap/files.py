@@ -20,6 +20,7 @@ from etcdtui.providers.pki import Names, PkiStore
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
+from etcdtui.providers.ssh.host.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import link_of, target_of
 from etcdtui.providers.ssh.host.settings import UNITS
 
@@ -118,23 +119,7 @@ def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
     home = "false" if own.startswith(("/home/", "/root/", "/run/user/")) else "true"
     low = min(member.client_port, member.peer_port) < 1024
     capability = "CAP_NET_BIND_SERVICE" if low else ""
-    lines = [
-        "# Written by etcdtui.",
-        "[Unit]",
-        f"Description=etcd, member {member.name} of {cluster}",
-        "Documentation=https://etcd.io/docs/",
-        "Wants=network-online.target",
-        "After=network-online.target",
-        "",
-        "[Service]",
-        "# etcd says that it is ready once it has found a quorum, however long that takes.",
-        "Type=notify",
-        "TimeoutStartSec=0",
-        f"User={plan.run_as_user}",
-        f"ExecStart={' '.join(command_line(plan, member))}",
-        "Restart=on-failure",
-        "RestartSec=5s",
-        "LimitNOFILE=65536",
+    limits = [
         "OOMScoreAdjust=-500",
         "IOSchedulingClass=best-effort",
         "IOSchedulingPriority=0",
@@ -155,11 +140,13 @@ def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
         "RestrictRealtime=true",
         "LockPersonality=true",
         "SystemCallArchitectures=native",
-        "",
-        "[Install]",
-        "WantedBy=multi-user.target",
     ]
-    return "\n".join(lines) + "\n"
+    return UNIT.format(
+        description=f"etcd, member {member.name} of {cluster}",
+        user=f"User={plan.run_as_user}\n",
+        start=f"ExecStart={' '.join(command_line(plan, member))}",
+        limits="".join(f"{line}\n" for line in limits),
+    )
 
 
 def _writable(data_dir: str) -> str:

@@ -30,21 +30,24 @@ _NOT_TAKEN = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CL
 UNIT = """\
 # Written by etcdtui.
 [Unit]
-Description=etcd
+Description={description}
+Documentation=https://etcd.io/docs/
 Wants=network-online.target
 After=network-online.target
 
 [Service]
+# etcd says that it is ready once it has found a quorum, however long that takes.
 Type=notify
 TimeoutStartSec=0
 {user}{start}
 Restart=on-failure
 RestartSec=5s
 LimitNOFILE=65536
-
+{limits}
 [Install]
 WantedBy=multi-user.target
 """
+"""The unit of an added host, and of the members of a new cluster; `user` and `limits` are whole lines."""
 
 
 def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name: str) -> dict[str, str]:
@@ -82,7 +85,8 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
         path, text = pattern.drop_in_path, f"# Written by etcdtui.\n[Service]\nExecStart=\n{start}\n"
     else:
         user = f"User={pattern.user}\n" if re.fullmatch(r"[\w.-]+", pattern.user) else ""
-        path, text = f"{UNITS}/{posixpath.basename(pattern.unit)}", UNIT.format(user=user, start=start)
+        path = f"{UNITS}/{posixpath.basename(pattern.unit)}"
+        text = UNIT.format(description="etcd", user=user, start=start, limits="")
     return {**out, path: text}
 
 
