@@ -1,0 +1,45 @@
+"""The limits of tests grow with how late the machine is."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.support.patience import LATEST, WORK, Lateness
+
+CROWDED = """
+import os, subprocess, sys, time
+from tests.support.patience import patience
+
+os.getloadavg = lambda: (0, 0, 0)
+os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
+spin = f"import os\\nwhile os.getppid() == {os.getpid()}: pass"
+others = [subprocess.Popen([sys.executable, "-Sc", spin]) for _ in range(2)]
+while time.thread_time() < 0.6:
+    pass
+print(patience(10))
+"""
+
+
+@pytest.mark.skipif(not Path("/proc/self/schedstat").exists(), reason="this kernel counts no waiting")
+def test_a_shared_processor_is_noticed_whatever_the_load_average_says() -> None:
+    root = Path(__file__).parents[1]
+    assert float(subprocess.check_output([sys.executable, "-c", CROWDED], cwd=root)) > 15
+
+
+def test_only_the_latest_work_counts(tmp_path: Path) -> None:
+    counters = tmp_path / "schedstat"
+    lateness = Lateness(counters)
+
+    def after(ran: float, waited: float) -> float:
+        counters.write_text(f"{int(ran * WORK)} {int(waited * WORK)} 7\n")
+        return lateness.factor()
+
+    assert lateness.factor() == 1, "nothing is counted"
+    assert after(1, 3) == 4
+    assert after(1.5, 3) == 4, "too little work since"
+    assert after(2, 3) == 1
+    assert after(3, 1000) == LATEST
