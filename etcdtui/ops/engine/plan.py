@@ -2,6 +2,19 @@
 
 The pure ``plan_...`` functions make plans, the operator reviews them, `engine.guards` checks them again and
 `engine.runner` executes them.
+
+Stored plans and audit logs keep some words that the code and the documents no longer use:
+
+- ``found.*``, ``founds``, ``founded``: to create a cluster; ``found.look`` is a step that changes nothing, a
+  ``piece`` one of the provider's steps
+- ``data.shelve``, ``data.unshelve``: to archive a node's data for a restore or recovery, and to move it back;
+  a ``shelf`` is the ID of that archive
+- ``node.set-aside``: to archive the data of a node whose member is removed or replaced
+- ``node.discard``: to delete the data of a removed node
+- ``node.empty``: to replace the volumes of a pod; ``marks`` are their UIDs
+- ``node.renew``, ``renewed``: to restart a node with another release of etcd
+- ``node-retired``: decommissioned, so that the provider no longer lists the node
+- ``data.salvage``: to save the database of a stopped node as a snapshot
 """
 
 from __future__ import annotations
