@@ -18,6 +18,8 @@ from etcdtui.cli.etcdctl.recognizing import command_first
 from etcdtui.cli.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
 from etcdtui.etcd.rpc import dial
+from etcdtui.model import fleet
+from etcdtui.model.cluster import GLYPHS, RunState
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.endpoints import target
 from etcdtui.ui.keymap import KEYS
@@ -231,6 +233,13 @@ def test_every_key_is_documented() -> None:
     for action in ACTIONS:
         cell = f"| `{action.key}` |" if action.key else "| |"
         assert any(row.startswith(cell) and f"`action.{action.id}`" in row for row in rows), action.id
+
+
+def test_every_state_is_in_the_legend() -> None:
+    text = (ROOT / "docs/screen.md").read_text()
+    shown = [f"{sign} {state}" for state, sign in GLYPHS.items()]
+    shown += [f"{sign} {condition}" for condition, (sign, _) in fleet.GLYPHS.items()]
+    assert not [word for word in (*shown, *RunState) if f"| `{word}` |" not in text]
 
 
 def test_every_setting_is_documented() -> None:
