@@ -40,6 +40,7 @@ from etcdtui.model.cluster import (
 )
 from etcdtui.model.topology import join_rows
 from etcdtui.providers.base import HasNodes, Inspected, Placed, Provider, Watching
+from etcdtui.runtime.lateness import Lateness, processor_wait
 from etcdtui.runtime.readings import (
     Known,
     alarms_in,
@@ -68,8 +69,6 @@ GRACE = 0.3
 """Seconds a tick waits for slower endpoints, as over SSH, unless something has changed."""
 DEADLINES_PER_READING = 4
 """Deadlines that a reading may last, a lost route included, before its endpoint counts as unknown."""
-LATE = 0.25
-"""Share of a deadline by which this process may itself be late before its silence proves anything."""
 TOO_BUSY = "this machine is too busy to read it in time"
 _NEVER, _FOREVER = float("-inf"), float("inf")
 _T = TypeVar("_T")
@@ -114,8 +113,7 @@ class Poller:
         """Does what is due."""
         self._turn_at = _FOREVER
         """When the next turn is to begin."""
-        self._late_at = _NEVER
-        """When a turn last began too late."""
+        self._lateness = Lateness()
         self._tick_began = _NEVER
         self._publish_at: float | None = None
         self._unsettled_since: float | None = None
@@ -224,7 +222,7 @@ class Poller:
             with self._cv:
                 now = time.monotonic()
                 if now >= self._turn_at:
-                    self._note_lateness(self._turn_at)
+                    self._lateness.note_turn(self._turn_at, self.timeout)
                     self._turn_at = _FOREVER
                 if now >= self._next_tick:
                     self._tick(now)
@@ -243,16 +241,6 @@ class Poller:
         if when < self._turn_at and not self._closed:
             self._turn_at = when
             SHARED.run_at(when, partial(self._turns.wake, again=True))
-
-    def _note_lateness(self, due: float) -> None:
-        """Remember that there was no processor for this turn, and so probably for no other work either."""
-        woken = time.monotonic()
-        if woken - due > LATE * self.timeout:
-            self._late_at = woken
-
-    def _own_fault(self, error: EtcdtuiError) -> bool:
-        """Return whether a member seems silent because this machine is too busy to hear it."""
-        return isinstance(error, DeadlineExceeded) and time.monotonic() - self._late_at < 2 * self.timeout
 
     def _hanging(self, since: float) -> set[str]:
         """Return the workers whose reading began before that and has not ended: their results are old."""
@@ -361,10 +349,11 @@ class Poller:
 
     def _reader(self, url: str) -> Callable[[], None]:
         def read() -> None:
-            began = time.monotonic()
+            began, waited = time.monotonic(), processor_wait()
             try:
                 status = self._call(url, "status", lambda api: api.status(self.timeout))
             except EtcdtuiError as error:
+                self._lateness.note_reading(processor_wait() - waited, self.timeout)
                 self._store_error(url, error)
                 if isinstance(error, NotPermitted):
                     self._refresh_members(None)
@@ -403,7 +392,7 @@ class Poller:
         return lambda text: self._store_error(url, ProviderError(text))
 
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
-        if self._own_fault(error):
+        if isinstance(error, DeadlineExceeded) and self._lateness.excuses(self.timeout):
             # Unknown, not down: healthy clusters would lose their quorum on a busy jump host.
             error = NotYet(TOO_BUSY)
         self._store(url, lambda old: lost(old, error, time.monotonic()))

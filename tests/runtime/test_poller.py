@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
+import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
+from typing import NoReturn, cast
 
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, Unreachable
+from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterSnapshot, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import TOO_BUSY, Poller
+from etcdtui.runtime.worker import spawn
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled, state_of
 from tests.support.etcd import EtcdCluster, joining, running
@@ -117,11 +124,37 @@ def test_a_member_is_not_down_because_this_machine_is_too_busy() -> None:
         return found.state, found.reason
 
     assert reading(silent) == (State.DOWN, "no answer")
-    with poller._cv:
-        poller._note_lateness(time.monotonic() - poller.timeout)
+    poller._lateness.note_turn(time.monotonic() - poller.timeout, poller.timeout)
     assert reading(silent) == (State.UNKNOWN, TOO_BUSY)
     # A refusal proves that it is down, however busy we are.
     assert reading(Unreachable("refused")) == (State.DOWN, "refused")
+
+
+@pytest.mark.skipif(not Path("/proc/thread-self/schedstat").exists(), reason="this kernel counts no waiting")
+def test_a_member_is_not_down_because_its_reading_had_to_share_a_processor() -> None:
+    """No turn is late then: the deadline goes by in many short waits, as in a handshake on a busy machine."""
+    provider = EndpointsProvider("test", ["127.0.0.1:1"])
+    poller = Poller(provider, lambda _: None, timeout=0.2)
+    (url,) = provider.seeds()
+    spin = f"import os\nwhile os.getppid() == {os.getpid()}: pass"
+
+    def handshake(_timeout: float) -> NoReturn:
+        done = time.thread_time() + 0.3
+        while time.thread_time() < done:
+            pass
+        raise DeadlineExceeded("no answer")
+
+    def read() -> None:
+        # Of this thread alone, and of what it starts.
+        os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
+        with subprocess.Popen([sys.executable, "-Sc", spin]) as other:
+            poller._reader(url)()
+            other.kill()
+
+    poller._apis[url] = cast("EtcdReader", SimpleNamespace(status=handshake))
+    spawn(read, "test").join()
+    found = poller._known.readings[url]
+    assert (found.state, found.reason) == (State.UNKNOWN, TOO_BUSY)
 
 
 def test_a_call_that_hangs_delays_no_other(cluster: EtcdCluster) -> None:
