@@ -6,6 +6,7 @@ import threading
 import time
 
 from etcdtui.shared_threads import AT_ONCE, SharedThreads
+from tests.support.patience import patience
 
 
 def test_work_that_waits_holds_up_no_other() -> None:
@@ -13,7 +14,7 @@ def test_work_that_waits_holds_up_no_other() -> None:
     for _ in range(3 * AT_ONCE):
         shared.run(release.wait)
     shared.run(done.set)
-    assert done.wait(20), "it waits for those that wait"
+    assert done.wait(patience(20)), "it waits for those that wait"
     release.set()
 
 
@@ -27,7 +28,7 @@ def test_quick_work_shares_few_threads() -> None:
     for _ in range(500):
         shared.run(work)
     for _ in range(500):
-        assert left.acquire(timeout=20)
+        assert left.acquire(timeout=patience(20))
     assert len(threads) <= AT_ONCE
 
 
@@ -41,7 +42,7 @@ def test_what_is_due_first_runs_first_and_never_early() -> None:
 
     shared.run_at(began + 0.3, last)
     shared.run_at(began + 0.1, lambda: ran.append(time.monotonic() - began))
-    assert done.wait(20)
+    assert done.wait(patience(20))
     assert ran[0] >= 0.1 and ran[1] >= 0.3
 
 
@@ -52,8 +53,8 @@ def test_work_that_fails_costs_no_thread() -> None:
         for _ in range(AT_ONCE + 1):
             shared.run(lambda: 1 // 0)
         shared.run(done.set)
-        assert done.wait(20)
+        assert done.wait(patience(20))
         for _ in range(AT_ONCE + 1):
-            assert failed.acquire(timeout=20)
+            assert failed.acquire(timeout=patience(20))
     finally:
         threading.excepthook = hook

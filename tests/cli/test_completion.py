@@ -119,7 +119,7 @@ def in_zsh(program: str, environ: dict[str, str]) -> str:
     while b"prod" not in shown and time.monotonic() < deadline:
         shown += os.read(terminal, 4096)
     os.close(terminal)
-    process.wait(20)
+    process.wait(patience(20))
     return shown.decode(errors="replace")
 
 

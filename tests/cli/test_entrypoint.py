@@ -96,7 +96,7 @@ def test_interrupting_is_130(tmp_path: Path, cli: Cli) -> None:
         try:
             wait_connected(process.pid, int(cluster.urls[0].rsplit(":", 1)[1]))
             process.send_signal(signal.SIGINT)
-            _, err = process.communicate(timeout=30)
+            _, err = process.communicate(timeout=patience(30))
         finally:
             process.kill()
             cluster.procs[0].thaw()
@@ -136,7 +136,7 @@ def test_a_question_is_asked_and_no_is_an_answer(demo: Cli) -> None:
     while b"[y/N]" not in seen:
         seen += os.read(master, 4096)
     os.write(master, b"\n")
-    assert process.wait(30) == 2
+    assert process.wait(patience(30)) == 2
     os.close(master)
     assert demo("status", "demo").returncode == 0
 

@@ -71,7 +71,7 @@ class Console:
     def ended(self) -> int:
         """Its exit code, once it has ended and all that it wrote was read."""
         code = self.process.wait(patience(30))
-        self._reader.join(10)
+        self._reader.join(patience(10))
         return code
 
     def hang_up(self) -> None:
@@ -82,7 +82,7 @@ class Console:
     def close(self) -> None:
         if self.process.poll() is None:
             self.process.kill()
-            self.process.wait(10)
+            self.process.wait(patience(10))
         self.cli("demo", "--stop")
 
 

@@ -48,7 +48,7 @@ def kill_when(cli: Cli, test: Callable[[list[str]], bool], *args: str) -> None:
                 time.sleep(0.002)
         finally:
             process.send_signal(signal.SIGKILL)
-            process.wait(10)
+            process.wait(patience(10))
         if _met(cli, test):
             return
         for left in json.loads(cli("plans", "demo", "-o", "json").stdout):

@@ -254,7 +254,7 @@ def test_closing_waits_for_no_callback(tmp_path: Path) -> None:
             assert bell.rung.wait(patience(10))
             closing = threading.Thread(target=etcd.close, daemon=True)
             closing.start()
-            closing.join(10)
+            closing.join(patience(10))
             assert not closing.is_alive()
 
 

@@ -42,7 +42,7 @@ def test_only_directories_of_ended_consoles_are_deleted(place: Path) -> None:
         ours = make_directory()
         assert theirs.exists()
         other.kill()
-        other.wait(10)
+        other.wait(patience(10))
         assert make_directory() != ours
         assert ours.exists()
         assert not theirs.exists()

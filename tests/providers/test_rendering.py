@@ -36,7 +36,7 @@ def running() -> Iterator[list[subprocess.Popen[bytes]]]:
     yield processes
     for process in processes:
         process.kill()
-        process.wait(10)
+        process.wait(patience(10))
 
 
 @pytest.mark.parametrize(

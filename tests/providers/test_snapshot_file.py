@@ -14,6 +14,7 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.snapshot_file import SnapshotFile
 from tests.support.etcd import running
+from tests.support.patience import patience
 
 PREFIXES = (b"", b"/a/", b"/a/1", b"\xff", b"/none/")
 
@@ -60,7 +61,7 @@ def test_keys_at_every_revision_are_those_of_etcd(tmp_path: Path) -> None:
         api.close()
         cluster.procs[0].signal(15)
         assert cluster.procs[0].process is not None
-        cluster.procs[0].process.wait(30)
+        cluster.procs[0].process.wait(patience(30))
         stopped = SnapshotFile(directory)
         assert list(stopped.keys(b"")) == list(expected)
         stopped.close()

@@ -82,9 +82,9 @@ def test_one_of_two_recorders_saves_and_a_console_knows(start: Any, saved: Path,
     whole = saved.read_bytes()
     recorders, console = [Watched(whole), Watched(whole)], Watched(whole)
     lines = [start(each, tmp_path / "kept") for each in recorders]
-    assert all(each.known.wait(20) for each in recorders)
+    assert all(each.known.wait(patience(20)) for each in recorders)
     start(console, tmp_path / "kept", saves=False)
-    assert console.known.wait(20)
+    assert console.known.wait(patience(20))
     assert len(Kept.at(str(tmp_path / "kept")).listed().saved) == 1
     assert [line.startswith("snapshot saved: ") for line in (*lines[0], *lines[1])] == [True]
     state = console.state[0]
@@ -106,7 +106,7 @@ def test_what_was_missed_is_caught_up_whatever_the_clock_says(
             record.write_text(json.dumps({**json.loads(record.read_text()), "time": time.time() - age}))
         watched = Watched(saved.read_bytes())
         start(watched, tmp_path)
-        assert watched.known.wait(20)
+        assert watched.known.wait(patience(20))
         return len(Kept.at(str(tmp_path)).listed().saved)
 
     assert saved_after() == 1
@@ -120,7 +120,7 @@ def test_how_the_last_one_went_is_known(start: Any, saved: Path, tmp_path: Path)
     (tmp_path / "file").write_text("in the way")
     watched = Watched(saved.read_bytes())
     lines = start(watched, tmp_path / "file")
-    assert watched.known.wait(20)
+    assert watched.known.wait(patience(20))
     assert lines[0].startswith(f"no snapshot was saved: {tmp_path}/file: ")
     state = last_state("prod", HOUR)
     assert state is not None and state.saved_at is None
@@ -131,7 +131,7 @@ def test_how_the_last_one_went_is_known(start: Any, saved: Path, tmp_path: Path)
 def test_without_a_quorum_nothing_replaces_a_good_one(start: Any, saved: Path, tmp_path: Path) -> None:
     watched = Watched(saved.read_bytes(), snapshot([up(1), down(2), down(3)]))
     lines = start(watched, tmp_path / "kept")
-    assert watched.known.wait(20)
+    assert watched.known.wait(patience(20))
     assert "quorum lost" in lines[0]
     assert not Kept.at(str(tmp_path / "kept")).listed().saved
 

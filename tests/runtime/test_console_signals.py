@@ -6,6 +6,8 @@ import signal
 import subprocess
 import sys
 
+from tests.support.patience import patience
+
 PROGRAM = """
 import time
 from etcdtui.runtime.console_signals import at_last, handle_signals, on_request
@@ -26,7 +28,7 @@ def test_what_was_given_is_called_in_the_place_of_the_main_thread() -> None:
         assert process.stdout.readline() == "running\n"
         process.send_signal(signal.SIGTERM)
         try:
-            assert process.wait(30) == 128 + signal.SIGTERM
+            assert process.wait(patience(30)) == 128 + signal.SIGTERM
         finally:
             process.kill()
         assert process.stdout.read() == "released\n"

@@ -26,6 +26,7 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
 from tests.support.etcd import make_cluster, running
+from tests.support.patience import patience
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT
 from tests.support.tools import GUARDED, etcd
@@ -145,7 +146,7 @@ def test_an_election_is_neither_a_lost_leader_nor_a_lost_quorum(
             leader.signal(signal.SIGTERM)
             watch.until(another_leads(leader.name), since=began)
             assert leader.process is not None
-            leader.process.wait(30)
+            leader.process.wait(patience(30))
             leader.start()
             cluster.wait_healthy()
             watch.until(settled(3), since=time.monotonic())

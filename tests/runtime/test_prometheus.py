@@ -20,6 +20,7 @@ from etcdtui.runtime.prometheus import Prometheus
 from tests.providers.local.support import wait_until
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import EtcdCluster, free_ports, running
+from tests.support.patience import patience
 from tests.support.tools import missing
 from tests.support.writer import Writer
 
@@ -42,7 +43,7 @@ def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
         yield f"http://127.0.0.1:{port}"
     finally:
         process.kill()
-        process.wait(10)
+        process.wait(patience(10))
 
 
 def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:

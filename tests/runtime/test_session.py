@@ -27,6 +27,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
+from tests.support.patience import patience
 from tests.support.tools import etcd
 
 QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
@@ -263,7 +264,7 @@ def watched(url: str) -> Iterator[None]:
         yield
     finally:
         watcher.kill()
-        watcher.wait(10)
+        watcher.wait(patience(10))
 
 
 def test_plans_that_cannot_be_read_are_told_and_hold_up_nothing(

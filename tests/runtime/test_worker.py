@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.runtime.worker import Worker
 from tests.providers.local.support import wait_until
+from tests.support.patience import patience
 
 
 @pytest.fixture(autouse=True)
@@ -28,7 +29,7 @@ def test_no_wake_is_lost() -> None:
     worker = Worker(lambda: None, pytest.fail, done=lambda _: done.release())
     for number in range(5000):
         worker.wake(again=True)
-        assert done.acquire(timeout=20), f"wake {number} was lost"
+        assert done.acquire(timeout=patience(20)), f"wake {number} was lost"
     worker.close()
 
 

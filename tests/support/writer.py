@@ -110,7 +110,7 @@ class Writer:
         """End; may be called again."""
         self._stop.set()
         if self._thread.ident is not None:
-            self._thread.join(10)
+            self._thread.join(patience(10))
         for api in self._apis.values():
             api.close()
         self._apis.clear()

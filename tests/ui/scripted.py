@@ -35,6 +35,7 @@ from etcdtui.providers.base import Logged
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
+from tests.support.patience import patience
 
 CLUSTER = 0xCDF818194E3A8C32
 IDS = (0x8211F1D0F64F3269, 0x91BC3C398FB3C146, 0xFD422379FDA50E48, 0xA8266ECF031671F3, 0x6E3BD23AE5F1EAE0)
@@ -315,7 +316,7 @@ class ScriptedSession(Session):
         self.health_runs += 1
         for row in self._latest.rows[:1]:
             told(EndpointHealth(row.endpoint, row.name, True, 0.0042))
-        self.health_gate.wait(10)
+        self.health_gate.wait(patience(60))
         if self.report is not None:
             return self.report
         items = tuple(
@@ -389,7 +390,7 @@ class ScriptedSession(Session):
         for n, step in enumerate(plan.steps):
             if progress:
                 progress(Progress(n, len(plan.steps), StepPhase.RUN, step.call))
-            self.run_gate.wait(10)
+            self.run_gate.wait(patience(60))
             if cancel is not None and cancel.is_set() and not self.ignores_cancel:
                 return Result(plan, Outcome.CANCELLED, "stopped before the second step", n)
         self.note(Severity.OK, f"{plan.title}: {self.outcome.value}")

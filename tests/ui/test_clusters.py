@@ -17,6 +17,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ConsolePrompter
 from tests.support.etcd import EtcdCluster, running
+from tests.support.patience import patience
 from tests.ui.pilot import screen_text, shows, until
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
@@ -84,7 +85,7 @@ async def test_whoever_goes_back_while_a_cluster_opens_is_not_taken_there(
     reached, opened, open_now = threading.Event(), list[str](), fleet.open
 
     def slowly(name: str) -> Session:
-        assert name != "shop" or reached.wait(30)
+        assert name != "shop" or reached.wait(patience(30))
         session = open_now(name)
         opened.append(name)
         return session

@@ -14,6 +14,7 @@ from etcdtui.errors import ConfigError, UsageError
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, keymap_problems, shown
 from etcdtui.ui.themes import available_themes, find_theme, load
+from tests.support.patience import patience
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ACTIONS, ScriptedSession, healthy
 
@@ -51,7 +52,7 @@ def test_the_keymap_and_the_theme_list_need_no_textual() -> None:
         "import sys, etcdtui.ui.keymap, etcdtui.ui.themes as t; t.available_themes();"
         "assert not {'textual', 'rich'} & set(sys.modules)"
     )
-    subprocess.run([sys.executable, "-c", code], check=True, timeout=30)
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=patience(30))
 
 
 def test_the_shipped_themes_are_fine() -> None:

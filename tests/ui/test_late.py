@@ -20,6 +20,7 @@ from etcdtui.ui.screens import action, audit, charts, columns, commands, help, m
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Timeline
+from tests.support.patience import patience
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
 
@@ -112,7 +113,7 @@ async def test_a_panel_closed_before_its_result(key: str, monkeypatch: pytest.Mo
     session, gate = ScriptedSession(healthy()), threading.Event()
 
     def slow(_: object) -> Iterator[dict[str, Any]]:
-        gate.wait(10)
+        gate.wait(patience(60))
         return iter([{"time": "1"}])
 
     monkeypatch.setattr("tests.ui.scripted.ScriptedAudit.read", slow)

@@ -12,6 +12,7 @@ from functools import partialmethod
 import pytest
 
 from etcdtui.ui.app import EtcdtuiApp, run_console
+from tests.support.patience import patience
 from tests.ui.scripted import ScriptedSession, healthy
 
 PROGRAM = """
@@ -60,14 +61,14 @@ def test_a_terminal_that_hangs_up_holds_nobody(driver: str) -> None:
             told += os.read(master, 65536)
         os.close(master)
         if driver == "robust_driver":
-            assert process.wait(40) == 7
+            assert process.wait(patience(40)) == 7
         else:
             # What this is for: once Textual ends by itself here, the driver may go.
             with pytest.raises(subprocess.TimeoutExpired):
                 process.wait(3)
     finally:
         process.kill()
-        process.wait(10)
+        process.wait(patience(10))
 
 
 def test_a_crash_leaves_no_values_on_the_terminal(

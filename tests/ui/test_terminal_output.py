@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from tests.support.patience import patience
 from tests.ui.terminal import Terminal
 
 Opener = Callable[..., Terminal]
@@ -84,7 +85,7 @@ def test_a_terminal_that_takes_no_output_keeps_nobody_from_ending(
         terminal.process.send_signal(signal.SIGTERM)
     else:
         terminal.keys("q")
-    terminal.process.wait(30)
+    terminal.process.wait(patience(30))
     terminal.pump(1)
     assert b"\x1b[?1049l" in terminal.output[-200:]
 

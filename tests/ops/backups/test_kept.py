@@ -22,6 +22,7 @@ from tests.cli.command import Cli
 from tests.cli.conftest import cli
 from tests.ops.backups.conftest import SavedMember, save
 from tests.support.object_storage import BUCKET, SECRET, ObjectStorage
+from tests.support.patience import patience
 
 __all__ = ["cli"]
 
@@ -115,14 +116,14 @@ def test_two_that_save_at_the_same_time_lose_nothing(kept: Kept, member: SavedMe
 
     class Slow(SavedMember):
         def snapshot(self, timeout: float) -> Iterator[bytes]:
-            both.wait(20)
+            both.wait(patience(20))
             yield from super().snapshot(timeout)
 
     done: list[str] = []
 
     def job() -> None:
         name, _ = save(kept, Slow(member.whole))
-        both.wait(20)
+        both.wait(patience(20))
         kept.prune(name, "c1", 1, 0, 0)
         done.append(name)
 
@@ -130,7 +131,7 @@ def test_two_that_save_at_the_same_time_lose_nothing(kept: Kept, member: SavedMe
     for each in jobs:
         each.start()
     for each in jobs:
-        each.join(40)
+        each.join(patience(40))
     assert sorted(names(kept)) == sorted(done) and len(done) == 2
 
 

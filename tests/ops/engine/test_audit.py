@@ -18,6 +18,7 @@ import pytest
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterSnapshot, Member
 from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
+from tests.support.patience import patience
 from tests.support.tools import missing
 
 
@@ -112,7 +113,7 @@ def test_many_writers_never_mix_their_lines(tmp_path: Path) -> None:
         thread.start()
     for thread in threads:
         thread.join()
-    assert [p.wait(30) for p in procs] == [0, 0, 0]
+    assert [p.wait(patience(30)) for p in procs] == [0, 0, 0]
     lines = [json.loads(line) for line in path.read_bytes().splitlines()]
     assert len(lines) == 150
     for name in {line["who"] for line in lines}:

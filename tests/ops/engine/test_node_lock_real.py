@@ -18,6 +18,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.etcd import etcdctl
+from tests.support.patience import patience
 
 HOLDER = """
 import sys, time
@@ -52,7 +53,7 @@ def test_without_a_quorum_the_nodes_are_locked_until_their_console_is_gone(tmp_p
             assert not refused.overridable
         finally:
             other.kill()
-            other.wait(10)
+            other.wait(patience(10))
         done(session.execute(plan))
         notes = [line["result"] for line in session.audit.read() if line["phase"] == "lock"]
         assert any("the nodes are locked until the plan ends; no endpoint answers" in each for each in notes)

@@ -18,6 +18,7 @@ import pytest
 from etcdtui.ops.maintenance import snapshots
 from etcdtui.ops.maintenance.retention import prune
 from etcdtui.ops.maintenance.snapshots import Origin, SnapshotError, origin_of, snapshot_status
+from tests.support.patience import patience
 
 DAY = 86_400.0
 NOW = 1_790_000_000.0
@@ -210,7 +211,7 @@ def test_several_may_write_the_same_file(saved: Path, tmp_path: Path) -> None:
 
     def chunks() -> Iterator[bytes]:
         yield whole[:5000]
-        both.wait(20)
+        both.wait(patience(20))
         yield whole[5000:]
 
     writers = [
@@ -220,7 +221,7 @@ def test_several_may_write_the_same_file(saved: Path, tmp_path: Path) -> None:
     for writer in writers:
         writer.start()
     for writer in writers:
-        writer.join(30)
+        writer.join(patience(30))
     assert file.read_bytes() == whole
     assert [each.name for each in tmp_path.iterdir()] == ["daily.db"]
 

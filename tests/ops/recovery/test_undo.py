@@ -24,6 +24,7 @@ from tests.ops.engine.test_resume_steps import left
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
 from tests.providers.local.support import wait_until
+from tests.support.patience import patience
 
 UP, DOWN = seen(3), seen(3, down=(1, 2, 3))
 NOW = max(status.revision for status in UP.answers)
@@ -189,7 +190,7 @@ def test_a_member_that_says_nothing_is_not_waited_for(monkeypatch: pytest.Monkey
         ended = threading.Event()
 
         def __iter__(self) -> Iterator[KeyEvents]:
-            assert self.ended.wait(30)
+            assert self.ended.wait(patience(30))
             return iter(())
 
         def close(self) -> None:

@@ -18,6 +18,7 @@ from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.patience import patiently
+from tests.support.patience import patience
 
 
 class Forgetful(BaseHTTPRequestHandler):
@@ -73,7 +74,7 @@ class Slow(BaseHTTPRequestHandler):
     told: ClassVar[threading.Event]
 
     def do_GET(self) -> None:
-        self.told.wait(60)
+        self.told.wait(patience(60))
         self.send_response(200)
         self.send_header("Content-Length", "2")
         self.end_headers()

@@ -17,6 +17,7 @@ from etcdtui.providers.kube.statefulset.resources import OF_SET
 from etcdtui.providers.kube.statefulset.selectors import matches
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from tests.support.kube import MANIFESTS
+from tests.support.patience import patience
 
 FILE = "name: etcd-1\ndata-dir: /var/lib/etcd/data\n"
 
@@ -104,7 +105,7 @@ def test_a_helper_that_cannot_come_up_says_why() -> None:
 
 def sh(script: str, *words: str | Path) -> tuple[int, str]:
     argv = ["sh", "-c", script, "sh", *map(str, words)]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=20)
+    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=patience(20))
     return done.returncode, done.stdout
 
 

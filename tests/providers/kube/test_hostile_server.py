@@ -21,6 +21,7 @@ from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.kube.statefulset.reader import PodWatch
 from tests.support.https import serving
+from tests.support.patience import patience
 from tests.support.pki import make_pki
 
 
@@ -62,7 +63,7 @@ def server(root: Path) -> Iterator[Server]:
             state.tokens.append(token)
             if token != state.good:
                 with contextlib.suppress(threading.BrokenBarrierError):
-                    state.together.wait(20)
+                    state.together.wait(patience(20))
             status = 307 if state.redirects_to else 200 if token == state.good else 401
             self.send_response(status)
             if state.redirects_to:
@@ -129,7 +130,7 @@ def test_a_silent_answer_is_let_go_at_once(tmp_path: Path) -> None:
     unwanted = threading.Event()
     with server(tmp_path / "pki") as asked:
         api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
-        asked.body, asked.pause = b" ", 60
+        asked.body, asked.pause = b" ", 3000
         reader = threading.Thread(
             target=lambda: list(api.lines("/log", None, 3600, unwanted.is_set)), daemon=True
         )
@@ -137,7 +138,7 @@ def test_a_silent_answer_is_let_go_at_once(tmp_path: Path) -> None:
         reader.join(1)
         assert reader.is_alive()
         unwanted.set()
-        reader.join(30)
+        reader.join(patience(30))
         assert not reader.is_alive()
         asked.body = b"{}"
 

@@ -13,6 +13,7 @@ from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
+from tests.support.patience import patience
 
 
 class Silent:
@@ -70,6 +71,6 @@ def test_a_connection_made_beforehand_ends_when_nobody_uses_it(
     forward = PortForward(None, "/api/v1/namespaces/x/pods/etcd-0", 2379, tmp_path / "0.sock")  # type: ignore[arg-type]
     try:
         forward.prepare()
-        assert ended.wait(10)
+        assert ended.wait(patience(10))
     finally:
         forward.close()

@@ -18,6 +18,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.providers.local import download
 from etcdtui.providers.local.binaries import find_etcd
+from tests.support.patience import patience
 from tests.support.tools import etcd, release
 
 NAME = f"etcd-v{download.RELEASE}-linux-amd64"
@@ -40,7 +41,7 @@ def serving(body: bytes, hang: threading.Event | None = None) -> Iterator[str]:
             if found:
                 self.wfile.write(body[: len(body) // 2])
                 if hang is not None:
-                    hang.wait(30)
+                    hang.wait(patience(30))
                 self.wfile.write(body[len(body) // 2 :])
 
         def log_message(self, *_: object) -> None:

@@ -34,6 +34,7 @@ from tests.providers.local.support import (
     wait_healthy,
     wait_until,
 )
+from tests.support.patience import patience
 from tests.support.tools import OLD_TOO, etcd, release
 
 ENDS = 30.0
@@ -163,7 +164,7 @@ def test_concurrent_opens_by_processes_start_each_node_once(tmp_path: Path) -> N
         "open_demo(pathlib.Path(sys.argv[1]))"
     )
     openers = [subprocess.Popen([sys.executable, "-c", script, str(tmp_path)]) for _ in range(3)]
-    assert [opener.wait(30) for opener in openers] == [0, 0, 0]
+    assert [opener.wait(patience(30)) for opener in openers] == [0, 0, 0]
     try:
         assert len(left_over(tmp_path)) == 3
     finally:
@@ -198,7 +199,7 @@ def test_recycled_pid_is_not_taken_for_ours(tmp_path: Path) -> None:
 def test_a_child_that_ended_does_not_speak_for_a_later_process_of_its_pid(tmp_path: Path) -> None:
     """An etcd started by another console may get that pid: it must not count as ended."""
     child, created = local_node.spawn(["false"], tmp_path / "n1.log", tmp_path / "n1")
-    child.wait(10)
+    child.wait(patience(10))
     assert local_node.exit_code(local_node.Run(child.pid, created, "3.5.1", 0)) == 1
     assert local_node.exit_code(local_node.Run(child.pid, created + 60, "3.5.1", 0)) is None
 
@@ -437,5 +438,5 @@ def test_log_is_read_and_followed(tmp_path: Path) -> None:
 
         wait_until(wrote_and_seen, "following")
         provider.stop_node("n1", 10)
-        reader.join(20)
+        reader.join(patience(20))
         assert enough.is_set()

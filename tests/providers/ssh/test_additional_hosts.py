@@ -21,6 +21,7 @@ from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import ADDRESSES, VERSION, Stage, run_to_its_end
 from tests.support.consoles import cut_off, do, done, ready
 from tests.support.etcd import free_ports
+from tests.support.patience import patience
 from tests.support.tools import etcd as etcd_binary
 
 
@@ -51,7 +52,7 @@ def grown(stage: Stage, session: Session) -> Iterator[MemberPlan]:
         yield later
     finally:
         process.kill()
-        process.wait(10)
+        process.wait(patience(10))
 
 
 def seen(session: Session, answering: int = 4) -> None:

@@ -55,7 +55,7 @@ class World:
         before, quiet = self._logged(), subprocess.DEVNULL
         argv = ["ssh", "-F", str(config), host, "true"]
         process = subprocess.Popen(argv, stdin=quiet, stdout=quiet, stderr=quiet, start_new_session=True)
-        code = process.wait(60)
+        code = process.wait(patience(60))
         with contextlib.suppress(ProcessLookupError):
             # A ProxyCommand may outlive it.
             os.killpg(process.pid, signal.SIGTERM)
@@ -109,7 +109,7 @@ def agent_with(folder: Path) -> Iterator[Path]:
         yield sock
     finally:
         process.terminate()
-        process.wait(10)
+        process.wait(patience(10))
 
 
 @pytest.fixture(scope="module")

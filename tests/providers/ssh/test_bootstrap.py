@@ -54,6 +54,7 @@ from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import VERSION, Stage, run_to_its_end
 from tests.support.consoles import bring_up, ready
 from tests.support.etcd import running
+from tests.support.patience import patience
 from tests.support.pki import make_pki
 from tests.support.tools import etcd as etcd_binary
 
@@ -184,7 +185,7 @@ def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) 
     session = stage.session(stage.boot)
     result = bring_up(session)
     session.close()
-    thread.join(10)
+    thread.join(patience(10))
     assert cut.exists()
     assert result.outcome is Outcome.FAILED
     assert "n2: the configuration file was not written by etcdtui" in result.message

@@ -113,4 +113,4 @@ def test_etcd_takes_texts_that_look_like_numbers_for_texts(tmp_path: Path, chang
             time.sleep(0.05)
     finally:
         process.kill()
-        process.wait(10)
+        process.wait(patience(10))
