@@ -15,6 +15,7 @@ import contextlib
 import errno
 import os
 import signal
+import sys
 import termios
 from collections.abc import Callable
 from queue import Empty
@@ -104,8 +105,10 @@ class Terminal(LinuxDriver):
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
         app = self._app
+        # Textual draws on stderr, which may be a file: keys would then work behind an empty screen.
+        screen: Any = self._file if self._file.isatty() else sys.__stdout__
         # While it was behind, updates of any part of the screen may have been dropped.
-        self._output = TerminalOutput(self._file, lambda: app.call_later(self.draw_again))
+        self._output = TerminalOutput(screen, lambda: app.call_later(self.draw_again))
         self._file: Any = self._output
         self._frame = Frame()
         # Without a handler, the signal would not interrupt a write.

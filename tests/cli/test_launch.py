@@ -13,11 +13,13 @@ import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import IO
 
 import psutil
 import pytest
 
 from tests.cli.command import Cli
+from tests.providers.local.support import wait_until
 from tests.support.patience import patience
 from tests.support.tools import etcd
 
@@ -25,14 +27,14 @@ from tests.support.tools import etcd
 class Console:
     """``etcdtui demo`` on a pty whose output is read and thrown away."""
 
-    def __init__(self, cli: Cli, *args: str) -> None:
+    def __init__(self, cli: Cli, *args: str, stderr: IO[bytes] | None = None) -> None:
         self.cli = cli
         self.master, slave = pty.openpty()
         path = f"{etcd().parent}:{os.environ['PATH']}"
         self.process = subprocess.Popen(
             # setsid makes the pty the controlling terminal, so that closing it is a hang-up.
             ["setsid", "--ctty", "--wait", sys.executable, "-m", "etcdtui", "demo", *args],
-            stdin=slave, stdout=slave, stderr=slave,
+            stdin=slave, stdout=slave, stderr=stderr or slave,
             env=cli.environ(TERM="xterm-256color", PATH=path),
         )  # fmt: skip
         os.close(slave)
@@ -119,6 +121,14 @@ def test_every_end_stops_what_was_started(console: Console, how: str) -> None:
     assert code == 128 + (signal.SIGHUP if how == "hang-up" else signal.SIGTERM)
     assert b"Traceback" not in console.output
     assert list((console.cli.root / "state").rglob("crash-*")) == []
+
+
+def test_the_console_is_drawn_where_errors_go_to_a_file(cli: Cli, tmp_path: Path) -> None:
+    """Else it takes keys, and changes the cluster, behind an empty screen."""
+    errors = tmp_path / "errors.log"
+    with errors.open("wb") as file, contextlib.closing(Console(cli, "--nodes", "1", stderr=file)) as console:
+        wait_until(lambda: b"timeline" in console.output + errors.read_bytes(), "the first frame")
+        assert b"\x1b" not in errors.read_bytes()
 
 
 def test_an_early_signal_leaves_nothing(cli: Cli) -> None:
