@@ -163,7 +163,8 @@ def _quorum(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         cause = f"Etcd rejects writes until enough of {_names(silent)} respond again." if silent else ""
         yield replace(_critical(name, now.sentence()), cause=cause)
     elif not now.failure_tolerance and now.voters > 1:
-        yield _warning(name, now.sentence())
+        cause = "If one more voter fails, etcd rejects all writes."
+        yield replace(_warning(name, now.sentence()), cause=cause)
     else:
         yield _ok(name, now.sentence())
 

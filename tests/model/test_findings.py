@@ -20,6 +20,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.health import Finding
+from etcdtui.model.rules import cause_of
 from etcdtui.model.topology import join_rows
 from tests.model import build
 
@@ -109,6 +110,11 @@ def test_nobody_answers() -> None:
 )
 def test_quorum_budget(size: int, down: tuple[int, ...], severity: Severity) -> None:
     assert one(snapshot(size, down=down), "quorum")[0] is severity
+
+
+def test_a_cluster_that_has_its_quorum_is_told_what_the_next_failure_does() -> None:
+    (found,) = of(snapshot(down=(3,)), "quorum")
+    assert cause_of(found) == "If one more voter fails, etcd rejects all writes."
 
 
 def test_without_a_member_list_the_quorum_is_a_guess() -> None:
