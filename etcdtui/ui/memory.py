@@ -44,9 +44,11 @@ def _read() -> tuple[object, object, object]:
         return [], "", None
     import json
 
+    from etcdtui.model.formats import newer
+
     try:
-        found = json.loads(text)
-        return found["columns"], found["sort"], found["configured"]
+        found = dict(json.loads(text))
+        return ([], "", None) if newer(found) else (found["columns"], found["sort"], found["configured"])
     except (ValueError, TypeError, KeyError):
         return [], "", None
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, ProviderError
+from etcdtui.model.formats import newer
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
@@ -123,12 +124,12 @@ class LocalArchive:
                 return f"{node}: there is no archive {archive}"
             local = self._cluster.node(node)
             local.check_stopped()
-            archived = self.archived(node, archive_id)
+            archived, settings = self.archived(node, archive_id), start_settings(note, archive)
             try:
                 if archived.exists():
                     check_no_member(node, local.data_dir)
                     _move_back(archived, local.data_dir)
-                self._cluster.save(spec.changed(replace(local.spec, **start_settings(note, archive))))
+                self._cluster.save(spec.changed(replace(local.spec, **settings)))
                 (archive / NOTE).unlink()
                 archive.rmdir()
             except OSError as error:
@@ -163,7 +164,9 @@ def _move_back(archived: Path, data_dir: Path) -> None:
 
 
 def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
-    """Return the settings in a note. Raises ProviderError: it is damaged."""
+    """Return the settings in a note. Raises ProviderError: it is damaged or newer."""
+    if why := newer(note):
+        raise ProviderError(f"{archive / NOTE}: {why}", "upgrade etcdtui")
     if any(not isinstance(note.get(key), str) for key in _START_SETTINGS):
         raise ProviderError(f"{archive / NOTE}: damaged", "move the data back by hand")
     return {key: note[key] for key in _START_SETTINGS}

@@ -18,6 +18,7 @@ import psutil
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
@@ -48,7 +49,9 @@ class Run:
 
     @classmethod
     def from_json(cls, raw: Mapping[str, Any], path: Path) -> Run:
-        """Return the run in the run file's JSON values. Raises ProviderError: it is damaged."""
+        """Return the run in the run file's JSON values. Raises ProviderError: it is damaged or newer."""
+        if why := newer(raw):
+            raise ProviderError(f"{path}: {why}", "upgrade etcdtui")
         try:
             return cls(**raw)
         except TypeError as error:

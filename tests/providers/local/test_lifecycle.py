@@ -385,6 +385,9 @@ def test_damaged_run_file_is_an_error_but_does_not_keep_the_process_alive(tmp_pa
         (tmp_path / "n1.run.json").write_text('{"pid": 1}')
         with pytest.raises(ProviderError, match=r"n1\.run\.json: damaged"):
             provider.nodes()
+        (tmp_path / "n1.run.json").write_text('{"format": 2}')
+        with pytest.raises(ProviderError, match=r"n1\.run\.json: written by a newer etcdtui"):
+            provider.nodes()
         provider.shutdown()
         assert left_over(tmp_path) == []
 

@@ -47,6 +47,13 @@ def test_data_behind_a_relative_link_stays_on_its_disk(tmp_path: Path) -> None:
         provider.archive("n1", plan.id)
         assert not (disk / "n1/member").exists()
         assert (disk / f"n1.n1-{plan.id}/member").is_dir()
+        (note,) = (tmp_path / "c").rglob("node.json")
+        text = note.read_text()
+        note.write_text(text.replace("{", '{"format": 2,', 1))
+        with pytest.raises(ProviderError, match=r"node\.json: written by a newer etcdtui"):
+            provider.unarchive("n1", plan.id)
+        assert not (disk / "n1/member").exists(), "nothing is moved before the note was read"
+        note.write_text(text)
         provider.unarchive("n1", plan.id)
         assert (disk / "n1/member").is_dir()
         done(do(session, "restore", override="demo", snapshot=str(saved)))

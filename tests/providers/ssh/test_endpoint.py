@@ -159,6 +159,8 @@ def test_a_text_that_is_cut_off_replaces_no_file(
         def run(argv: Sequence[str], *, stdin: bytes = b"", timeout: float = WAIT) -> Done:
             return whole(argv, stdin=stdin[:-1], timeout=timeout)
 
+        host.keep("this", {"format": 2, "whole": True})
+        assert host.kept("this") == {}
         host.keep("this", {"whole": True})
         monkeypatch.setattr(host.shell, "run", run)
         for write in (

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered
+from etcdtui.model.formats import newer
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.data_dir import ShellFiles, StoredData, inspect
@@ -180,7 +181,9 @@ class DataDir:
             return f"{host.name}: no archived data in {shelf}"
         host.require_stopped("unarchived")
         try:
-            note = read_json(text)
+            note = dict(read_json(text))
+            if why := newer(note):
+                raise NodeError(f"{host.name}: {shelf}/{NOTE}: {why}", "upgrade etcdtui")
             changes = {key: note[key] for key in MEMBERSHIP_SETTINGS}
         except (ValueError, KeyError, TypeError):
             raise NodeError(f"{host.name}: {shelf}/{NOTE}: damaged", "move the data back by hand") from None

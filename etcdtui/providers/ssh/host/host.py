@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
+from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.connection.connection import Connection
@@ -300,12 +301,12 @@ class Host:
             )
 
     def kept(self, what: str = "") -> dict[str, Any]:
-        """Return saved values; empty for none."""
+        """Return saved values; empty for none, and for those in a newer format."""
         name = self._record + (f".{what}" if what else "")
         done = self.shell.run(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
         with contextlib.suppress(ValueError):
             held = read_json(done.text)
-            return held if isinstance(held, dict) else {}
+            return held if isinstance(held, dict) and not newer(held) else {}
         return {}
 
     def drop_command(self, tag: str) -> None:

@@ -1,0 +1,63 @@
+"""Small records without a format number are read; the same ones with a newer number are not."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from etcdtui import paths
+from etcdtui.config.profiles import UiSettings
+from etcdtui.errors import NodeError
+from etcdtui.model.choice import ColumnChoice
+from etcdtui.ops.engine import last_seen
+from etcdtui.providers.capabilities import Archivable
+from etcdtui.ui import memory
+from tests.ops.worlds import CLUSTER, simple
+from tests.providers.ssh.conftest import release, stage
+from tests.providers.ssh.stage import Stage, run_to_its_end
+from tests.support.consoles import done, ready
+
+__all__ = ["release", "stage"]
+
+
+def number(file: Path, value: int) -> None:
+    """Give a record that format number."""
+    file.write_text(json.dumps({**json.loads(file.read_text()), "format": value}))
+
+
+def test_chosen_columns() -> None:
+    choice = ColumnChoice(("name", "id"), "id")
+    memory.remember(choice, UiSettings())
+    assert memory.remembered(UiSettings()) == choice
+    number(paths.state_dir() / "columns.json", 2)
+    assert memory.remembered(UiSettings()) is None
+
+
+def test_what_members_were_last_seen_to_hold() -> None:
+    last_seen.remember(simple(3))
+    assert len(last_seen.last_seen(CLUSTER)) == 3
+    number(paths.state_dir() / f"members/{CLUSTER:x}.json", 2)
+    assert last_seen.last_seen(CLUSTER) == {}
+
+
+@pytest.mark.long
+@pytest.mark.timeout(240)
+def test_the_note_beside_a_hosts_archived_data(stage: Stage) -> None:
+    session = stage.session(stage.boot)
+    run_to_its_end(session)
+    row = ready(session, 3).find("m2")
+    done(session.execute(session.prepare("stop-node", row)))
+    provider = session.provider
+    assert isinstance(provider, Archivable) and row is not None and row.node is not None
+    provider.archive(row.node.name, "a")
+    (note,) = stage.root.glob("data/*shelf-a/node.json")
+    number(note, 2)
+    with pytest.raises(NodeError, match=r"node\.json: written by a newer etcdtui"):
+        provider.unarchive(row.node.name, "a")
+    assert not (stage.root / "data/m2/member").exists()
+    number(note, 1)
+    provider.unarchive(row.node.name, "a")
+    assert (stage.root / "data/m2/member").is_dir()
+    session.close()
