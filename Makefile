@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -14,6 +14,12 @@ demo: $(DEMO)
 JOBS ?= 8
 test: $(DEV) tools compiled
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long"
+
+# Again and again beside a busy loop on each core, until a run fails: make test-busy RUNS=3
+# Linux shares processors between sessions first, so each loop has its own. They end with this shell.
+test-busy: $(DEV) tools compiled
+	@for core in $$(seq $$(nproc)); do setsid sh -c "while kill -0 $$$$ 2>/dev/null; do :; done" & done; \
+	for run in $$(seq $(or $(RUNS),10)); do echo "run $$run"; $(MAKE) --no-print-directory test || exit; done
 
 # What takes minutes, then on real hosts under systemd and on a real Kubernetes: root, Debian 12 and some minutes to
 # build them once.
