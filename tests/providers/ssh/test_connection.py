@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import socket
 import subprocess
 import sys
 import threading
@@ -14,6 +15,7 @@ from pathlib import Path
 
 import psutil
 import pytest
+from paramiko import SSHException
 from paramiko.message import Message
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
@@ -480,6 +482,55 @@ def test_a_connection_that_is_lost_during_the_login_is_made_again_at_once(
         until(lambda: link.status is Status.UP)
     finally:
         close(link)
+
+
+@pytest.fixture
+def connected(servers: list[Sshd], tmp_path: Path) -> Iterator[Connection]:
+    key = keygen(tmp_path / "id")
+    servers[0].authorize(key)
+    link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
+    yield link
+    close(link)
+
+
+def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
+    servers: list[Sshd], connected: Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first, crashes = connected.transport(WAIT), list[object]()
+    monkeypatch.setattr(threading, "excepthook", crashes.append)
+
+    class Breaking(dict[int, object]):
+        """paramiko writes here after it has listed a channel, and before it gives it its transport."""
+
+        def __setitem__(self, number: int, event: object) -> None:
+            servers[0].drop()
+            until(lambda: not (first.active and first.is_alive()))
+
+    first.channel_events = Breaking()
+    with pytest.raises((EOFError, OSError, SSHException)):
+        first.open_session()
+    assert not crashes
+    until(lambda: connected._transport not in (None, first))
+    assert connected.answers(patience(WAIT))
+
+
+def test_a_connection_whose_thread_has_died_comes_back(
+    connected: Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """paramiko calls it active for ever then, and a keep-alive that cannot be sent is over at once."""
+    first, crashes = connected.transport(WAIT), list[object]()
+    monkeypatch.setattr(threading, "excepthook", crashes.append)
+    channel = first.open_session()
+
+    def crash() -> None:
+        del channel._unlink
+        raise RuntimeError
+
+    channel._unlink = crash
+    first.sock.shutdown(socket.SHUT_RDWR)
+    until(lambda: crashes)
+    until(lambda: connected._transport not in (None, first))
+    assert connected.answers(patience(WAIT))
 
 
 def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(

@@ -284,7 +284,8 @@ class Connection:
         why = ""
         while transport.is_active() and self.status is not Status.CLOSED:
             transport.join(self.hop.alive_interval)
-            if not transport.is_active():
+            # One whose thread has crashed calls itself active for ever.
+            if not (transport.is_active() and transport.is_alive()):
                 break
             silent = 0 if self.answers(self.hop.alive_interval) else silent + 1
             if silent >= self.hop.alive_count:

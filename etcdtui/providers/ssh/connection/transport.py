@@ -6,6 +6,7 @@ from typing import Any
 
 import paramiko
 from paramiko.common import MSG_CHANNEL_CLOSE, MSG_CHANNEL_EOF
+from paramiko.transport import ChannelMap
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
@@ -22,6 +23,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
 
     def __init__(self, sock: Any) -> None:
         super().__init__(sock)
+        self._channels = _Channels(self)
         self.disconnect_reason = ""
         """Why the server has ended the connection, as far as it said so; untrusted text, sanitized."""
 
@@ -65,6 +67,21 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     def _parse_disconnect(self, message: Any) -> None:
         message.get_int()
         self.disconnect_reason = sanitize(message.get_text(), 120)
+
+
+class _Channels(ChannelMap):  # type: ignore[misc]  # paramiko has no types
+    """The channels of a transport; each knows it before it is listed.
+
+    paramiko lists a new channel first. A connection that ends at that moment crashes its thread.
+    """
+
+    def __init__(self, transport: Transport) -> None:
+        super().__init__()
+        self._transport = transport
+
+    def put(self, chanid: int, chan: Any) -> None:
+        chan._set_transport(self._transport)
+        super().put(chanid, chan)
 
 
 class _ChannelTransport:
