@@ -30,6 +30,8 @@ async def console(
 ) -> AsyncIterator[tuple[EtcdtuiApp, Pilot[int]]]:
     """A running console that has drawn its first frame and subscribed to the session."""
     app = EtcdtuiApp(session, **kwargs)
+    # On a busy machine a notice would be gone before the test has looked.
+    app.NOTIFICATION_TIMEOUT = 3600  # type: ignore[misc]
     async with app.run_test(size=size, notifications=True) as pilot:
         await until(pilot, session.started.is_set)
         yield app, pilot
