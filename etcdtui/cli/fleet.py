@@ -35,6 +35,8 @@ from etcdtui.runtime.worker import spawn
 AT_ONCE = 8
 """How many clusters a command works on at once, unless ``--parallel`` says otherwise."""
 _READ_AT_ONCE = 16
+_WAKE = 0.5
+"""Seconds after which the main thread wakes: only then is a signal handled that another thread has got."""
 _BY_URGENCY = (
     exit_codes.NO_QUORUM,
     exit_codes.UNKNOWN,
@@ -163,9 +165,9 @@ def _replies(
         left, code, why, deadline = {profile.name for profile in profiles}, 0, "", math.inf
         while left and (wait := deadline - time.monotonic()) > 0:
             try:
-                item = done.get(timeout=min(wait, threading.TIMEOUT_MAX))
+                item = done.get(timeout=min(wait, _WAKE))
             except Empty:
-                break
+                continue
             if isinstance(item, int):
                 code, why = exit_codes.after_signal(item), command_signals.SIGNALS[signal.Signals(item)]
                 deadline = time.monotonic()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import os
 import signal
 import subprocess
 import sys
@@ -89,7 +90,9 @@ def test_one_process_records_all(cli: Cli) -> None:
     with process(cli, "record", "--all") as recording:
         assert recording.stdout is not None
         begun = {recording.stdout.readline().split()[1] for _ in range(3)}
-        recording.send_signal(signal.SIGINT)
+        # The kernel may give a signal to any thread, and prefers the one that is named.
+        _main, other, *_ = Path(f"/proc/{recording.pid}/task").iterdir()
+        os.kill(int(other.name), signal.SIGINT)
         rest = recording.stdout.read()
     assert (recording.returncode, begun) == (0, {"eu-1", "eu-2", "gone"})
     assert rest.count(": recorded: ") == 3
