@@ -58,11 +58,16 @@ def etcdctl(provider: LocalProvider, *args: str) -> str:
 
 
 def left_over(directory: Path) -> list[int]:
-    """Pids of all processes, however they came about, whose command line names the directory's nodes."""
+    """Pids of etcd's programs, however they came about, whose command line names the directory's nodes.
+
+    Others may name them too: for the tests of SSH this machine is a host, and they look at every etcd on it.
+    """
     found = []
     for process in psutil.process_iter():
         with contextlib.suppress(psutil.Error):
-            if any(f"{directory.resolve()}/n" in part for part in process.cmdline()):
+            if process.name().startswith("etcd") and any(
+                f"{directory.resolve()}/n" in part for part in process.cmdline()
+            ):
                 found.append(process.pid)
     return found
 
