@@ -494,7 +494,7 @@ def connected(servers: list[Sshd], tmp_path: Path) -> Iterator[Connection]:
 
 
 def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
-    servers: list[Sshd], connected: Connection, monkeypatch: pytest.MonkeyPatch
+    connected: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, crashes = connected.transport(WAIT), list[object]()
     monkeypatch.setattr(threading, "excepthook", crashes.append)
@@ -503,7 +503,7 @@ def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
         """paramiko writes here after it has listed a channel, and before it gives it its transport."""
 
         def __setitem__(self, number: int, event: object) -> None:
-            servers[0].drop()
+            first.sock.shutdown(socket.SHUT_RDWR)
             until(lambda: not (first.active and first.is_alive()))
 
     first.channel_events = Breaking()
