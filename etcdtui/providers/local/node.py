@@ -53,7 +53,7 @@ class Run:
         if why := newer(raw):
             raise ProviderError(f"{path}: {why}", "upgrade etcdtui")
         try:
-            return cls(**raw)
+            return cls(**{key: value for key, value in raw.items() if key != "format"})
         except TypeError as error:
             raise ProviderError(f"{path}: damaged: {error}", "delete the file") from None
 

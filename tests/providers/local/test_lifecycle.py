@@ -381,11 +381,13 @@ def test_damaged_and_foreign_files_are_named(tmp_path: Path) -> None:
 
 def test_damaged_run_file_is_an_error_but_does_not_keep_the_process_alive(tmp_path: Path) -> None:
     with demo(tmp_path, 1) as provider:
-        assert node(provider, "n1").pid
-        (tmp_path / "n1.run.json").write_text('{"pid": 1}')
+        pid, file = node(provider, "n1").pid, tmp_path / "n1.run.json"
+        file.write_text(file.read_text().replace("{", '{"format": 1,', 1))
+        assert pid and node(provider, "n1").pid == pid
+        file.write_text('{"pid": 1}')
         with pytest.raises(ProviderError, match=r"n1\.run\.json: damaged"):
             provider.nodes()
-        (tmp_path / "n1.run.json").write_text('{"format": 2}')
+        file.write_text('{"format": 2}')
         with pytest.raises(ProviderError, match=r"n1\.run\.json: written by a newer etcdtui"):
             provider.nodes()
         provider.shutdown()
