@@ -53,6 +53,20 @@ def keygen(file: Path, passphrase: str = "", kind: str = "ed25519") -> Path:
     return file
 
 
+def _end(process: psutil.Process) -> None:
+    """Kill an sshd and those below it. What a login has started does not belong to them."""
+    with contextlib.suppress(psutil.NoSuchProcess):
+        if not process.name().startswith("sshd"):
+            return
+        # It forks for a connection and again after the login: a child born meanwhile would outlive it.
+        process.suspend()
+        while process.status() not in (psutil.STATUS_STOPPED, psutil.STATUS_ZOMBIE):
+            time.sleep(0.001)
+        for child in process.children():
+            _end(child)
+        process.kill()
+
+
 @dataclass
 class Sshd:
     """One server. Whoever holds the key of ``authorized_keys`` logs in as the user who runs the tests."""
@@ -114,23 +128,14 @@ class Sshd:
     def drop(self) -> None:
         """End every connection through it; it takes new ones."""
         assert self.process is not None
-        for process in psutil.Process(self.process.pid).children(recursive=True):
-            # What was started through it by a login does not belong to it.
-            with contextlib.suppress(psutil.NoSuchProcess):
-                if process.name() == "sshd":
-                    process.kill()
+        for connection in psutil.Process(self.process.pid).children():
+            _end(connection)
 
     def stop(self) -> None:
         """End it and every connection through it."""
         if self.process is None:
             return
-        # A connection that it took after the others had ended would outlive it.
-        listener = psutil.Process(self.process.pid)
-        listener.suspend()
-        while listener.status() not in (psutil.STATUS_STOPPED, psutil.STATUS_ZOMBIE):
-            time.sleep(0.001)
-        self.drop()
-        self.process.kill()
+        _end(psutil.Process(self.process.pid))
         self.process.wait(patience(10))
         self.process = None
         (self.root / "log").replace(self.root / "log.before")
