@@ -28,6 +28,10 @@ TOOLS = ("etcd", "etcdctl", "etcdutl")
 FOLDER = paths.cache_dir() / "etcd"
 """``VERSION/etcd`` and the programs beside it."""
 GO = Path(__file__).parent / "go"
+GO_BUILD = ("go", "build", "-trimpath", "-gcflags=all=-dwarf=false")
+"""The linker's ``-w`` drops what a debugger needs, so the compiler need not make it. The code is the same."""
+GO_VARIABLES = {"CGO_ENABLED": "0", "GOGC": "400"}
+"""A fifth of the compiler's time goes into tidying its memory; ``GOGC`` halves that."""
 
 
 def main() -> None:
@@ -74,11 +78,8 @@ def _build(version: str, to: Path) -> None:
     _require("go")
     print(f"building etcd {version}, once: a minute or less", flush=True)
     programs = [f"go.etcd.io/etcd/{each}/v3" for each in ("server", *TOOLS[1:])]
-    _run(
-        ["go", "build", "-trimpath", "-ldflags", "-s -w", "-o", f"{to}/", *programs],
-        GO / version.rpartition(".")[0],
-        CGO_ENABLED="0",
-    )
+    module = GO / version.rpartition(".")[0]
+    _run([*GO_BUILD, "-ldflags", "-s -w", "-o", f"{to}/", *programs], module, **GO_VARIABLES)
     (to / "server").rename(to / "etcd")
 
 

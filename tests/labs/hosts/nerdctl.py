@@ -12,6 +12,7 @@ from tests.labs.hosts.base import CACHE
 from tests.labs.hosts.kubelet import copy_images
 from tests.labs.hosts.machines import Machine
 from tests.labs.kube.images import name
+from tests.support.releases import GO_BUILD, GO_VARIABLES
 from tests.support.tools import missing, release
 
 IMAGE = "localhost/etcd:v3.6"
@@ -34,6 +35,6 @@ def _build(program: Path) -> None:
         missing("nerdctl", "needs Go 1.26, or 1.21 and newer, which fetches it (https://go.dev/dl)")
     part = program.with_suffix(".part")
     package = "github.com/containerd/nerdctl/v2/cmd/nerdctl"
-    argv = ["go", "build", "-trimpath", "-ldflags", "-s -w", "-o", str(part), package]
-    subprocess.run(argv, cwd=_GO, env={**os.environ, "CGO_ENABLED": "0"}, check=True)
+    argv = [*GO_BUILD, "-ldflags", "-s -w", "-o", str(part), package]
+    subprocess.run(argv, cwd=_GO, env={**os.environ, **GO_VARIABLES}, check=True)
     part.rename(program)

@@ -38,11 +38,10 @@ def _compile(s: Settings) -> None:
     flags = " ".join(("-s -w", *(f"-X {version}.{name}={value}" for name, value in values.items())))
     s.bin_dir.mkdir(exist_ok=True)
     done = subprocess.run(
-        ["nice", "-n", "5", "go", "build", "-trimpath", "-ldflags", flags, "-o", f"{s.bin_dir}/", "./..."],
+        ["nice", "-n", "5", *releases.GO_BUILD, "-ldflags", flags, "-o", f"{s.bin_dir}/", "./..."],
         check=False,
         cwd=GO,
-        # A fifth of the compiler's time goes into tidying its memory; this halves that.
-        env={**os.environ, "CGO_ENABLED": "0", "GOGC": "400"},
+        env={**os.environ, **releases.GO_VARIABLES},
     )
     if done.returncode:
         raise SystemExit(f"go build failed, see above; {needed}")
