@@ -5,15 +5,25 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-without-go test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
 
 # Most tests wait for elections: eight of them at a time keep two cores busy. On another etcd: make test ETCD=3.7
 JOBS ?= 8
+TESTS :=
+QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long" $(TESTS)
 test: $(DEV) tools compiled
-	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long"
+	$(QUICK)
+
+# As on a machine without Go: on the etcd of Debian and PyPI, whose older releases have faults of their own.
+# Some folders alone: make test-without-go TESTS=tests/ops
+OLD_CACHE := $(CURDIR)/.cache/without-go
+test-without-go: $(DEV) tools compiled
+	@mkdir -p "$(OLD_CACHE)/etcdtui/etcd"
+	@find "$${XDG_CACHE_HOME:-$$HOME/.cache}/etcdtui/etcd" -maxdepth 1 -name '3.4.*' -exec cp -ru {} "$(OLD_CACHE)/etcdtui/etcd" ';'
+	CI= XDG_CACHE_HOME="$(OLD_CACHE)" $(QUICK)
 
 # Again and again beside a busy loop on each core, until a run fails: make test-busy RUNS=3
 # Linux shares processors between sessions first, so each loop has its own. They end with this shell.
@@ -24,6 +34,7 @@ test-busy: $(DEV) tools compiled
 # What takes minutes, then on real hosts under systemd and on a real Kubernetes: root, Debian 12 and some minutes to
 # build them once.
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
+	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "long and not hosts and not kube"
 	$(BIN)/python -m pytest -m hosts
 	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile
