@@ -1,4 +1,4 @@
-"""Builds Kubernetes, the pause program and the images into the cache."""
+"""Puts Kubernetes, the pause program and the images into the cache."""
 
 import fcntl
 import os
@@ -6,12 +6,12 @@ import shutil
 import subprocess
 import time
 
-from tests.labs.kube import GO, K8S_VERSION, images, packages
+from tests.labs.kube import COMPILED, GO, K8S_VERSION, images, packages
 from tests.labs.kube.settings import Settings
 from tests.support import releases
 
 PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kubectl")
-"""The names by which the one program that is built knows what it is to be."""
+"""What the lab starts. Go links them into one program, which knows by its name what it is to be."""
 
 
 def build(s: Settings) -> None:
@@ -21,7 +21,8 @@ def build(s: Settings) -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         packages.install()
         if not (s.bin_dir / PROGRAMS[-1]).exists():
-            _compile(s)
+            get = _compile if K8S_VERSION == COMPILED else _fetch
+            get(s)
         # Nothing to do where `make tools` has run meanwhile.
         releases.main()
         images.make(s)
@@ -29,25 +30,49 @@ def build(s: Settings) -> None:
 
 
 def _compile(s: Settings) -> None:
-    needed = f"Kubernetes {K8S_VERSION} needs Go 1.26, or 1.21 and newer, which fetches it: https://go.dev/dl"
-    if shutil.which("go") is None:
-        raise SystemExit(f"there is no go on PATH; {needed}")
     step(f"compiling Kubernetes {K8S_VERSION}, once: some six minutes on two cores")
     version, (major, minor, _) = "k8s.io/component-base/version", K8S_VERSION.split(".")
     values = {"gitVersion": f"v{K8S_VERSION}", "gitMajor": major, "gitMinor": minor}
-    flags = " ".join(("-s -w", *(f"-X {version}.{name}={value}" for name, value in values.items())))
+    _go_build(s, "./...", *(f"-X {version}.{name}={value}" for name, value in values.items()))
+    _link(s, dict.fromkeys(PROGRAMS, "kubernetes"))
+
+
+def _fetch(s: Settings) -> None:
+    way_out = f"without KUBE_LAB_RELEASE, Go compiles {COMPILED}"
+    if shutil.which("micromamba") is None:
+        raise SystemExit(f"Kubernetes {K8S_VERSION} needs micromamba on PATH; {way_out}")
+    step(f"fetching Kubernetes {K8S_VERSION} from conda-forge, once")
+    tree = s.cache_dir / "conda"
+    shutil.rmtree(tree, ignore_errors=True)
+    create = ["micromamba", "create", "--yes", "--prefix", str(tree)]
+    wanted = [f"kubernetes-{part}=={K8S_VERSION}" for part in ("server", "node", "client")]
+    argv = [*create, "--override-channels", "--channel", "conda-forge", *wanted]
+    if subprocess.run(argv, check=False, stdout=subprocess.DEVNULL).returncode:
+        raise SystemExit(f"conda-forge gave no Kubernetes {K8S_VERSION}, see above; {way_out}")
+    _go_build(s, "./pause")
+    _link(s, {name: f"../conda/bin/{name}" for name in PROGRAMS})
+
+
+def _go_build(s: Settings, package: str, *linker_flags: str) -> None:
+    needed = "the lab needs Go 1.26, or 1.21 and newer, which fetches it: https://go.dev/dl"
+    if shutil.which("go") is None:
+        raise SystemExit(f"there is no go on PATH; {needed}")
+    flags = " ".join(("-s -w", *linker_flags))
     s.bin_dir.mkdir(exist_ok=True)
     done = subprocess.run(
-        ["nice", "-n", "5", *releases.GO_BUILD, "-ldflags", flags, "-o", f"{s.bin_dir}/", "./..."],
+        ["nice", "-n", "5", *releases.GO_BUILD, "-ldflags", flags, "-o", f"{s.bin_dir}/", package],
         check=False,
         cwd=GO,
         env={**os.environ, **releases.GO_VARIABLES},
     )
     if done.returncode:
         raise SystemExit(f"go build failed, see above; {needed}")
-    for name in PROGRAMS:
+
+
+def _link(s: Settings, targets: dict[str, str]) -> None:
+    for name, target in targets.items():
         (s.bin_dir / name).unlink(missing_ok=True)
-        (s.bin_dir / name).symlink_to("kubernetes")
+        (s.bin_dir / name).symlink_to(target)
 
 
 _START = time.monotonic()
