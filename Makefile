@@ -23,7 +23,7 @@ OLD_CACHE := $(CURDIR)/.cache/without-go
 test-without-go: $(DEV) tools compiled
 	@mkdir -p "$(OLD_CACHE)/etcdtui/etcd"
 	@find "$${XDG_CACHE_HOME:-$$HOME/.cache}/etcdtui/etcd" -maxdepth 1 -name '3.4.*' -exec cp -ru {} "$(OLD_CACHE)/etcdtui/etcd" ';'
-	CI= XDG_CACHE_HOME="$(OLD_CACHE)" $(QUICK)
+	CI= ETCD= XDG_CACHE_HOME="$(OLD_CACHE)" $(QUICK)
 
 # Again and again beside a busy loop on each core, until a run fails: make test-busy RUNS=3
 # Linux shares processors between sessions first, so each loop has its own. They end with this shell.
