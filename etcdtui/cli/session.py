@@ -20,14 +20,12 @@ from etcdtui.model.quorum import is_settled
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
-from etcdtui.runtime.session import Session
+from etcdtui.runtime.session import PENDING_WAIT, Session
 
 LIBRARY = "etcdtui.etcd.rpc.client"
 """Imports gRPC's library, which all calls take but the usual readings."""
 _PAUSE = 0.02
 """Seconds between two checks whether the snapshot is complete."""
-_PENDING = 15.0
-"""Seconds to wait for members of which nothing is known yet: an overloaded host is slow to examine."""
 
 
 @contextlib.contextmanager
@@ -113,8 +111,8 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
     left = usual = 2 * timeout + 0.5
     while True:
         snapshot = session.fresh(left)
-        pending = _is_pending(snapshot)
-        left = began + (max(usual, _PENDING) if pending else usual) - time.monotonic()
+        pending = snapshot.is_pending
+        left = began + (max(usual, PENDING_WAIT) if pending else usual) - time.monotonic()
         # An election is not a lost quorum: it ends within moments.
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
         settled = settled and not (session.far and _on_its_way(snapshot))
@@ -141,17 +139,12 @@ def read_once(session: Session, timeout: float) -> ClusterSnapshot:
     """Return what `wait_for_snapshot` does, in a session that was opened for readings alone."""
     began = time.monotonic()
     snapshot = wait_for_snapshot(session, timeout)
-    if LIBRARY not in sys.modules or time.monotonic() - began < 2 * timeout or _is_pending(snapshot):
+    if LIBRARY not in sys.modules or time.monotonic() - began < 2 * timeout or snapshot.is_pending:
         return snapshot
     # A member in trouble took the library, and on a busy machine its import outlasts a reading.
     with held_back():
         import_module(LIBRARY)
     return wait_for_snapshot(session, timeout)
-
-
-def _is_pending(snapshot: ClusterSnapshot) -> bool:
-    """Return whether nothing is known yet of a member."""
-    return any(row.reading.pending for row in snapshot.rows)
 
 
 def _on_its_way(snapshot: ClusterSnapshot) -> bool:

@@ -401,6 +401,11 @@ class ClusterSnapshot:
         """The statuses of `answering`."""
         return tuple(status for _, status in self.answering)
 
+    @property
+    def is_pending(self) -> bool:
+        """Whether nothing is known yet of a member: see `Reading.pending`."""
+        return any(row.reading.pending for row in self.rows)
+
     def is_ours(self, status: EndpointStatus) -> bool:
         """Return whether a status is one of this cluster, as far as it says of which it is."""
         return status.cluster_id in (0, self.cluster_id)

@@ -51,9 +51,8 @@ class WatchedCluster(Protocol):
     def profile(self) -> str:
         """Name of the profile."""
 
-    @property
-    def ready(self) -> bool:
-        """Whether the cluster has responded or had enough time to."""
+    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+        """Return whether what a snapshot lacks speaks of the cluster, and not of a slow start."""
 
     def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
         """Call back with every snapshot, in another thread; return a function that ends it."""
@@ -86,7 +85,7 @@ class Alerts:
     # -- what has changed ------------------------------------------------------------------
 
     def _look(self, snapshot: ClusterSnapshot) -> None:
-        if not self._session.ready or snapshot.paused:
+        if not self._session.can_judge(snapshot) or snapshot.paused:
             return
         # What only follows from another one is no news.
         found = {

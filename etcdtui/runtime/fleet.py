@@ -298,6 +298,10 @@ class Fleet:
         known = snapshot.members_known or snapshot.members_denied or not snapshot.answers
         if not known and now - cluster.began < ELECTION:
             return
+        # Hosts that are still being examined are no outage.
+        examining = snapshot.is_pending and not (snapshot.answers or cluster.problem)
+        if examining and cluster.session is not None and not cluster.session.can_judge(snapshot):
+            return
         self._report(cluster, summarize(cluster.profile.name, snapshot, cluster.problem))
 
     def _report(self, cluster: _Cluster, summary: Summary) -> None:

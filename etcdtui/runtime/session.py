@@ -39,6 +39,8 @@ TIMELINE = 2000
 """Events kept."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster without any answer is reported as down: it may be starting."""
+PENDING_WAIT = 15.0
+"""Seconds to wait for members of which nothing is known yet: an overloaded host is slow to examine."""
 ELECTION = 5.0
 """Seconds that voters may disagree about the leader before the timeline says so."""
 
@@ -342,7 +344,7 @@ class Session:
         agreed = self._last_agreed(snapshot)
         if self._opened:
             self._publish(list(between(old, snapshot, agreed)))
-        elif agreed is snapshot or not (snapshot.answers or self._waited_long()):
+        elif agreed is snapshot or not self.can_judge(snapshot):
             pass
         elif first := initial_event(snapshot):
             self._opened = True
@@ -389,6 +391,12 @@ class Session:
     def ready(self) -> bool:
         """Return whether the cluster has responded or had enough time to."""
         return bool(self._latest.answers) or self._waited_long()
+
+    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+        """Return whether what a snapshot lacks speaks of the cluster, and not of a slow start."""
+        if snapshot.is_pending:
+            return time.monotonic() - self._began >= PENDING_WAIT
+        return bool(snapshot.answers) or self._waited_long()
 
     def _waited_long(self) -> bool:
         return time.monotonic() - self._began >= FIRST_ANSWER_WAIT

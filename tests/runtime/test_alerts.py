@@ -31,12 +31,15 @@ FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])
 class Watched:
     """What alerts need of a session."""
 
-    profile, ready = "prod", True
+    profile = "prod"
 
     def __init__(self) -> None:
         self.watchers: list[Callable[[ClusterSnapshot], None]] = []
         self.notes: list[str] = []
         self.at = 100.0
+
+    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+        return True
 
     def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
         self.watchers.append(callback)

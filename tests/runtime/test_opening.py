@@ -1,0 +1,87 @@
+"""What is said of a cluster while its hosts are still being examined, as on a busy jump host."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from etcdtui.config.profiles import EndpointsProfile, UiSettings
+from etcdtui.errors import NotYet
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.events import Severity
+from etcdtui.model.fleet import Condition
+from etcdtui.ops.engine.store import PlanStore
+from etcdtui.runtime.alerts import Alerts
+from etcdtui.runtime.fleet import Fleet
+from etcdtui.runtime.session import Session
+from tests.providers.local.support import wait_until
+from tests.runtime.test_alerts import keeping, told
+from tests.runtime.watch import Watch
+from tests.support.etcd import EtcdCluster, running
+from tests.support.provider import EndpointProvider
+
+
+class Examining(EndpointProvider):
+    """Real members, of which the first few are not reached until the test says so."""
+
+    def __init__(self, cluster: EtcdCluster, late: int) -> None:
+        super().__init__(cluster)
+        self.late = set(cluster.urls[:late])
+
+    def dial(self, url: str) -> EtcdWriter:
+        if url in self.late:
+            raise NotYet("detecting how etcd is run")
+        return super().dial(url)
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
+    with running(tmp_path_factory.mktemp("opening"), 3) as made:
+        yield made
+
+
+@contextlib.contextmanager
+def opening(provider: Examining, root: Path) -> Iterator[tuple[Session, Fleet]]:
+    """A session that has had enough readings for an alert, and a list of it; alerts go to ``told`` there."""
+    session = Session(provider, profile="test", refresh=0.05, timeout=10, store=PlanStore(root / "plans"))
+    watch = Watch()
+    fleet = Fleet([EndpointsProfile(name="test", endpoints=provider.seeds())], lambda _: UiSettings())
+    fleet.adopt(session)
+    with contextlib.closing(session), contextlib.closing(Alerts(session, keeping(root / "told"))):
+        session.subscribe(watch)
+        session.start()
+        watch.until(lambda shot: all(row.reading.read_at for row in shot.rows))
+        for _ in range(5):
+            watch.until(lambda _: True, since=time.monotonic())
+        yield session, fleet
+
+
+@pytest.mark.parametrize("late", [1, 2, 3])
+def test_a_healthy_cluster_opens_without_a_warning(
+    cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, late: int
+) -> None:
+    monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
+    monkeypatch.setattr("etcdtui.runtime.session.PENDING_WAIT", 600)
+    provider = Examining(cluster, late)
+    with opening(provider, tmp_path) as (session, fleet):
+        assert fleet.summaries()[0].condition in (Condition.CONNECTING, Condition.WARNING)
+        provider.late.clear()
+        wait_until(lambda: bool(session.events()), "the first line")
+        first = session.events()[0]
+    assert not told(tmp_path / "told")
+    assert first.severity is Severity.OK and "3 of 3 voters healthy" in first.text, first
+
+
+def test_hosts_that_stay_unknown_are_told_in_the_end(
+    cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
+    monkeypatch.setattr("etcdtui.runtime.session.PENDING_WAIT", 0)
+    with opening(Examining(cluster, 3), tmp_path) as (session, fleet):
+        assert fleet.summaries()[0].condition is Condition.UNREACHABLE
+        assert session.events()[0].text.startswith("no endpoint answers")
+    assert [state for state, _ in told(tmp_path / "told")] == ["appeared"] * 3
