@@ -14,8 +14,8 @@ from pathlib import Path
 from random import Random
 
 from tests.cli.command import Cli
-from tests.soak.console import Footprint
 from tests.soak.world import FAULTS, Fault, World, watched
+from tests.support.tmux import Footprint
 
 GROWTH = Footprint(24 << 20, 3, 6)
 """What a console may hold more in the last third of the time than in the second."""

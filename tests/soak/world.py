@@ -18,11 +18,11 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.providers.endpoints import target
-from tests.soak.console import SIZES, Console
 from tests.support.etcd import EtcdCluster, Proc, make_cluster
 from tests.support.gate import Gate, behind_gates
 from tests.support.pki import make_pki
 from tests.support.sshd import Sshd, profile_of, sshds
+from tests.support.tmux import SIZES, Console
 
 HEALS = 60.0
 """Seconds the cluster itself may take to be sound again."""

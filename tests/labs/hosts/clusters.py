@@ -9,6 +9,7 @@ from pathlib import Path
 
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
+from tests.support.patience import patience
 from tests.support.releases import DEBIAN
 from tests.support.tools import release
 
@@ -267,7 +268,7 @@ class LabCluster:
 
     def wait_healthy(self, timeout: float = 40) -> None:
         """Until every member serves a linearizable read."""
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + patience(timeout)
         for machine in self.lab.nodes:
             while True:
                 try:

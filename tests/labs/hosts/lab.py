@@ -15,6 +15,7 @@ from pathlib import Path
 from tests.labs.hosts.base import build
 from tests.labs.hosts.machines import RUN, Machine, Nic, sh
 from tests.support.account import environment
+from tests.support.patience import patience
 
 OUTER, INNER = "etl0", "etl1"
 GATEWAY = "10.213.0.1/24"
@@ -94,7 +95,7 @@ class Lab:
 
     def wait_ssh(self, *names: str, timeout: float = 30) -> None:
         """Until sshd answers on those machines (all of them), seen from the jump host's side."""
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + patience(timeout)
         for machine in [self[name] for name in names] or list(MACHINES):
             while not self._answers(machine):
                 if time.monotonic() > deadline:

@@ -15,6 +15,7 @@ from pathlib import Path
 
 from tests.labs.hosts import old_tools
 from tests.labs.hosts.base import BASE, CACHE, releases
+from tests.support.patience import patience
 
 LAB = os.environ.get("HOSTS_LAB", "etl")
 """Its name: a second lab at the same time has another one, and a network namespace of its own."""
@@ -136,7 +137,7 @@ class Machine:
 
     def connect(self, timeout: float = 15) -> None:
         """Attach it to its bridges as soon as it has its interfaces."""
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + patience(timeout)
         for name, nic in zip(self._interfaces(), self.nics, strict=True):
             while not Path(f"/sys/class/net/{name}").exists():
                 if time.monotonic() > deadline:
@@ -215,7 +216,7 @@ class Machine:
                     os.kill(self.init(), number)
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(pid, number)
-            deadline = time.monotonic() + timeout
+            deadline = time.monotonic() + patience(timeout)
             while self.pid is not None and time.monotonic() < deadline:
                 with contextlib.suppress(ChildProcessError):
                     os.waitpid(pid, os.WNOHANG)

@@ -19,6 +19,7 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.lab import Lab
+from tests.support.patience import patience
 
 
 class Answers:
@@ -54,7 +55,7 @@ class Seen:
 
     def until(self, true: Callable[[ClusterSnapshot], Any], timeout: float = 20) -> float:
         """Wait for a snapshot of which something is true; the seconds it took."""
-        began = time.monotonic()
+        began, timeout = time.monotonic(), patience(timeout)
         with self._cv:
             while not true(self.session.snapshot()):
                 left = began + timeout - time.monotonic()
@@ -119,10 +120,10 @@ def opened(
     seen = Seen(session, provider)
     try:
         if connect:
-            provider.connect(connect)
+            provider.connect(patience(connect))
         session.start()
         yield seen
     finally:
         began = time.monotonic()
         session.close()
-        assert time.monotonic() - began < 5, "closing took too long"
+        assert time.monotonic() - began < patience(5), "closing took too long"

@@ -14,7 +14,6 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bench.terminal import Terminal
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import NodesLocked
 from etcdtui.providers.ssh.connection.connection import Connection, Status
@@ -26,6 +25,7 @@ from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, opened
 from tests.providers.local.support import wait_until
 from tests.support.sshd import keygen, listens
+from tests.support.tmux import Console
 from tests.support.tools import release
 
 pytestmark = pytest.mark.timeout(150)
@@ -255,10 +255,10 @@ def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluste
     other = next(host for host in profile["hosts"] if host != "n3")
     done = cli("restart", other, "prod", "--yes")
     assert done.returncode == 0, done.stderr
-    with closing(Terminal([sys.executable, "-m", "etcdtui", "launch", "prod"], env=cli.environ())) as console:
+    with closing(Console(tmp_path, "prod", ["launch", "prod"], cli.environ())) as console:
         console.wait_for("3 of 3 voters healthy")
-        console.send("q")
-        assert console.process.wait(10) == 0
+        console.quit()
+        assert console.exit_code() == 0
     lab["n3"].run("systemctl", "stop", "ssh")
     try:
         rows = cli.json("status", "prod", "-o", "json")

@@ -23,6 +23,7 @@ from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Answers, Seen, opened
 from tests.providers.local.support import wait_until
 from tests.support.ladder import climb, see_nothing_lost
+from tests.support.patience import patience
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT, DEBIAN
 from tests.support.writer import Writer
@@ -196,7 +197,7 @@ def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
     with opened(lab, tmp_path) as seen:
         seen.settled()
         feed = LogFeed(seen.provider, "n3")
-        deadline = time.monotonic() + 20
+        deadline = time.monotonic() + patience(20)
         followed = 0
         while followed < 2:
             # The first may be of the lines from before, which are read once; the next came by following.
@@ -213,7 +214,7 @@ def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
             good.append(len(answers) == 3 and time.monotonic() - began < 1.5)
             got += feed.take()
         writer.join()
-        deadline = time.monotonic() + 20
+        deadline = time.monotonic() + patience(20)
         while sum("of many" in line for line in got) < 40_000 and time.monotonic() < deadline:
             time.sleep(0.1)
             got += feed.take()

@@ -20,6 +20,7 @@ import psutil
 
 from etcdtui.etcd.sockets import PREFIX
 from tests.support import tools
+from tests.support.patience import patience
 
 SIZES = ((80, 24), (120, 36), (200, 50))
 
@@ -73,6 +74,13 @@ class Console:
         assert not (missing and self.ended), f"{self.name} has ended:\n{picture}"
         return missing
 
+    def wait_for(self, pattern: str, timeout: float = 30) -> None:
+        """Until the screen shows it. The output alone may never have it: only changed cells are written."""
+        deadline = time.monotonic() + patience(timeout)
+        while self.lacking([re.compile(pattern)]):
+            assert time.monotonic() < deadline, f"{pattern!r} is not shown:\n{self.picture}"
+            time.sleep(0.1)
+
     def wide_picture(self) -> str:
         """The screen with the reasons, which a small one leaves out."""
         self.resize(*SIZES[-1])
@@ -101,6 +109,16 @@ class Console:
     @property
     def ended(self) -> bool:
         return self._tmux("display-message", "-p", "#{pane_dead}").strip() == "1"
+
+    def exit_code(self) -> int:
+        """Wait for the process, which ends later than its terminal; return its code, or minus its signal."""
+        deadline = time.monotonic() + patience(10)
+        # tmux may miss the signal of a child that ends: that of another one has it look for all.
+        asked = ("run-shell", "true", ";", "display-message", "-p", "#{pane_dead_status}-#{pane_dead_signal}")
+        while not (code := self._tmux(*asked).strip().rstrip("-")):
+            assert time.monotonic() < deadline, f"{self.name} does not end"
+            time.sleep(0.05)
+        return int(code)
 
     def resize(self, width: int, height: int) -> None:
         self._tmux("resize-window", "-x", str(width), "-y", str(height))
