@@ -14,8 +14,10 @@ demo: $(DEMO)
 JOBS ?= 8
 TESTS :=
 QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long" $(TESTS)
+# Two dozen members share the cores: with a thread each and rarer collections, Go spends less time on itself. In the other
+# targets etcd runs as it comes.
 test: $(DEV) tools compiled
-	$(QUICK)
+	GOMAXPROCS=1 GOGC=400 $(QUICK)
 
 # As on a machine without Go: on the etcd of Debian and PyPI, whose older releases have faults of their own.
 # Some folders alone: make test-without-go TESTS=tests/ops

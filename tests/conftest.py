@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import gc
 import itertools
 import os
 import shutil
@@ -29,6 +30,8 @@ settings.register_profile(
     "steady", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("steady")
+# Python 3.11 looks for garbage after 700 new objects: a third of the time that collecting the tests takes.
+gc.set_threshold(50_000)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -62,7 +65,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     every = config.getoption("--matrix")
     part, parts = config.getoption("--part")
     wanted = [item for item in items if every or not item.get_closest_marker("matrix")][part - 1 :: parts]
-    if left := [item for item in items if item not in wanted]:
+    kept = set(wanted)
+    if left := [item for item in items if item not in kept]:
         config.hook.pytest_deselected(items=left)
         items[:] = wanted
 

@@ -140,11 +140,12 @@ def test_every_flag_of_every_release_is_known(release: str) -> None:
     binary = etcd_binary(release, "etcdctl")
     shared = flags_of(binary, "get", "--help") | flags_of(binary, "options")
     assert {"--endpoints", "--cacert", "-w"} <= shared
+    parser = build_parser("ctl")
     for command in COMMANDS_WITH_FLAGS.split(", "):
         own = flags_of(binary, *command.split(), "--help") - {"-h", "--help"}
         for flag in own | (shared - {"-h", "--help"} if command == "get" else set()):
             try:
-                build_parser("ctl").parse_args(["ctl", *command.split(), f"{flag}=?"])
+                parser.parse_args(["ctl", *command.split(), f"{flag}=?"])
             except LineError as error:
                 assert "unknown flag" not in str(error), command
 

@@ -13,7 +13,7 @@ GROWING = "a: &a [x, x]\nb: &b [*a, *a]\nc: [*b, *b]\n"
 
 
 def test_what_is_too_deep_or_grows_by_itself_is_refused() -> None:
-    for text in (DEEP, DEEP[:5000], GROWING, "x" * (1 << 20), "a: [1"):
+    for text in (DEEP, "[\n" * 5000, GROWING, "x" * (1 << 20), "a: [1"):
         with pytest.raises(ValueError, match=r"."):
             read_yaml(text)
     for text in (DEEP, "{", '"' + "x" * (17 << 20) + '"'):

@@ -170,7 +170,7 @@ def test_a_host_gets_a_unit_of_its_own_with_its_siblings_settings() -> None:
         ({"settings": {"data-dir": "/srv/../etc/x"}}, {}, "no place for etcd's data"),
         ({}, {"ExecStart": "{ path=/usr/sbin/sshd ; argv[]=/usr/sbin/sshd -D ; }"}, "runs another program"),
         ({"settings": {"data-dir": "/srv/kv", "wal-dir": "/etc"}}, {}, "/etc is no place for etcd's data"),
-        ({"manager": ServiceManager.STATIC_POD, "manifest_text": "[" * 5000}, {}, "not a pod"),
+        ({"manager": ServiceManager.STATIC_POD, "manifest_text": "[\n" * 5000}, {}, "not a pod"),
         (
             {"manager": ServiceManager.STATIC_POD, "manifest_text": "spec: {containers: [{image: i}]}",
              "settings": {"data-dir": "/srv/kv", "trusted-ca-file": "/etc/shadow"}},
