@@ -42,28 +42,26 @@ def candidates(cli: Cli, line: str) -> list[str]:
     return [found.split("\t")[0] for found in cli.process("--complete", *line.split(" ")).stdout.splitlines()]
 
 
-@pytest.mark.parametrize(
-    ("line", "expected"),
-    [
-        ("stat", ["status"]),
-        ("status ", ["prod", "staging", "demo"]),
-        ("status --timeout 5s p", ["prod"]),
-        ("stop n", ["n1", "n2"]),
-        ("stop n1 st", ["staging"]),
-        ("status --ssh e", ["etcd-a", "etcd-b"]),
-        ("status --ssh etcd-a,b", ["etcd-a,bastion"]),
-        ("status --context ", ["prod-eu", "lab"]),
-        ("status --cac", ["--cacert"]),
-        ("status --cacert ", []),
-        ("snapshot ", ["save", "list", "verify", "delete", "status", "restore"]),
-        ("lease ", ["grant", "revoke", "timetolive", "list", "keep-alive"]),
-        ("member list -w t", ["table"]),
-        ("get --key", ["--keys-only", "--key"]),
-        ("nonsense ", []),
-    ],
-)
-def test_candidates(home: Cli, line: str, expected: list[str]) -> None:
-    assert candidates(home, line) == expected
+def test_candidates(home: Cli) -> None:
+    """In one home: the first completion makes the table of all commands, and the others read it."""
+    expected = {
+        "stat": ["status"],
+        "status ": ["prod", "staging", "demo"],
+        "status --timeout 5s p": ["prod"],
+        "stop n": ["n1", "n2"],
+        "stop n1 st": ["staging"],
+        "status --ssh e": ["etcd-a", "etcd-b"],
+        "status --ssh etcd-a,b": ["etcd-a,bastion"],
+        "status --context ": ["prod-eu", "lab"],
+        "status --cac": ["--cacert"],
+        "status --cacert ": [],
+        "snapshot ": ["save", "list", "verify", "delete", "status", "restore"],
+        "lease ": ["grant", "revoke", "timetolive", "list", "keep-alive"],
+        "member list -w t": ["table"],
+        "get --key": ["--keys-only", "--key"],
+        "nonsense ": [],
+    }
+    assert {line: candidates(home, line) for line in expected} == expected
 
 
 def test_it_is_quick(home: Cli) -> None:

@@ -35,7 +35,7 @@ def version(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture
 def cluster(tmp_path: Path, version: str) -> Iterator[EtcdCluster]:
-    with running(tmp_path / "kv", 3, version) as started:
+    with running(tmp_path / "kv", 3, version, extra=("--bcrypt-cost=4",)) as started:
         yield started
 
 
