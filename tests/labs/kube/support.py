@@ -37,6 +37,7 @@ from etcdtui.runtime.session import Session
 from tests.cli.command import Cli
 from tests.runtime.watch import Watch, settled
 from tests.support.kube import CHECKOUT, Place, wait_until
+from tests.support.patience import patience
 
 READING = 4.0
 """Seconds of a reading in these tests: the pods of several of them start on the same two cores."""
@@ -236,7 +237,7 @@ def on_a_terminal(cli: Cli, *words: str) -> Iterator[int]:
 
 def read_until(master: int, wanted: bytes, timeout: float = 60) -> None:
     """Until the console has written that."""
-    got, deadline = b"", time.monotonic() + timeout
+    got, deadline = b"", time.monotonic() + patience(timeout)
     while wanted not in got:
         assert time.monotonic() < deadline, got[-3000:]
         if select.select([master], [], [], 0.2)[0]:

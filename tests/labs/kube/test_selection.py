@@ -79,8 +79,15 @@ def test_static_pods_are_seen_and_maintained_and_what_cannot_be_done_is_said(
     (row,) = cli.json("status", *name, "-o", "json", "--timeout", "10s")
     # kubeadm calls the member as its host, the pod `etcd-` and that.
     assert static_pod.endswith(row["name"]) and row["state"] == str(State.LEADER)
-    health = cli("health", *name)
-    assert health.returncode == 0 and "can neither start, stop nor restart them" in health.stdout
+
+    def healthy() -> bool:
+        """A check has etcdctl's five seconds, which a busy machine may miss; it fails for nothing else."""
+        health = cli("health", *name)
+        assert "can neither start, stop nor restart them" in health.stdout
+        assert health.returncode == 0 or "deadline exceeded" in health.stderr, health.stderr
+        return health.returncode == 0
+
+    wait_until(healthy, "it is healthy", 60)
     done = cli("defrag-member", row["name"], *name, "--yes", "--override", kube.context)
     assert done.returncode == 0, done.stderr
     refused = cli("restart", row["name"], *name, "--yes")
