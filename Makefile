@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-without-go test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -13,10 +13,14 @@ demo: $(DEMO)
 # Most tests wait for elections: eight of them at a time keep two cores busy. On another etcd: make test ETCD=3.7
 JOBS ?= 8
 TESTS :=
-QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long" $(TESTS)
-# Two dozen members share the cores: with a thread each and rarer collections, Go spends less time on itself. In the other
+ONLY :=
+QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long $(ONLY)" $(TESTS)
+test: ONLY := and not slow
+# The two dozen that cost most; `make check` and continuous integration run them, too.
+test-slow: ONLY := and slow
+# Many members share the cores: with a thread each and rarer collections, Go spends less time on itself. In the other
 # targets etcd runs as it comes.
-test: $(DEV) tools compiled
+test test-slow: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK)
 
 # As on a machine without Go: on the etcd of Debian and PyPI, whose older releases have faults of their own.
@@ -37,7 +41,7 @@ test-busy: $(DEV) tools compiled
 # build them once.
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
-	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "long and not hosts and not kube"
+	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"
 	$(BIN)/python -m pytest -m hosts
 	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile
 
@@ -45,7 +49,7 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 test-matrix: $(DEV) tools lab-hosts lab-kube
 	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
 
-check: lint test
+check: lint test test-slow
 
 lint: $(DEV)
 	$(BIN)/ruff check .

@@ -145,6 +145,7 @@ PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade",
 
 @pytest.mark.usefixtures("patched_etcd")
 @pytest.mark.timeout(180)  # dozens of commands, on a machine that may be busy
+@pytest.mark.slow
 def test_command_lines_run_on_a_local_cluster(
     demo: Cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -201,6 +202,7 @@ def apply(recipe: Block, root: Path) -> None:
 
 
 @pytest.mark.timeout(180)
+@pytest.mark.slow
 def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     # With its bytecode: compiling all of it again takes longest.

@@ -21,7 +21,7 @@ def leader(cli: Cli) -> str:
     raise AssertionError("no leader")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 @pytest.mark.timeout(150)
 def test_leadership_is_handed_over_and_every_node_restarted(demo: Cli) -> None:
     first = leader(demo)

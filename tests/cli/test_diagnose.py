@@ -34,7 +34,7 @@ def urls(cluster: EtcdCluster) -> tuple[str, str]:
     return "--endpoints", ",".join(cluster.urls)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_a_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "c") as cluster:
         cluster.wait_healthy()

@@ -166,6 +166,7 @@ def test_a_disk_without_space(demo: Cli) -> None:
     wait_until(lambda: diagnosed(demo, "demo") == (0, []), "nothing is wrong any more", 30)
 
 
+@pytest.mark.slow
 def test_a_member_whose_address_has_changed(demo: Cli) -> None:
     """Its peers still look for it where the member list says, as after a new lease of a machine's address."""
     assert demo("stop", "n2", "demo", "--yes").returncode == 0

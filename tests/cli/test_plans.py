@@ -82,8 +82,8 @@ def test_nothing_unfinished(demo: Cli) -> None:
 @pytest.mark.parametrize(
     ("moment", "where"),
     [
-        pytest.param(lambda marks: marks[0] == "begun", "during step 1 of 2", marks=pytest.mark.long),
-        pytest.param(lambda marks: marks[0] == "done", "step", marks=pytest.mark.long),
+        pytest.param(lambda marks: marks[0] == "begun", "during step 1 of 2", marks=pytest.mark.slow),
+        pytest.param(lambda marks: marks[0] == "done", "step", marks=pytest.mark.slow),
         (lambda marks: marks[1] == "begun", "during step 2 of 2"),
     ],
     ids=["in the middle of stopping", "between", "in the middle of starting"],

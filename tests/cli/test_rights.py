@@ -56,6 +56,7 @@ def test_hosts_need_sudo_for_changes_alone(cli: Cli, tmp_path: Path) -> None:
 
 
 @pytest.mark.timeout(90)
+@pytest.mark.slow
 def test_a_user_with_the_printed_role_operates_a_cluster(cli: Cli, tmp_path: Path) -> None:
     """The commands are run as they are printed, with a password; to watch takes no role at all."""
     with running(tmp_path / "etcd", 3, GUARDED, extra=("--bcrypt-cost=4",)) as cluster:

@@ -46,6 +46,7 @@ def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
         process.wait(patience(10))
 
 
+@pytest.mark.slow
 def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:
     with running(tmp_path / "c") as cluster, prometheus(tmp_path, cluster) as address:
         cluster.wait_healthy()

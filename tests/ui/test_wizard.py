@@ -69,6 +69,7 @@ def test_every_help_stands_in_one_line_of_the_smallest_terminal() -> None:
 
 
 @pytest.mark.parametrize("size", SIZES[:1])
+@pytest.mark.slow
 async def test_three_hosts_by_the_keyboard(size: tuple[int, int]) -> None:
     async with wizard(size) as (app, pilot, _script):
         await pilot.press(*"new", "pagedown")

@@ -63,6 +63,7 @@ def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Pa
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_an_old_scaling_leaves_no_other_number_of_voters(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as session:
         plan = prepare(session, "scale", options={"voters": 1})
@@ -159,6 +160,7 @@ def test_a_restore_is_planned_again_where_the_old_cluster_serves_again(tmp_path:
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_an_old_recovery_takes_no_cluster_back_that_serves(tmp_path: Path) -> None:
     """Neither the old one, whose copy of a member's data has moved on, nor the recovered one."""
     with lab(tmp_path, 3) as session:

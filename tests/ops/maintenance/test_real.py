@@ -259,6 +259,7 @@ def test_a_full_cluster_is_brought_back(tmp_path: Path, version: str, nodes: int
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_freeing_space_goes_on_where_it_was_cut_off(tmp_path: Path) -> None:
     quota = ("--quota-backend-bytes=16000000",)
     with cluster(tmp_path / "c", 3, "3.5", quota) as provider, console(provider, tmp_path) as session:

@@ -60,6 +60,7 @@ def nothing_lost(tally: Tally) -> None:
     ("version", "sizes"),
     [(CURRENT, (3, 1)), *(pytest.param(each, (3, 5, 3, 1), marks=pytest.mark.long) for each in BOTH)],
 )
+@pytest.mark.slow
 def test_a_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: tuple[int, ...]) -> None:
     with lab(tmp_path, 1, version) as (provider, session, writer):
         term = session.snapshot().raft_term
@@ -106,6 +107,7 @@ def test_a_killed_member_without_its_disk_is_replaced(tmp_path: Path, version: s
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_what_started_on_an_emptied_node_meanwhile_is_moved_aside_too(tmp_path: Path) -> None:
     """A replacement is cut off, and the node's machine boots: its etcd makes data of its own."""
     with lab(tmp_path, 3, "3.5") as (provider, session, writer):
@@ -181,6 +183,7 @@ def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_pa
         *(pytest.param(each, (2, 3, 4, 6), (2, 4), marks=pytest.mark.long) for each in BOTH),
     ],
 )
+@pytest.mark.slow
 def test_a_join_that_was_stopped_is_undone_and_finished(
     tmp_path: Path, version: str, undone: tuple[int, ...], resumed: tuple[int, ...]
 ) -> None:
@@ -256,6 +259,7 @@ def killed_in(root: Path, verb: str, action: str, name: str = "") -> None:
         ("member.remove", "remove-member", False, 2),
     ],
 )
+@pytest.mark.slow
 def test_a_console_killed_in_a_step_leaves_a_way_on(
     tmp_path: Path, verb: str, action: str, undo: bool, left: int
 ) -> None:
@@ -298,6 +302,7 @@ def test_two_voters_at_once_need_the_clusters_name(tmp_path: Path) -> None:
 
 
 @pytest.mark.timeout(90)
+@pytest.mark.slow
 def test_peers_reach_a_member_at_another_url(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as (provider, session, writer):
         (old,) = (m.peer_urls[0] for m in session.snapshot().members if m.name == "n2")

@@ -84,6 +84,7 @@ def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, vers
 @pytest.mark.parametrize(
     ("version", "cuts"), [("3.4", (6, 12)), pytest.param("3.5", (3, 9), marks=pytest.mark.long)]
 )
+@pytest.mark.slow
 def test_a_restore_that_was_cut_off_is_undone_or_finished(
     tmp_path: Path, version: str, cuts: tuple[int, ...]
 ) -> None:

@@ -30,6 +30,7 @@ def context_of(provider: LocalProvider, tmp_path: Path) -> DirectContext:
 
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("count", "version"), [(3, "3.4"), pytest.param(5, "3.5", marks=pytest.mark.long)])
+@pytest.mark.slow
 def test_a_real_cluster_is_restarted_under_a_writer(tmp_path: Path, count: int, version: str) -> None:
     with demo(tmp_path / "c", count, version=version) as provider:
         wait_healthy(provider)

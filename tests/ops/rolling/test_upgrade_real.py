@@ -65,6 +65,7 @@ def way_back(plan: Plan, done: int) -> Plan:
 
 
 @pytest.mark.timeout(150)
+@pytest.mark.slow
 def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
     etcd("3.5")
     with demo(tmp_path / "c", 3, version="3.4") as provider:
@@ -88,6 +89,7 @@ def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
 
 
 @pytest.mark.timeout(150)
+@pytest.mark.slow
 def test_an_upgrade_that_fails_in_the_middle_goes_back(tmp_path: Path) -> None:
     """The first node gets 3.5; the second one's etcd ends at once; both run 3.4 again at the end."""
     old = etcd("3.4")

@@ -197,6 +197,7 @@ def known_hosts(world: World, chance: random.Random, number: int) -> str:
 
 
 @pytest.mark.timeout(300)
+@pytest.mark.slow
 def test_the_console_gets_where_ssh_gets(
     world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -194,6 +194,7 @@ def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) 
     assert "lost" not in result.message
 
 
+@pytest.mark.slow
 def test_a_tarball_that_is_another_is_refused(stage: Stage) -> None:
     """Another checksum, half of it, something else, another etcd; what is there under that name gives way."""
     release, opt = stage.boot.release, stage.root / "opt"

@@ -15,6 +15,7 @@ from tests.support.consoles import done, ready
 pytestmark = pytest.mark.timeout(240)
 
 
+@pytest.mark.slow
 def test_only_its_own_cluster_is_torn_down(stage: Stage) -> None:
     session = stage.session(stage.boot)
     run_to_its_end(session)
