@@ -30,7 +30,7 @@ settings.register_profile(
     "steady", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("steady")
-# Python 3.11 looks for garbage after 700 new objects: a third of the time that collecting the tests takes.
+# Python 3.11 looks for garbage after 700 new objects, which is much too often while the tests are collected.
 gc.set_threshold(50_000)
 
 
