@@ -223,7 +223,7 @@ def test_the_command_line_from_outside_and_on_the_jump_host(
         f"  asked: {{kind: ssh, hosts: [n1, n2, n3], ssh_config: {lab.ssh_config}, etcdctl: true}}\n"
     )
     home = lab.home(tmp_path / "home")
-    etcdtui = [sys.executable, "-m", "etcdtui", "status", "--timeout", "10s", "--config", str(config)]
+    etcdtui = [sys.executable, "-m", "etcdtui", "status", "--config", str(config)]
     hosts = ",".join(machine.address for machine in lab.nodes)
     for argv in (
         [*etcdtui, "prod"],
@@ -233,7 +233,7 @@ def test_the_command_line_from_outside_and_on_the_jump_host(
         lab.jump.from_here(*etcdtui, "--ssh", f"op@{lab.nodes[0].address}"),
     ):
         done = subprocess.run(
-            argv, capture_output=True, text=True, timeout=90, check=False, stdin=subprocess.DEVNULL, env=home
+            argv, capture_output=True, text=True, timeout=30, check=False, stdin=subprocess.DEVNULL, env=home
         )
         assert done.returncode == 0, done.stderr
         assert "3 of 3 voters healthy" in done.stdout
@@ -257,7 +257,7 @@ def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluste
     assert done.returncode == 0, done.stderr
     with closing(Console(tmp_path, "prod", ["launch", "prod"], cli.environ())) as console:
         console.wait_for("3 of 3 voters healthy")
-        console.quit()
+        assert console.quit() < 10
         assert console.exit_code() == 0
     lab["n3"].run("systemctl", "stop", "ssh")
     try:

@@ -20,13 +20,12 @@ from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, Seen, opened
 from tests.providers.local.support import wait_until
-from tests.support.patience import patience
 from tests.support.tmux import Console
 
 pytestmark = pytest.mark.timeout(150)
 TICKS = 5.0
-"""Seconds: two ticks of the console's usual pace, a deadline of 1.5 s included, are 3.2; the rest is
-margin. Who is told by nothing but a silent connection learns of it after 9 s."""
+"""Seconds: two ticks of the console's usual pace, a deadline of 1.5 s included, are 3.2; a busy machine has
+the rest. Who is told by nothing but a silent connection learns of it after 9 s."""
 
 
 FULL = """
@@ -55,12 +54,12 @@ def test_a_lost_jump_host_makes_all_unknown_and_comes_back_by_itself(
         console.wait_for("3 of 3 voters healthy")
         lab.jump.power(False)
         took = seen.until(lambda s: all(r.state is State.UNKNOWN for r in s.rows))
-        assert took < patience(TICKS), seen.told()
+        assert took < TICKS, seen.told()
         assert all("ops@jump" in r.reading.reason for r in seen.session.snapshot().rows), seen.told()
         seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), TICKS)
         console.wait_for("Quorum unknown")
         # A whole console ends without waiting, and so does one that never came so far as to connect.
-        assert console.quit() < patience(5)
+        assert console.quit() < 5
         assert console.exit_code() == 0
         with opened(lab, tmp_path / "late", connect=0):
             pass
@@ -85,7 +84,7 @@ def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
         seen.until(lambda s: "deactivating" in (node.detail if (node := row_of(s, "n2").node) else ""))
         lab["n2"].power(False)
         took = seen.until(lambda s: row_of(s, "n2").state in (State.UNKNOWN, State.DOWN))
-        assert took < patience(TICKS)
+        assert took < TICKS
         seen.until(
             lambda s: row_of(s, "n2").state is State.UNKNOWN and "n2" in row_of(s, "n2").reading.reason, 3
         )
@@ -108,7 +107,7 @@ def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp
         lab["n3"].run("sh", "-c", signal % "STOP")
         try:
             took = seen.until(lambda s: row_of(s, "n3").state is State.UNKNOWN)
-            assert took < patience(TICKS + 1), seen.told()
+            assert took < TICKS + 1, seen.told()
             assert "n3" in seen.row("n3").reading.reason
             began = time.monotonic()
             with (
@@ -116,7 +115,7 @@ def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp
                 opened(lab, tmp_path, hosts=("n3",), connect=20, connect_timeout=2),
             ):
                 pass
-            assert time.monotonic() - began < patience(15)
+            assert time.monotonic() - began < 15
         finally:
             lab["n3"].run("sh", "-c", signal % "CONT")
         seen.settled(timeout=40)

@@ -27,6 +27,6 @@ def test_kubectl_runs_it_on_the_current_context(place: Place, tmp_path: Path) ->
         assert done.returncode == 0, done.stderr
         return done.stdout
 
-    assert "1 of 1 voters healthy" in run("-n", place.name, "status", "--timeout", "10s")
+    assert "1 of 1 voters healthy" in run("-n", place.name, "status")
     assert run("-n", place.name, "put", "a", "1") == "OK\n"
     assert run("--namespace", place.name, "get", "a") == "a\n1\n"
