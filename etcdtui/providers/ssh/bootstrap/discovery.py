@@ -1,4 +1,4 @@
-"""How new members find each other: by DNS SRV records, or by a discovery service."""
+"""Member discovery for a new cluster, through DNS SRV records or a discovery service."""
 
 from __future__ import annotations
 
@@ -35,20 +35,23 @@ class Stream(Protocol):
         """Send all bytes."""
 
     def recv(self, size: int, /) -> bytes:
-        """Return some bytes, none at the end."""
+        """Receive up to `size` bytes. An empty result means end of stream."""
 
 
 @dataclass(frozen=True, slots=True)
 class SrvRecord:
-    """One SRV record."""
+    """A DNS SRV record."""
 
     target: str
-    """In lower case, without a trailing dot."""
+    """Host name in lower case, without a trailing dot."""
     port: int
 
 
 def ask(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
-    """Return the SRV records of a name, none if it does not exist. Raises ValueError for other answers."""
+    """Query the SRV records of a name over TCP. The result is empty if the name does not exist.
+
+    Raises ValueError if the response is malformed or reports another error.
+    """
     identity = secrets.randbelow(1 << 16)
     labels = b"".join(bytes([len(part)]) + part.encode("idna") for part in name.rstrip(".").split("."))
     question = struct.pack("!6H", identity, 0x0100, 1, 0, 0, 0) + labels + b"\0" + struct.pack("!2H", SRV, 1)
@@ -87,7 +90,7 @@ def _exactly(receive: Callable[[int], bytes], size: int) -> bytes:
 
 
 def _name(packet: bytes, at: int) -> tuple[str, int]:
-    """Return a name and the offset behind it; compressed names point back into the packet."""
+    """Return the DNS name at an offset and the offset that follows it. Compression pointers are followed."""
     labels: list[str] = []
     behind = -1
     for _ in range(128):
@@ -119,16 +122,16 @@ DNS_PORT = 53
 TIMEOUT = 5.0
 PAUSE = 0.5
 AGAIN = 10.0
-"""Seconds that a connection which was lost may take to come back."""
+"""Seconds to keep retrying after the connection to the discovery service was lost."""
 REGISTRY = "/_etcd/registry"
 """Prefix of etcd's discovery keys, in both versions of the protocol."""
 
 
 def discovery_steps(boot: HostsBootstrap, cluster: str, first: str) -> list[BootstrapStep]:
-    """Return the steps that must succeed before the members can find each other.
+    """Return the steps that must succeed before the members can discover each other.
 
     Args:
-        first: the host that checks a discovery service for all of them.
+        first: the host that checks the discovery service on behalf of all members.
     """
     discovery = boot.discovery
     if discovery.by is Discovery.SRV:
@@ -145,9 +148,9 @@ def discovery_steps(boot: HostsBootstrap, cluster: str, first: str) -> list[Boot
 
 
 def check_records(host: Host, boot: HostsBootstrap) -> str:
-    """Ask the host's own nameservers for the records that ``--discovery-srv`` will need.
+    """Query the host's nameservers for the records that ``--discovery-srv`` needs.
 
-    Raises NodeError: a record is missing or is another one, or no nameserver answers.
+    Raises NodeError if a record is missing or unexpected, or if no nameserver responds.
     """
     ssl = "" if boot.tls is Tls.NONE else "-ssl"
     domain = boot.discovery.domain.rstrip(".")
@@ -201,9 +204,9 @@ def _with_channel(host: Host, name: str, port: int, use: Callable[[Stream], T]) 
 
 
 def check_service(host: Host, boot: HostsBootstrap) -> str:
-    """Check that a discovery service of the old protocol, asked from a host, expects as many members.
+    """Check from a host that a v2 discovery service expects the planned number of members.
 
-    Raises NodeError: it is not reached, knows no such token, or expects another number.
+    Raises NodeError if the service is unreachable, does not know the token, or expects another number.
     """
     url = boot.discovery.url.rstrip("/")
     parts, size = urlsplit(url), len(boot.members)
@@ -229,7 +232,10 @@ def check_service(host: Host, boot: HostsBootstrap) -> str:
 
 
 def _fetch_size(host: Host, url: str) -> bytes | None:
-    """Return the answer to the host's curl or wget; None where it has neither. Raises NodeError."""
+    """Fetch the expected cluster size with curl or wget on the host.
+
+    Returns None if neither is installed. Raises NodeError if the request fails.
+    """
     done = host.shell.run(["sh", "-c", _ASK, "sh", f"{url}/_config/size"], timeout=30)
     if done.code == _NO_TOOL:
         return None
@@ -238,7 +244,7 @@ def _fetch_size(host: Host, url: str) -> bytes | None:
 
 
 def _registered(host: Host, url: str, size: int, answer: bytes | None) -> str:
-    """Describe the answer. Raises NodeError when another number of members is expected."""
+    """Summarize the service's response. Raises NodeError if it expects another number of members."""
     if answer is None:
         return f"{sanitize(url)} requires TLS, and {host.name} has no curl: not checked"
     found = re.search(rb'"value"\s*:\s*"(\d+)"', answer)
@@ -254,12 +260,12 @@ def _registered(host: Host, url: str, size: int, answer: bytes | None) -> str:
 
 
 def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], None] = lambda: None) -> str:
-    """Register the number of members at the etcd that serves as discovery service (3.6 and newer).
+    """Register the cluster size in the etcd that acts as the discovery service (3.6 and newer).
 
     Args:
-        note: is called before anything is written there.
+        note: called before anything is written to the service.
 
-    Raises ProviderError: it is not reached, or was told another number before.
+    Raises ProviderError if the service is unreachable or a different size is already registered.
     """
     key, size = f"{_announced_at(boot, cluster)}_config/size".encode(), len(boot.members)
 
@@ -283,7 +289,7 @@ def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], 
 
 
 def retract(dial: Dial, boot: HostsBootstrap, cluster: str) -> str:
-    """Delete the registration, and the members that registered since. Raises ProviderError."""
+    """Delete the cluster size and all member registrations from the service. Raises ProviderError."""
     prefix = _announced_at(boot, cluster).encode()
 
     def delete(api: EtcdWriter, url: str) -> str:
@@ -300,10 +306,10 @@ def _announced_at(boot: HostsBootstrap, cluster: str) -> str:
 
 
 def _at_service(dial: Dial, boot: HostsBootstrap, work: Callable[[EtcdWriter, str], str]) -> str:
-    """Call the first endpoint of the service that responds; the call may be made twice.
+    """Run `work` on the first endpoint of the service that responds. `work` must be idempotent.
 
-    A second round is made in any case, for a connection may be lost in the middle of the first, and further
-    ones while a connection that was lost is not back. Raises ProviderError when none answers then either.
+    All endpoints are tried at least twice, because a connection can drop during the first round. After a lost
+    connection, retries continue until RECONNECT_TIMEOUT. Raises ProviderError if no endpoint responds.
     """
     rounds, deadline = 0, time.monotonic() + AGAIN
     while True:

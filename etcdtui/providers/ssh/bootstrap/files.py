@@ -1,4 +1,4 @@
-"""What a bootstrap creates for a member on its host: configuration, unit, certificates, account."""
+"""The configuration, unit, certificates and account that a bootstrap creates on a member's host."""
 
 from __future__ import annotations
 
@@ -30,24 +30,24 @@ if TYPE_CHECKING:
 
 
 PATIENT_PROBE = 20.0
-"""Seconds for a probe during a bootstrap, when hosts are busy with the step before."""
+"""Timeout in seconds for a probe during a bootstrap, when the previous step may still load the host."""
 _SHARED = ("/", "/var", "/var/lib", "/srv", "/opt", "/mnt", "/data", "/home")
-"""Directories that a unit may not write to as a whole."""
+"""Shared directories that must not be made writable for the unit."""
 
 
 @dataclass(frozen=True, slots=True)
 class HostFile:
-    """A file on a host."""
+    """A file to write on a host."""
 
     path: str
     text: str
     mode: int
     group: str = "root"
-    """Its owner is root with this group; where there is no root, the account that runs etcd."""
+    """The file is owned by root and this group. Without root access, the account that runs etcd owns it."""
 
 
 def program(plan: HostsBootstrap) -> str:
-    """Return the path of the etcd that is started."""
+    """Return the path of the etcd binary to start."""
     if plan.release.source is Source.INSTALLED:
         return plan.release.where or "etcd"
     return f"{plan.install_dir.rstrip('/')}/current/etcd"
@@ -61,7 +61,7 @@ def unit_name(plan: HostsBootstrap, member: MemberPlan) -> str:
 def files_of(
     plan: HostsBootstrap, member: MemberPlan, cluster: str, *, bootstrapped: bool, token: str = ""
 ) -> tuple[HostFile, ...]:
-    """Return the files of a member, except for those with secrets.
+    """Return a member's configuration file and unit, but not its certificates and keys.
 
     Args:
         bootstrapped, token: see `etcdtui.model.etcd_config.host_settings`.
@@ -76,17 +76,17 @@ def files_of(
 
 
 def paths_of(plan: HostsBootstrap, member: MemberPlan) -> list[str]:
-    """Return the paths of `files_of`."""
+    """Return the paths of a member's configuration file and unit."""
     return [file.path for file in files_of(plan, member, "", bootstrapped=False)]
 
 
 def token_in(settings: Mapping[str, Any]) -> str:
-    """Return the cluster token in a configuration file; empty for none."""
+    """Return the cluster token from a member's settings, or an empty string if it is not set."""
     return str(settings.get("initial-cluster-token") or "")
 
 
 def with_header(member: MemberPlan, cluster: str, found: Mapping[str, Any]) -> str:
-    """Return settings as a configuration file that says who wrote it."""
+    """Render settings as a configuration file, with a header that marks it as written by etcdtui."""
     return f"{_header(member, cluster)}\n{etcd_config.as_yaml(found)}"
 
 
@@ -100,13 +100,13 @@ def command_line(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
 
 
 def full_command(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
-    """Return a single command with all settings as flags, as a person would type it."""
+    """Return the etcd command line with all settings as flags, for running it manually."""
     flags = etcd_config.as_flags(etcd_config.host_settings(plan, member, cluster, bootstrapped=False))
     return " \\\n  ".join([program(plan), *(shlex.quote(flag) for flag in flags)])
 
 
 def host_profile(plan: HostsBootstrap, member: MemberPlan) -> SshHost:
-    """Return how the member's etcd is run, in the words of a profile."""
+    """Return the profile settings that describe how the member's etcd is started."""
     if plan.runner is Runner.SYSTEMD:
         return SshHost(unit=unit_name(plan, member))
     beside = etcd_config.data_dir(plan, member)
@@ -114,7 +114,7 @@ def host_profile(plan: HostsBootstrap, member: MemberPlan) -> SshHost:
 
 
 def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
-    """Return the systemd unit: an account of its own, readiness notification, no needless privileges."""
+    """Return a hardened systemd unit with a dedicated account and readiness notification."""
     own = _writable(etcd_config.data_dir(plan, member))
     home = "false" if own.startswith(("/home/", "/root/", "/run/user/")) else "true"
     low = min(member.client_port, member.peer_port) < 1024
@@ -150,7 +150,10 @@ def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
 
 
 def _writable(data_dir: str) -> str:
-    """Return where etcd may write: the parent of its data directory, which may be archived."""
+    """Return the directory that etcd may write to.
+
+    This is the parent of the data directory, which can be archived, unless that parent is a shared directory.
+    """
     parent = str(PurePosixPath(data_dir).parent)
     return data_dir if parent in _SHARED else parent
 
@@ -184,7 +187,7 @@ _DELETE_DATA = r"""
 [ -e "$1" ] || { echo "no data there"; exit 0; }
 rm -rf -- "$1" && echo "deleted $1"
 """
-# Only files with the comment that etcdtui wrote them.
+# Removes only files that contain the "written by etcdtui" header.
 _REMOVE_FILES = r"""
 unit=$1 config=$2 tls=$3 record=$4 pid=$5
 for file in "$unit" "$config"; do
@@ -203,7 +206,7 @@ rm -f -- "$record"
 [ -z "$unit" ] || systemctl daemon-reload
 :
 """
-# systemd 219, as in CentOS 7, has no `disable --now`.
+# systemd 219 (CentOS 7) does not support `disable --now`.
 _DISABLE = """
 systemctl cat "$1" >/dev/null 2>&1 || exit 0
 systemctl disable --quiet "$1" && systemctl stop "$1"
@@ -211,13 +214,13 @@ systemctl disable --quiet "$1" && systemctl stop "$1"
 _PROGRAM = 'command -v -- "$1" >/dev/null'
 UNIT_STOP_TIMEOUT = 120.0
 DELETE_TIMEOUT = 300.0
-"""Seconds: a database of 8 GiB and its log on a slow disk."""
+"""Long enough to delete an 8 GiB database and its WAL on a slow disk."""
 
 
 class MemberInstall:
-    """A planned member on its host: what a bootstrap creates for it, and how that is removed.
+    """Installs a planned member on its host, and removes it again.
 
-    All methods can be repeated, and raise ProviderError naming the host.
+    All methods are idempotent. They raise a ProviderError that names the host.
     """
 
     def __init__(
@@ -248,7 +251,6 @@ class MemberInstall:
         return f"{self.host.name}: {', '.join(did) or 'up to date'}"
 
     def install_certificates(self, store: PkiStore) -> str:
-        """Write certificates and keys."""
         files = certificates(self.boot, self.member, store)
         count = sum([self._write(file, self.record) for file in files])
         folder = etcd_config.tls_dir(self.boot, self.member)
@@ -256,7 +258,7 @@ class MemberInstall:
         return f"{self.host.name}: {result}"
 
     def install_files(self) -> str:
-        """Write configuration file and unit; a cluster state of `existing` is kept."""
+        """Write the configuration file and the unit. A cluster state of `existing` is preserved."""
         there = self._settings()
         exists = bootstrap.is_bootstrapped(there)
         token = self._token or token_in(there)
@@ -268,16 +270,19 @@ class MemberInstall:
             wrote.append(f"{config.path}{' for the next start of its member' if exists else ''}")
         wrote += [unit.path for unit in units if self._write(unit, self.record)]
         self._enable()
-        # What was detected before there was a configuration is outdated.
+        # Probe again: the settings detected before the configuration existed are outdated.
         self.host.probe(PATIENT_PROBE, full=True)
         return f"{self.host.name}: " + (f"wrote {', '.join(wrote)}" if wrote else "up to date")
 
     def is_finalized(self) -> bool:
-        """Return whether the configuration file says that the cluster exists."""
+        """Return whether the configuration file sets the cluster state to `existing`."""
         return bootstrap.is_bootstrapped(self._settings())
 
     def finalize(self) -> str:
-        """Change the configuration files to an existing cluster; from then on nothing can be undone."""
+        """Set the cluster state to `existing` in the configuration.
+
+        The bootstrap cannot be undone after this.
+        """
         there = self._settings()
         token = token_in(there)
         config = files_of(self.boot, self.member, self.cluster, bootstrapped=True, token=token)[0]
@@ -288,11 +293,11 @@ class MemberInstall:
     def join(
         self, initial_cluster: Mapping[str, str], store: PkiStore, tarball: tuple[Path, str] | None
     ) -> str:
-        """Install all that a member needs to join the cluster on an additional host.
+        """Install everything that a new member needs on its host to join the cluster.
 
         Args:
-            initial_cluster: peer URLs, joined by commas, by member name, its own among them.
-            tarball: as for `install_release`.
+            initial_cluster: comma-separated peer URLs by member name, including the new member.
+            tarball: see `install_release`.
         """
         host, boot = self.host, self.boot
         if boot.release.source is Source.INSTALLED:
@@ -317,7 +322,7 @@ class MemberInstall:
             service = host_profile(boot, self.member)
             host.keep_command(service.command, service.log_file, host.shell.uid)
             host.forget()
-        # It is undone by decommissioning the host.
+        # No install record is needed: decommissioning the host undoes a join.
         self.record.close()
         host.probe(full=True)
         return f"{host.name}: set up like the other members, to join as {self.member.name}"
@@ -335,15 +340,15 @@ class MemberInstall:
         return etcd_config.host_settings(self.boot, self.member, self.cluster, bootstrapped=True, token=token)
 
     def token(self) -> str:
-        """Return the cluster token in its configuration file; empty if that does not exist."""
+        """Return the cluster token from the configuration file; empty if the file does not exist."""
         return token_in(self._settings())
 
     def _settings(self) -> dict[str, Any]:
-        """Return the settings in its configuration file; none if it does not exist."""
+        """Return the settings from the configuration file; empty if the file does not exist."""
         return bootstrap.settings_in(self._text())
 
     def _text(self) -> str:
-        """Return the text of its configuration file; empty if it does not exist."""
+        """Return the contents of the configuration file; empty if the file does not exist."""
         done = self.run(["cat", "--", self.config])
         if done.code and "No such file" not in done.err:
             raise NodeError(
@@ -351,30 +356,29 @@ class MemberInstall:
             )
         return "" if done.code else done.text
 
-    # -- undo, by the install record -------------------------------------------------------------------
+    # -- undo, using the install record -----------------------------------------------------------------
 
     def undo_release(self) -> str:
-        """Point the link to the previous release."""
+        """Point the `current` symlink back to the previous version."""
         return self.record.undo_link(link_of(self.boot), target_of(self.boot))
 
     def undo_directories(self) -> str:
         """Archive the data, or delete an empty directory."""
         if any(self.record.has(f"{kind} {self.data}") for kind in ("data", "held")):
-            # Whatever the order of undo steps: data is never moved while a member runs on it.
+            # Stop the member first, so that its data is never moved while it runs, in any undo order.
             self.undo_start()
         return self.record.undo_data(self.data)
 
     def undo_certificates(self) -> str:
-        """Delete the certificates."""
         return self.record.undo_files("", certificate_paths(self.boot, self.member))
 
     def undo_files(self) -> str:
-        """Delete configuration file and unit."""
+        """Delete the configuration file and the unit."""
         unit = f"{UNITS}/{self.unit}" if self.unit else ""
         return self.record.undo_files(unit, paths_of(self.boot, self.member))
 
     def undo_start(self) -> str:
-        """Stop the member, unless its configuration existed before: then it is not of this bootstrap."""
+        """Stop the member, but only if this bootstrap created its configuration file."""
         if not self.record.has(f"file {self.config}"):
             return f"{self.host.name}: no member of this bootstrap runs there"
         return self.stop()
@@ -382,11 +386,12 @@ class MemberInstall:
     # -- teardown --------------------------------------------------------------------------------------
 
     def require_own(self, token: str, *, data: bool = False) -> str:
-        """Raise NodeError unless the configuration there is the one that this cluster was set up with.
+        """Raise NodeError unless the configuration file on the host was written for this cluster.
 
         Args:
-            token: the cluster's, as of the plan; empty if it was unknown.
-            data: whether its data will be removed: then the configuration must exist, to prove whose it is.
+            token: the cluster token at planning time; empty if it was unknown.
+            data: whether the data will be removed. If so, the configuration file must exist to prove that the
+                data belongs to this cluster.
         """
         text = self._text()
         header = text.partition("\n")[0]
@@ -408,7 +413,7 @@ class MemberInstall:
         return self.host.name
 
     def stop(self) -> str:
-        """Stop the member and keep it from starting at boot."""
+        """Stop the member and disable its start at boot."""
         if not self.unit:
             return self.host.service.stop(STOP_TIMEOUT)
         checked(self.run(["sh", "-c", _DISABLE, "sh", self.unit], timeout=UNIT_STOP_TIMEOUT), self.host.name)
@@ -419,7 +424,7 @@ class MemberInstall:
         return remove_data(self.host, self.data, self.run, delete=delete)
 
     def remove_files(self) -> str:
-        """Delete unit, configuration and certificates that etcdtui wrote."""
+        """Delete the unit, configuration and certificates that etcdtui wrote."""
         args = [
             f"{UNITS}/{self.unit}" if self.unit else "",
             self.config,
@@ -432,12 +437,12 @@ class MemberInstall:
 
 
 def runner(host: Host, boot: HostsBootstrap) -> Run:
-    """Return what runs commands with the rights that the members need: root for units, else the account."""
+    """Return the function that runs commands: with sudo for systemd units, otherwise as the SSH user."""
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
 
 
 def remove_data(host: Host, path: str, run: Run, *, delete: bool) -> str:
-    """Archive a data directory beside itself, or delete it. Raises NodeError."""
+    """Archive a data directory by renaming it, or delete it. Raises NodeError."""
     script = _DELETE_DATA if delete else _MOVE_DATA
     done = checked(run(["sh", "-c", script, "sh", path], timeout=DELETE_TIMEOUT), host.name)
     return f"{host.name}: {done.text.strip()}"
@@ -447,9 +452,9 @@ def remove_data(host: Host, path: str, run: Run, *, delete: bool) -> str:
 
 
 def certificates(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> tuple[HostFile, ...]:
-    """Return a member's certificates and keys, generated or provided by the operator.
+    """Return a member's certificates and keys, either generated or provided by the operator.
 
-    Raises ProviderError: a provided file cannot be read, or the CA cannot be used.
+    Raises ProviderError if a provided file cannot be read or the CA cannot be used.
     """
     found = (
         _generate(plan, member, store) if plan.tls is Tls.GENERATED else tls.texts_of(plan.provided, member)
@@ -462,18 +467,18 @@ def certificates(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> t
 
 
 def key_mode(plan: HostsBootstrap) -> int:
-    """Return the mode of keys: readable by root and etcd, or by the account alone that runs etcd."""
+    """Return the file mode of private keys: readable only by root and the account that runs etcd."""
     return 0o640 if plan.runner is Runner.SYSTEMD else 0o600
 
 
 def certificate_paths(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
-    """Return the paths of `certificates` on the host."""
+    """Return the paths of a member's certificates and keys on the host."""
     names = [f"{kind}{end}.pem" for kind in ("server", "peer") for end in ("", "-key", "-ca")]
     return tuple(f"{etcd_config.tls_dir(plan, member)}/{name}" for name in names)
 
 
 def _generate(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> dict[str, str]:
-    # Members that discover each other by SRV records require the records' domain in certificates.
+    # With SRV discovery, etcd requires the discovery domain in the certificates.
     domain = (plan.discovery.domain.rstrip("."),) if plan.discovery.by is Discovery.SRV else ()
     hosts = (member.dialed.strip("[]"), member.name, *domain, "localhost", "127.0.0.1", "::1")
     out: dict[str, str] = {}
