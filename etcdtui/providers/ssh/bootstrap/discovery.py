@@ -52,34 +52,34 @@ def ask(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
 
     Raises ValueError if the response is malformed or reports another error.
     """
-    identity = secrets.randbelow(1 << 16)
+    query_id = secrets.randbelow(1 << 16)
     labels = b"".join(bytes([len(part)]) + part.encode("idna") for part in name.rstrip(".").split("."))
-    question = struct.pack("!6H", identity, 0x0100, 1, 0, 0, 0) + labels + b"\0" + struct.pack("!2H", SRV, 1)
+    question = struct.pack("!6H", query_id, 0x0100, 1, 0, 0, 0) + labels + b"\0" + struct.pack("!2H", SRV, 1)
     stream.sendall(struct.pack("!H", len(question)) + question)
-    (size,) = struct.unpack("!H", _exactly(stream.recv, 2))
-    answer = _exactly(stream.recv, size)
+    (size,) = struct.unpack("!H", _read_exactly(stream.recv, 2))
+    answer = _read_exactly(stream.recv, size)
     if len(answer) < 12:
         raise ValueError("the answer is too short")
-    given, flags, asked, count = struct.unpack_from("!4H", answer)
-    if given != identity or asked != 1:
+    response_id, flags, question_count, count = struct.unpack_from("!4H", answer)
+    if response_id != query_id or question_count != 1:
         raise ValueError("the answer belongs to another question")
     code = flags & 15
     if code not in (0, _NO_SUCH_NAME):
         raise ValueError(f"the nameserver answers with error {code}")
-    at = _name(answer, 12)[1] + 4
-    found = []
+    offset = _name(answer, 12)[1] + 4
+    records = []
     for _ in range(count):
-        at = _name(answer, at)[1]
-        kind, _class, _ttl, length = struct.unpack_from("!HHIH", answer, at)
-        at += 10
+        offset = _name(answer, offset)[1]
+        kind, _class, _ttl, length = struct.unpack_from("!HHIH", answer, offset)
+        offset += 10
         if kind == SRV:
-            (port,) = struct.unpack_from("!4xH", answer, at)
-            found.append(SrvRecord(_name(answer, at + 6)[0], port))
-        at += length
-    return tuple(found)
+            (port,) = struct.unpack_from("!4xH", answer, offset)
+            records.append(SrvRecord(_name(answer, offset + 6)[0], port))
+        offset += length
+    return tuple(records)
 
 
-def _exactly(receive: Callable[[int], bytes], size: int) -> bytes:
+def _read_exactly(receive: Callable[[int], bytes], size: int) -> bytes:
     out = b""
     while len(out) < size:
         part = receive(size - len(out))
@@ -92,17 +92,17 @@ def _exactly(receive: Callable[[int], bytes], size: int) -> bytes:
 def _name(packet: bytes, at: int) -> tuple[str, int]:
     """Return the DNS name at an offset and the offset that follows it. Compression pointers are followed."""
     labels: list[str] = []
-    behind = -1
+    end = -1
     for _ in range(128):
         try:
             length = packet[at]
         except IndexError:
             break
         if length >= 0xC0:
-            behind = at + 2 if behind < 0 else behind
+            end = at + 2 if end < 0 else end
             at = (length & 0x3F) << 8 | packet[at + 1]
         elif not length:
-            return ".".join(labels).lower(), at + 1 if behind < 0 else behind
+            return ".".join(labels).lower(), at + 1 if end < 0 else end
         else:
             labels.append(packet[at + 1 : at + 1 + length].decode("ascii", "replace"))
             at += 1 + length
@@ -111,7 +111,7 @@ def _name(packet: bytes, at: int) -> tuple[str, int]:
 
 T = TypeVar("T")
 _NO_TOOL = 127
-_ASK = """
+_HTTP_GET_SCRIPT = """
 if command -v curl >/dev/null; then exec curl -sS -m 20 -- "$1"; fi
 if command -v wget >/dev/null; then exec wget -q -T 20 -O - -- "$1"; fi
 exit 127
@@ -120,8 +120,8 @@ Dial = Callable[[str], EtcdWriter]
 
 DNS_PORT = 53
 TIMEOUT = 5.0
-PAUSE = 0.5
-AGAIN = 10.0
+RETRY_INTERVAL = 0.5
+RECONNECT_TIMEOUT = 10.0
 """Seconds to keep retrying after the connection to the discovery service was lost."""
 REGISTRY = "/_etcd/registry"
 """Prefix of etcd's discovery keys, in both versions of the protocol."""
@@ -155,33 +155,33 @@ def check_records(host: Host, boot: HostsBootstrap) -> str:
     ssl = "" if boot.tls is Tls.NONE else "-ssl"
     domain = boot.discovery.domain.rstrip(".")
     name = f"_etcd-server{ssl}._tcp.{domain}"
-    wanted = {(m.dialed.rstrip(".").lower(), m.peer_port) for m in boot.members}
-    found = {(each.target, each.port) for each in _query_records(host, name)}
-    if missing := wanted - found:
+    expected = {(m.dialed.rstrip(".").lower(), m.peer_port) for m in boot.members}
+    actual = {(record.target, record.port) for record in _query_records(host, name)}
+    if missing := expected - actual:
         listed = ", ".join(f"{target}:{port}" for target, port in sorted(missing))
-        there = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(found)) or "nothing"
+        present = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(actual)) or "nothing"
         raise NodeError(
-            f"{host.name}: {name} has no record for {listed} (found: {there})",
+            f"{host.name}: {name} has no record for {listed} (found: {present})",
             "create the records that the plan shows, and wait until the nameservers have them",
         )
-    if strange := found - wanted:
-        listed = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(strange))
+    if unexpected := actual - expected:
+        listed = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(unexpected))
         raise NodeError(
             f"{host.name}: {name} also has records for {listed}: etcd would wait for members there"
         )
-    return f"{host.name}: {name} has records for {plural(len(found), 'member')}"
+    return f"{host.name}: {name} has records for {plural(len(actual), 'member')}"
 
 
 def _query_records(host: Host, name: str) -> tuple[SrvRecord, ...]:
     text = host.shell.run(["cat", "/etc/resolv.conf"]).text
     servers = re.findall(r"^\s*nameserver\s+([0-9a-fA-F.:]+)", text, re.MULTILINE) or ["127.0.0.1"]
-    trouble: list[str] = []
+    errors: list[str] = []
     for server in servers:
         try:
             return _with_channel(host, server, DNS_PORT, lambda channel: ask(channel, name))
         except (ValueError, OSError, ProviderError) as error:
-            trouble.append(f"{server}: {sanitize(str(error), 80) or 'no answer'}")
-    raise NodeError(f"{host.name}: no nameserver returns the SRV records ({'; '.join(trouble)})")
+            errors.append(f"{server}: {sanitize(str(error), 80) or 'no answer'}")
+    raise NodeError(f"{host.name}: no nameserver returns the SRV records ({'; '.join(errors)})")
 
 
 def _with_channel(host: Host, name: str, port: int, use: Callable[[Stream], T]) -> T:
@@ -211,7 +211,7 @@ def check_service(host: Host, boot: HostsBootstrap) -> str:
     url = boot.discovery.url.rstrip("/")
     parts, size = urlsplit(url), len(boot.members)
     if parts.scheme != "http":
-        return _registered(host, url, size, _fetch_size(host, url))
+        return _check_registered_size(host, url, size, _fetch_size(host, url))
     request = (
         f"GET {parts.path}/_config/size HTTP/1.0\r\nHost: {parts.netloc}\r\nAccept: application/json\r\n\r\n"
     )
@@ -228,7 +228,7 @@ def check_service(host: Host, boot: HostsBootstrap) -> str:
     except OSError as error:
         text = sanitize(str(error), 80) or "no answer"
         raise NodeError(f"{host.name}: the discovery service {sanitize(url)}: {text}") from None
-    return _registered(host, url, size, answer)
+    return _check_registered_size(host, url, size, answer)
 
 
 def _fetch_size(host: Host, url: str) -> bytes | None:
@@ -236,26 +236,26 @@ def _fetch_size(host: Host, url: str) -> bytes | None:
 
     Returns None if neither is installed. Raises NodeError if the request fails.
     """
-    done = host.shell.run(["sh", "-c", _ASK, "sh", f"{url}/_config/size"], timeout=30)
-    if done.code == _NO_TOOL:
+    result = host.shell.run(["sh", "-c", _HTTP_GET_SCRIPT, "sh", f"{url}/_config/size"], timeout=30)
+    if result.code == _NO_TOOL:
         return None
-    checked(done, f"{host.name}: the discovery service {sanitize(url)}")
-    return done.out
+    checked(result, f"{host.name}: the discovery service {sanitize(url)}")
+    return result.out
 
 
-def _registered(host: Host, url: str, size: int, answer: bytes | None) -> str:
+def _check_registered_size(host: Host, url: str, size: int, answer: bytes | None) -> str:
     """Summarize the service's response. Raises NodeError if it expects another number of members."""
     if answer is None:
         return f"{sanitize(url)} requires TLS, and {host.name} has no curl: not checked"
-    found = re.search(rb'"value"\s*:\s*"(\d+)"', answer)
-    if found is None:
+    match = re.search(rb'"value"\s*:\s*"(\d+)"', answer)
+    if match is None:
         line = answer.split(b"\r\n", 1)[0].decode("ascii", "replace")
         raise NodeError(
             f"{host.name}: {sanitize(url)} has no cluster of that token ({sanitize(line, 60)})",
             f"create it first: curl -X PUT {sanitize(url)}/_config/size -d value={size}",
         )
-    if int(found[1]) != size:
-        raise NodeError(f"{host.name}: {sanitize(url)} expects {plural(int(found[1]), 'member')}, not {size}")
+    if int(match[1]) != size:
+        raise NodeError(f"{host.name}: {sanitize(url)} expects {plural(int(match[1]), 'member')}, not {size}")
     return f"the discovery service expects {plural(size, 'member')}"
 
 
@@ -267,53 +267,53 @@ def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], 
 
     Raises ProviderError if the service is unreachable or a different size is already registered.
     """
-    key, size = f"{_announced_at(boot, cluster)}_config/size".encode(), len(boot.members)
+    key, size = f"{_registry_prefix(boot, cluster)}_config/size".encode(), len(boot.members)
 
     def register(api: EtcdWriter, url: str) -> str:
         token = sanitize(boot.discovery.token or etcd_config.token_of(boot, cluster))
-        there = api.get(key, TIMEOUT)
-        if there is None:
+        existing = api.get(key, TIMEOUT)
+        if existing is None:
             note()
             if api.put_if(key, str(size).encode(), 0, TIMEOUT):
                 return f"{sanitize(url)}: {token} expects {plural(size, 'member')}"
-            there = api.get(key, TIMEOUT)
-        if there is not None and there.value == str(size).encode():
+            existing = api.get(key, TIMEOUT)
+        if existing is not None and existing.value == str(size).encode():
             return f"{sanitize(url)}: {token} expects {plural(size, 'member')} already"
-        was = there.value.decode("utf-8", "replace") if there is not None else "nothing"
+        registered = existing.value.decode("utf-8", "replace") if existing is not None else "nothing"
         raise ProviderError(
-            f"{sanitize(url)}: {token} expects {sanitize(was, 20)} members, not {size}",
+            f"{sanitize(url)}: {token} expects {sanitize(registered, 20)} members, not {size}",
             "set another discovery_token",
         )
 
-    return _at_service(dial, boot, register)
+    return _call_service(dial, boot, register)
 
 
 def retract(dial: Dial, boot: HostsBootstrap, cluster: str) -> str:
     """Delete the cluster size and all member registrations from the service. Raises ProviderError."""
-    prefix = _announced_at(boot, cluster).encode()
+    prefix = _registry_prefix(boot, cluster).encode()
 
     def delete(api: EtcdWriter, url: str) -> str:
-        keys = [each.key for each in api.read_range(*prefix_range(prefix), TIMEOUT).keys]
+        keys = [entry.key for entry in api.read_range(*prefix_range(prefix), TIMEOUT).keys]
         for key in keys:
             api.delete(key, TIMEOUT)
         return f"{sanitize(url)}: deleted {plural(len(keys), 'key')} of the announcement"
 
-    return _at_service(dial, boot, delete)
+    return _call_service(dial, boot, delete)
 
 
-def _announced_at(boot: HostsBootstrap, cluster: str) -> str:
+def _registry_prefix(boot: HostsBootstrap, cluster: str) -> str:
     return f"{REGISTRY}/{boot.discovery.token or etcd_config.token_of(boot, cluster)}/"
 
 
-def _at_service(dial: Dial, boot: HostsBootstrap, work: Callable[[EtcdWriter, str], str]) -> str:
+def _call_service(dial: Dial, boot: HostsBootstrap, work: Callable[[EtcdWriter, str], str]) -> str:
     """Run `work` on the first endpoint of the service that responds. `work` must be idempotent.
 
     All endpoints are tried at least twice, because a connection can drop during the first round. After a lost
     connection, retries continue until RECONNECT_TIMEOUT. Raises ProviderError if no endpoint responds.
     """
-    rounds, deadline = 0, time.monotonic() + AGAIN
+    rounds, deadline = 0, time.monotonic() + RECONNECT_TIMEOUT
     while True:
-        trouble: list[str] = []
+        errors: list[str] = []
         lost = False
         for url in boot.discovery.endpoints:
             full = url if "://" in url else f"http://{url}"
@@ -322,11 +322,11 @@ def _at_service(dial: Dial, boot: HostsBootstrap, work: Callable[[EtcdWriter, st
                 return work(api, full)
             except EtcdError as error:
                 lost |= isinstance(error, ConnectionLost)
-                trouble.append(f"{sanitize(full)}: {sanitize(error.message)}")
+                errors.append(f"{sanitize(full)}: {sanitize(error.message)}")
             finally:
                 api.close()
         rounds += 1
         if rounds > 1 and not (lost and time.monotonic() < deadline):
             break
-        time.sleep(PAUSE)
-    raise ProviderError(f"the discovery service is not responding: {'; '.join(trouble)}")
+        time.sleep(RETRY_INTERVAL)
+    raise ProviderError(f"the discovery service is not responding: {'; '.join(errors)}")

@@ -109,13 +109,13 @@ def host_profile(plan: HostsBootstrap, member: MemberPlan) -> SshHost:
     """Return the profile settings that describe how the member's etcd is started."""
     if plan.runner is Runner.SYSTEMD:
         return SshHost(unit=unit_name(plan, member))
-    beside = etcd_config.data_dir(plan, member)
-    return SshHost(pid_file=f"{beside}.pid", command=command_line(plan, member), log_file=f"{beside}.log")
+    data_dir = etcd_config.data_dir(plan, member)
+    return SshHost(pid_file=f"{data_dir}.pid", command=command_line(plan, member), log_file=f"{data_dir}.log")
 
 
 def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
     """Return a hardened systemd unit with a dedicated account and readiness notification."""
-    own = _writable(etcd_config.data_dir(plan, member))
+    own = _writable_dir(etcd_config.data_dir(plan, member))
     home = "false" if own.startswith(("/home/", "/root/", "/run/user/")) else "true"
     low = min(member.client_port, member.peer_port) < 1024
     capability = "CAP_NET_BIND_SERVICE" if low else ""
@@ -149,7 +149,7 @@ def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
     )
 
 
-def _writable(data_dir: str) -> str:
+def _writable_dir(data_dir: str) -> str:
     """Return the directory that etcd may write to.
 
     This is the parent of the data directory, which can be archived, unless that parent is a shared directory.
@@ -211,7 +211,7 @@ _DISABLE = """
 systemctl cat "$1" >/dev/null 2>&1 || exit 0
 systemctl disable --quiet "$1" && systemctl stop "$1"
 """
-_PROGRAM = 'command -v -- "$1" >/dev/null'
+_COMMAND_EXISTS = 'command -v -- "$1" >/dev/null'
 UNIT_STOP_TIMEOUT = 120.0
 DELETE_TIMEOUT = 300.0
 """Long enough to delete an 8 GiB database and its WAL on a slow disk."""
@@ -247,8 +247,8 @@ class MemberInstall:
     def create_directories(self) -> str:
         """Create the account and the directories."""
         args = [self.boot.run_as_user, self.data, self.boot.config_dir, "yes" if self.unit else "no"]
-        did = self.record.script(_DIRECTORIES, *args).splitlines()
-        return f"{self.host.name}: {', '.join(did) or 'up to date'}"
+        changes = self.record.script(_DIRECTORIES, *args).splitlines()
+        return f"{self.host.name}: {', '.join(changes) or 'up to date'}"
 
     def install_certificates(self, store: PkiStore) -> str:
         files = certificates(self.boot, self.member, store)
@@ -259,12 +259,12 @@ class MemberInstall:
 
     def install_files(self) -> str:
         """Write the configuration file and the unit. A cluster state of `existing` is preserved."""
-        there = self._settings()
-        exists = bootstrap.is_bootstrapped(there)
-        token = self._token or token_in(there)
+        current = self._settings()
+        exists = bootstrap.is_bootstrapped(current)
+        token = self._token or token_in(current)
         config, *units = files_of(self.boot, self.member, self.cluster, bootstrapped=exists, token=token)
         wrote = []
-        if not bootstrap.is_same(there, self._planned(token)) and self._write(
+        if not bootstrap.is_same(current, self._planned(token)) and self._write(
             config, self._unrecorded if exists else self.record
         ):
             wrote.append(f"{config.path}{' for the next start of its member' if exists else ''}")
@@ -283,10 +283,12 @@ class MemberInstall:
 
         The bootstrap cannot be undone after this.
         """
-        there = self._settings()
-        token = token_in(there)
+        current = self._settings()
+        token = token_in(current)
         config = files_of(self.boot, self.member, self.cluster, bootstrapped=True, token=token)[0]
-        written = not bootstrap.is_same(there, self._planned(token)) and self._write(config, self._unrecorded)
+        written = not bootstrap.is_same(current, self._planned(token)) and self._write(
+            config, self._unrecorded
+        )
         self.record.close()
         return f"{self.host.name}: {config.path} " + ("says `existing`" if written else "is up to date")
 
@@ -302,7 +304,7 @@ class MemberInstall:
         host, boot = self.host, self.boot
         if boot.release.source is Source.INSTALLED:
             etcd = program(boot)
-            if self.run(["sh", "-c", _PROGRAM, "sh", etcd]).code:
+            if self.run(["sh", "-c", _COMMAND_EXISTS, "sh", etcd]).code:
                 raise NodeError(f"{host.name}: there is no {etcd}", "install it as on the other hosts")
         else:
             places = target_of(boot), link_of(boot)
@@ -349,12 +351,12 @@ class MemberInstall:
 
     def _text(self) -> str:
         """Return the contents of the configuration file; empty if the file does not exist."""
-        done = self.run(["cat", "--", self.config])
-        if done.code and "No such file" not in done.err:
+        result = self.run(["cat", "--", self.config])
+        if result.code and "No such file" not in result.err:
             raise NodeError(
-                f"{self.host.name}: {self.config} cannot be read: {sanitize(done.last_error, 120)}"
+                f"{self.host.name}: {self.config} cannot be read: {sanitize(result.last_error, 120)}"
             )
-        return "" if done.code else done.text
+        return "" if result.code else result.text
 
     # -- undo, using the install record -----------------------------------------------------------------
 
@@ -432,8 +434,8 @@ class MemberInstall:
             self.record.path,
             "" if self.unit else f"{self.data}.pid",
         ]
-        done = checked(self.run(["sh", "-c", _REMOVE_FILES, "sh", *args], timeout=60), self.host.name)
-        return f"{self.host.name}: {', '.join(done.text.splitlines()) or 'no files written by etcdtui'}"
+        result = checked(self.run(["sh", "-c", _REMOVE_FILES, "sh", *args], timeout=60), self.host.name)
+        return f"{self.host.name}: {', '.join(result.text.splitlines()) or 'no files written by etcdtui'}"
 
 
 def runner(host: Host, boot: HostsBootstrap) -> Run:
@@ -444,8 +446,8 @@ def runner(host: Host, boot: HostsBootstrap) -> Run:
 def remove_data(host: Host, path: str, run: Run, *, delete: bool) -> str:
     """Archive a data directory by renaming it, or delete it. Raises NodeError."""
     script = _DELETE_DATA if delete else _MOVE_DATA
-    done = checked(run(["sh", "-c", script, "sh", path], timeout=DELETE_TIMEOUT), host.name)
-    return f"{host.name}: {done.text.strip()}"
+    result = checked(run(["sh", "-c", script, "sh", path], timeout=DELETE_TIMEOUT), host.name)
+    return f"{host.name}: {result.text.strip()}"
 
 
 # -- certificates ------------------------------------------------------------------------------
@@ -456,13 +458,13 @@ def certificates(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> t
 
     Raises ProviderError if a provided file cannot be read or the CA cannot be used.
     """
-    found = (
+    contents = (
         _generate(plan, member, store) if plan.tls is Tls.GENERATED else tls.texts_of(plan.provided, member)
     )
     folder, key = etcd_config.tls_dir(plan, member), key_mode(plan)
     return tuple(
         HostFile(f"{folder}/{name}", text, key if name.endswith("-key.pem") else 0o644, plan.run_as_user)
-        for name, text in found.items()
+        for name, text in contents.items()
     )
 
 
