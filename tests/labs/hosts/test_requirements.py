@@ -27,7 +27,7 @@ def test_a_host_without_etcd_or_room_gets_no_member(hosts: Lab, tmp_path: Path) 
             assert seen.session.fresh(5).members == before
 
         spare.run("mv", "/opt/etcd", "/opt/gone")
-        refused("n4: there is no /opt/etcd/etcd: install it as on n")
+        refused("n4: /opt/etcd/etcd was not found: install it as on n")
         spare.run("mv", "/opt/gone", "/opt/etcd")
         spare.run("sh", "-c", OLDER)
         refused(r"/opt/etcd/etcd is etcd 3\.4\.23, and n\d runs 3\.")

@@ -389,7 +389,7 @@ def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> No
         boot = replace(stage.boot, release=there, discovery=DiscoveryConfig(Discovery.SERVICE, url=url))
         session = stage.session(boot)
         assert isinstance(session.provider, Bootstrappable)
-        with pytest.raises(ProviderError, match="has no cluster of that token"):
+        with pytest.raises(ProviderError, match="has no cluster with that token"):
             session.provider.run_step("service", lambda _: None)
         # Over TLS the host's own curl asks, which trusts whom its etcd will trust.
         sealed = stage.session(
@@ -417,7 +417,7 @@ def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> No
         )
         session = stage.session(plan)
         assert isinstance(session.provider, SshBootstrapProvider)
-        for words in ("expects 3 members", "expects 3 members already"):
+        for words in ("expects 3 members", "already expects 3 members"):
             assert words in announce(session.provider.dial, plan, "new")
         assert service.etcdctl("get", "--print-value-only", "/_etcd/registry/tok/_config/size").strip() == "3"
         with pytest.raises(ProviderError, match="expects 3 members, not 1"):

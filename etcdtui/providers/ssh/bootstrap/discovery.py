@@ -59,13 +59,13 @@ def ask(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
     (size,) = struct.unpack("!H", _read_exactly(stream.recv, 2))
     answer = _read_exactly(stream.recv, size)
     if len(answer) < 12:
-        raise ValueError("the answer is too short")
+        raise ValueError("the DNS response is too short")
     response_id, flags, question_count, count = struct.unpack_from("!4H", answer)
     if response_id != query_id or question_count != 1:
-        raise ValueError("the answer belongs to another question")
+        raise ValueError("the DNS response does not match the query")
     code = flags & 15
     if code not in (0, _NO_SUCH_NAME):
-        raise ValueError(f"the nameserver answers with error {code}")
+        raise ValueError(f"the nameserver returned error {code}")
     offset = _name(answer, 12)[1] + 4
     records = []
     for _ in range(count):
@@ -106,7 +106,7 @@ def _name(packet: bytes, at: int) -> tuple[str, int]:
         else:
             labels.append(packet[at + 1 : at + 1 + length].decode("ascii", "replace"))
             at += 1 + length
-    raise ValueError("a name in the answer does not end")
+    raise ValueError("the DNS response contains an unterminated name")
 
 
 T = TypeVar("T")
@@ -135,7 +135,7 @@ def discovery_steps(boot: HostsBootstrap, cluster: str, first: str) -> list[Boot
     """
     discovery = boot.discovery
     if discovery.by is Discovery.SRV:
-        call = f"ask every host's nameservers for: {'; '.join(etcd_config.srv_records(boot))}"
+        call = f"query every host's nameservers for: {'; '.join(etcd_config.srv_records(boot))}"
         return [BootstrapStep("records", "check the DNS records", call, read_only=True)]
     if discovery.by is Discovery.SERVICE and discovery.url:
         call = f"GET {discovery.url}/_config/size, from {first}"
@@ -143,7 +143,7 @@ def discovery_steps(boot: HostsBootstrap, cluster: str, first: str) -> list[Boot
     if discovery.by is Discovery.SERVICE:
         token = discovery.token or etcd_config.token_of(boot, cluster)
         call = f"put {len(boot.members)} at {REGISTRY}/{token}/_config/size of {discovery.endpoints[0]}"
-        return [BootstrapStep("announce", "announce the members at the discovery service", call)]
+        return [BootstrapStep("announce", "register the cluster size with the discovery service", call)]
     return []
 
 
@@ -162,12 +162,12 @@ def check_records(host: Host, boot: HostsBootstrap) -> str:
         present = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(actual)) or "nothing"
         raise NodeError(
             f"{host.name}: {name} has no record for {listed} (found: {present})",
-            "create the records that the plan shows, and wait until the nameservers have them",
+            "create the records that the plan shows, and wait until the nameservers return them",
         )
     if unexpected := actual - expected:
         listed = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(unexpected))
         raise NodeError(
-            f"{host.name}: {name} also has records for {listed}: etcd would wait for members there"
+            f"{host.name}: {name} also has records for {listed}: etcd would wait for those members"
         )
     return f"{host.name}: {name} has records for {plural(len(actual), 'member')}"
 
@@ -251,7 +251,7 @@ def _check_registered_size(host: Host, url: str, size: int, answer: bytes | None
     if match is None:
         line = answer.split(b"\r\n", 1)[0].decode("ascii", "replace")
         raise NodeError(
-            f"{host.name}: {sanitize(url)} has no cluster of that token ({sanitize(line, 60)})",
+            f"{host.name}: {sanitize(url)} has no cluster with that token ({sanitize(line, 60)})",
             f"create it first: curl -X PUT {sanitize(url)}/_config/size -d value={size}",
         )
     if int(match[1]) != size:
@@ -278,7 +278,7 @@ def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], 
                 return f"{sanitize(url)}: {token} expects {plural(size, 'member')}"
             existing = api.get(key, TIMEOUT)
         if existing is not None and existing.value == str(size).encode():
-            return f"{sanitize(url)}: {token} expects {plural(size, 'member')} already"
+            return f"{sanitize(url)}: {token} already expects {plural(size, 'member')}"
         registered = existing.value.decode("utf-8", "replace") if existing is not None else "nothing"
         raise ProviderError(
             f"{sanitize(url)}: {token} expects {sanitize(registered, 20)} members, not {size}",
@@ -296,7 +296,7 @@ def retract(dial: Dial, boot: HostsBootstrap, cluster: str) -> str:
         keys = [entry.key for entry in api.read_range(*prefix_range(prefix), TIMEOUT).keys]
         for key in keys:
             api.delete(key, TIMEOUT)
-        return f"{sanitize(url)}: deleted {plural(len(keys), 'key')} of the announcement"
+        return f"{sanitize(url)}: deleted {plural(len(keys), 'key')} from the discovery service"
 
     return _call_service(dial, boot, delete)
 

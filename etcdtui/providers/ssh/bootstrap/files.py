@@ -290,7 +290,9 @@ class MemberInstall:
             config, self._unrecorded
         )
         self.record.close()
-        return f"{self.host.name}: {config.path} " + ("says `existing`" if written else "is up to date")
+        return f"{self.host.name}: {config.path} " + (
+            "has the cluster state `existing`" if written else "is up to date"
+        )
 
     def join(
         self, initial_cluster: Mapping[str, str], store: PkiStore, tarball: tuple[Path, str] | None
@@ -305,7 +307,7 @@ class MemberInstall:
         if boot.release.source is Source.INSTALLED:
             etcd = program(boot)
             if self.run(["sh", "-c", _COMMAND_EXISTS, "sh", etcd]).code:
-                raise NodeError(f"{host.name}: there is no {etcd}", "install it as on the other hosts")
+                raise NodeError(f"{host.name}: {etcd} was not found", "install it as on the other hosts")
         else:
             places = target_of(boot), link_of(boot)
             host.releases.install(boot.release, *places, tarball, self._unrecorded, lambda _: None)
@@ -382,7 +384,7 @@ class MemberInstall:
     def undo_start(self) -> str:
         """Stop the member, but only if this bootstrap created its configuration file."""
         if not self.record.has(f"file {self.config}"):
-            return f"{self.host.name}: no member of this bootstrap runs there"
+            return f"{self.host.name}: this bootstrap started no member on this host"
         return self.stop()
 
     # -- teardown --------------------------------------------------------------------------------------
@@ -400,17 +402,18 @@ class MemberInstall:
         if text and header != _header(self.member, self.cluster):
             raise NodeError(
                 f"{self.host.name}: {self.config} was not written for {self.cluster}: {sanitize(header, 99)}",
-                "nothing of it is removed: correct the profile, or remove it by hand",
+                "nothing is removed: correct the profile, or remove the member manually",
             )
         if text and token and token_in(bootstrap.settings_in(text)) != token:
             raise NodeError(
                 f"{self.host.name}: {self.cluster} was bootstrapped or restored since this was planned",
-                "plan it again",
+                "create a new plan",
             )
         if data and not text and not self.run(["test", "-e", f"{self.data}/member"]).code:
             raise NodeError(
-                f"{self.host.name}: {self.data} holds a member's data, and no {self.config} says whose it is",
-                "remove it by hand if nobody needs it",
+                f"{self.host.name}: {self.data} contains member data, but {self.config} is missing, "
+                "so its cluster is unknown",
+                "remove the directory manually if it is no longer needed",
             )
         return self.host.name
 
