@@ -1,4 +1,4 @@
-"""Checks of all hosts before a bootstrap: ports, disk latency, clocks, versions."""
+"""Preflight checks of all hosts before a bootstrap: ports, disk latency, clocks and etcd versions."""
 
 from __future__ import annotations
 
@@ -37,15 +37,17 @@ if TYPE_CHECKING:
 
 
 SKEW = 1.0
-"""Seconds that the hosts' clocks may differ."""
+"""Maximum allowed clock difference between hosts, in seconds."""
 FSYNC_P99 = 0.010
-"""Seconds: etcd's FAQ wants 99 of 100 writes to its log on disk within that."""
+"""Highest p99 WAL fsync latency that the etcd FAQ recommends, in seconds."""
 LEAST_SPACE, GOOD_SPACE = 300_000_000, 4_000_000_000
-"""Bytes free: what a new member needs at once, and what a full database of 2 GiB and its log may take."""
+"""Free disk space in bytes: the minimum for a new member, and enough for a full 2 GiB database and its WAL.
+"""
 WRITES = 100
 
-# Arguments: data directory, configuration file, unit file, program, additional directories to be written to,
-# tools, names of members, each list in one word, then ports. Nothing stays behind.
+# Arguments: data directory, configuration file, unit file, etcd binary, other directories that must be
+# writable, required tools, member host names (each list is one argument), then the ports. The script leaves
+# no files behind.
 PROBE = (
     SAFELY
     + r"""
@@ -110,7 +112,7 @@ fi
 MACHINES = {
     "x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x", "riscv64": "riscv64",
 }  # fmt: skip
-"""Machines that etcd is built for: as uname names them, and as the names of tarballs do."""
+"""Architectures that etcd is built for. Maps the `uname -m` name to the name used in release tarballs."""
 
 
 _HINTS = {"systemd": ": give `run: process`"}
@@ -118,36 +120,36 @@ _HINTS = {"systemd": ": give `run: process`"}
 
 @dataclass(slots=True)
 class HostReport:
-    """What the preflight found on one host."""
+    """Preflight results of one host."""
 
     clock: float | None = None
-    """Seconds that it is ahead of the console's machine."""
+    """Offset of the host's clock from the local clock, in seconds. Positive if the host is ahead."""
     uncertainty: float = 0.0
-    """Seconds by which that may be wrong: how long asking took."""
+    """Maximum error of `clock` in seconds, which is the round-trip time of the query."""
     system: str = ""
     machine: str = ""
     etcd: str | None = None
-    """Version of the installed etcd; empty when it is missing, None when none needs to be installed."""
+    """Version of the installed etcd. Empty if etcd is missing; None if the bootstrap installs etcd itself."""
     taken: tuple[int, ...] = ()
-    """The ports in use."""
+    """Ports that are already in use."""
     data: str = ""
-    """``absent``, ``empty``, ``full``, ``hidden`` or ``file``."""
+    """State of the data directory: ``absent``, ``empty``, ``full``, ``hidden`` (unreadable) or ``file``."""
     config: str = ""
-    """``ours``, ``foreign``, or empty when there is none."""
+    """Origin of the configuration file: ``ours`` (etcdtui), ``foreign``, or empty if there is no file."""
     settings: dict[str, Any] = field(default_factory=dict)
-    """Those of the configuration file, if it is ours."""
+    """Settings in the configuration file, if etcdtui wrote it."""
     unit: str = ""
-    """As `config`."""
+    """Origin of the systemd unit file, with the same values as `config`."""
     lacks: tuple[str, ...] = ()
-    """What the bootstrap needs and the host lacks."""
+    """Required tools that are missing on the host."""
     unknown: tuple[str, ...] = ()
-    """Names of members that the host cannot resolve."""
+    """Member host names that this host cannot resolve."""
     closed: tuple[str, ...] = ()
-    """Directories that have to be written to and cannot be."""
+    """Required directories that are not writable."""
     space: int | None = None
-    """Bytes free."""
+    """Free disk space in bytes."""
     fsyncs: list[float] = field(default_factory=list)
-    """Seconds of each synchronized write."""
+    """Duration of each synchronous test write, in seconds."""
 
     @property
     def token(self) -> str:
@@ -155,12 +157,12 @@ class HostReport:
         return str(self.settings.get("initial-cluster-token", ""))
 
     def is_of(self, token: str) -> bool:
-        """Return whether a bootstrap of the plan with that token has written its configuration file."""
+        """Return whether the configuration file was written by a bootstrap with this cluster token."""
         return self.config == "ours" and etcd_config.is_token_of(self.token, token)
 
     @property
     def fsync_p99(self) -> float | None:
-        """The 99th percentile; None if too few writes were measured."""
+        """The p99 fsync latency in seconds, or None if there are too few samples."""
         order = sorted(self.fsyncs)
         return order[min(len(order) - 1, int(len(order) * 0.99))] if len(order) >= WRITES // 2 else None
 
@@ -169,13 +171,13 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
     """Parse the output of the preflight script.
 
     Args:
-        asked, answered: the console's clock before and after, in seconds since 1970.
+        asked, answered: local Unix time before and after the host's clock was read.
     """
     report, config = HostReport(), []
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
         if word == "clock" and re.fullmatch(r"\d+(\.\d+)?", rest):
-            # The first thing that it says; how long the rest took does not count.
+            # Only the clock query is timed, so the run time of the other checks adds no error.
             report.clock, report.uncertainty = float(rest) - asked, answered - asked
         elif word == "machine":
             report.system, _, report.machine = rest.partition(" ")
@@ -200,12 +202,12 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
 
 
 def judge(reports: Mapping[str, HostReport], token: str, tarball: str) -> tuple[PreflightResult, ...]:
-    """Return a result for each host, and one for all of them together.
+    """Return one result per host, plus one for problems that involve several hosts.
 
     Args:
-        reports: by host.
-        token: of the planned cluster: what has it was created by this very plan.
-        tarball: name of the release's file, which may tell what machine it is for; empty for none.
+        reports: preflight reports by host name.
+        token: token of the planned cluster. Files that contain it were created by this plan.
+        tarball: file name of the release, which may include the architecture; empty if there is none.
     """
     out = [
         PreflightResult(
@@ -218,7 +220,7 @@ def judge(reports: Mapping[str, HostReport], token: str, tarball: str) -> tuple[
 
 
 def _clock_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
-    """Find clocks that differ between hosts."""
+    """Yield a problem if the hosts' clocks differ too much."""
     clocks = [report for report in reports.values() if report.clock is not None]
     if len(clocks) < 2:
         return
@@ -235,7 +237,7 @@ def _ahead(report: HostReport) -> float:
 
 
 def _mixed(reports: Mapping[str, HostReport]) -> Iterator[str]:
-    """Find installed releases that differ between hosts."""
+    """Yield a warning if the hosts have different etcd versions installed."""
     installed: dict[str, list[str]] = {}
     for host, report in reports.items():
         if report.etcd:
@@ -250,10 +252,11 @@ def _mixed(reports: Mapping[str, HostReport]) -> Iterator[str]:
 def judge_release(
     report: HostReport, boot: HostsBootstrap, token: str
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Return what the installed etcd means for the plan: problems and advice.
+    """Check the installed etcd version against the plan. Return the problems and the warnings.
 
     Args:
-        token: as in `judge`; a cluster that was started may have been upgraded since.
+        token: token of the planned cluster. Its existing members are not checked, because they may have been
+            upgraded since the bootstrap.
     """
     if not report.etcd or report.is_of(token):
         return (), ()
@@ -332,11 +335,11 @@ def _detected(report: HostReport) -> str:
 
 
 def check_existing_member(report: HostReport, planned: Settings, token: str) -> tuple[str, ...]:
-    """Return the problems of a member that exists already and was set up in another way.
+    """Return a problem if the member already exists with settings that differ from the plan.
 
     Args:
-        planned: the member's settings by the plan.
-        token: as in `judge`.
+        planned: the member's settings according to the plan.
+        token: token of the planned cluster.
     """
     ours = report.is_of(token)
     bootstrapped = is_bootstrapped(report.settings)
@@ -352,7 +355,7 @@ def check_existing_member(report: HostReport, planned: Settings, token: str) -> 
 
 
 def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool, str]]:
-    """Yield whether a clock that differs from this machine's prevents the bootstrap, and the sentence."""
+    """Yield (blocks the bootstrap, message) if the host's clock differs from the local clock."""
     if report.clock is None or abs(report.clock) - report.uncertainty <= SKEW:
         return
     way = "ahead of" if report.clock > 0 else "behind"
@@ -365,16 +368,16 @@ def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool
 
 PROBE_TIMEOUT = 60.0
 AGAIN = 10.0
-"""Seconds that a connection lost during the probe may take to come back."""
+"""Timeout in seconds for reconnecting if the connection drops during the probe."""
 
 
 def preflight_hosts(
     pairs: Sequence[tuple[Host, MemberPlan]], boot: HostsBootstrap, cluster: str
 ) -> tuple[PreflightResult, ...]:
-    """Check all hosts at once; a host that cannot be checked is among the results, with the reason.
+    """Check all hosts in parallel. If a host cannot be checked, its result contains the error.
 
     Args:
-        cluster: the profile's name.
+        cluster: the profile name.
     """
 
     def one(pair: tuple[Host, MemberPlan]) -> HostReport | EtcdtuiError:
@@ -384,7 +387,7 @@ def preflight_hosts(
             try:
                 return _probe(host, member, boot)
             except (ProviderError, OutcomeUnknown):
-                # A probe changes nothing, so it may be repeated after a lost connection.
+                # The probe changes nothing, so it is safe to retry after a lost connection.
                 if not host.connection.wait_for_reconnect(before, AGAIN):
                     raise
                 return _probe(host, member, boot)
@@ -410,7 +413,7 @@ def preflight_hosts(
 def _with_member_checks(
     result: PreflightResult, report: HostReport, member: MemberPlan, boot: HostsBootstrap, cluster: str
 ) -> PreflightResult:
-    """Add to a result what the plan makes of the report."""
+    """Add the checks that depend on the plan: etcd version, existing settings, clock and certificates."""
     token = etcd_config.token_of(boot, cluster)
     wrong, advice = map(list, judge_release(report, boot, token))
     planned = etcd_config.host_settings(boot, member, cluster, bootstrapped=True)
@@ -424,14 +427,14 @@ def _with_member_checks(
 
 
 def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
-    """Run the script with the rights that the bootstrap will have."""
+    """Run the preflight script with the same privileges as the bootstrap."""
     run = files.runner(host, boot)
     unit = f"{UNITS}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
     args = [etcd_config.data_dir(boot, member), etcd_config.config_file(boot, member), unit]
     args.append(files.program(boot) if boot.release.source is Source.INSTALLED else "")
     args += [" ".join(each) for each in (_folders(boot), _tools(boot), _names(boot))]
     ports = [str(member.client_port), str(member.peer_port)]
-    # The login is made before the clock is asked.
+    # Log in first, so that the login time does not distort the clock measurement.
     checked(run(["true"]), host.name)
     asked = time.time()
     clock = checked(run(["date", "+clock %s.%N"]), host.name).text
@@ -447,13 +450,13 @@ def _folders(boot: HostsBootstrap) -> list[str]:
 
 
 def _tools(boot: HostsBootstrap) -> list[str]:
-    """Return the programs that installing a release requires on the host."""
+    """Return the commands that the host needs to install a release."""
     if boot.release.source is Source.INSTALLED:
         return []
     return ["tar", "gzip", "sha256sum", *(["fetcher"] if boot.release.source is Source.HOST_URL else [])]
 
 
 def _names(boot: HostsBootstrap) -> list[str]:
-    """Return the members' addresses that are host names."""
+    """Return the member addresses that are host names rather than IP addresses."""
     names = [member.dialed for member in boot.members]
     return [name for name in names if not name.startswith("[") and not is_address(name)]

@@ -1,4 +1,4 @@
-"""SshBootstrapProvider: the hosts of a profile whose cluster etcdtui bootstraps."""
+"""The SSH provider for profiles whose cluster is bootstrapped by etcdtui."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ if TYPE_CHECKING:
 
 
 class SshBootstrapProvider(SshProvider):
-    """The hosts of a profile with `bootstrap`, which describes their cluster."""
+    """SSH provider for a profile with a `bootstrap` section, which describes the cluster to create."""
 
     def __init__(
         self,
@@ -68,7 +68,7 @@ class SshBootstrapProvider(SshProvider):
         prompter: Prompter | None = None,
     ) -> None:
         super().__init__(profile, tls, credentials, prompter)
-        assert profile.bootstrap is not None  # noqa: S101 - else it would be a plain SshProvider
+        assert profile.bootstrap is not None  # noqa: S101  # profiles without it use SshProvider
         home = paths.data_dir()
         self._store = PkiStore(home / "pki" / profile.name, profile.name)
         self._downloads = home / "releases"
@@ -76,19 +76,19 @@ class SshBootstrapProvider(SshProvider):
         self.replan(profile.bootstrap)
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
-        """Return how etcd is run: as the profile says, else as the bootstrap sets the member up."""
+        """Return the service settings from the profile, or else the settings that the bootstrap creates."""
         configured, member = super()._service_settings(name, own), self._members.get(name)
         if member is None or is_configured(configured):
             return configured
         return files.host_profile(self.boot, member)
 
     def _data_dirs(self) -> dict[EtcdHost, str]:
-        """See `SshProvider`; before the bootstrap, those of the member table."""
+        """Return the data directory of each host, falling back to the planned one before the bootstrap."""
         planned = {name: etcd_config.data_dir(self.boot, member) for name, member in self._members.items()}
         return {host: known or planned.get(host.name, "") for host, known in super()._data_dirs().items()}
 
     def seeds(self) -> tuple[str, ...]:
-        """Return the client URLs of the member table, and those that hosts advertise."""
+        """Return the client URLs from the member table and the URLs that the hosts advertise."""
         planned = [etcd_config.client_url(self.boot, member) for member in self.boot.members]
         found = [url for host in list(self._hosts.values()) for url in host.etcd.client_urls]
         return tuple(dict.fromkeys([*planned, *found]))
@@ -98,12 +98,12 @@ class SshBootstrapProvider(SshProvider):
         return etcd_config.client_url(self.boot, member) if member else super()._usual_url(host)
 
     def host_for(self, url: str) -> EtcdHost:
-        """Return the host that has the URL in the member table, else as `SshProvider` does."""
+        """Return the host that serves a URL. The member table takes precedence over detected URLs."""
         name = self._planned_at(url)
         return self._host(name) if name else super().host_for(url)
 
     def _planned_at(self, url: str) -> str:
-        """Return the host that has a URL in the member table; empty for none."""
+        """Return the name of the host with this client URL in the member table, or an empty string."""
         parts = urlsplit(url)
         for name, member in self._members.items():
             if (parts.hostname, parts.port) == (member.dialed.strip("[]").lower(), member.client_port):
@@ -119,7 +119,7 @@ class SshBootstrapProvider(SshProvider):
         return super().client_tls(host)
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
-        """Return whether etcd generates its certificate, also before the member has run."""
+        """Return whether the member uses auto TLS. This also works before its first start."""
         planned = self.boot.tls is Tls.AUTO and self._planned_at(url) == host.name
         return planned or super().uses_auto_tls(host, url)
 
@@ -133,14 +133,15 @@ class SshBootstrapProvider(SshProvider):
     # -- additional hosts ------------------------------------------------------------------------------
 
     def describe_prepare(self, node: NewNode) -> str:
-        """Return what is installed on a host that is not in the member table, else as `SshProvider` does."""
+        """Describe how a node will be prepared. Runs the preflight checks if the host is new."""
         host = self._host(node.name)
         if not self._is_new(host):
             return super().describe_prepare(node)
         member = self._plan_for(node)
         description = self._describe_join(member, self._provisioning.sibling(host))
         results = preflight_hosts([(host, member)], self.boot, self.name)
-        # The preflight of a new cluster takes a port for all addresses of a host.
+        # The preflight treats a port as taken if it is in use on any address of the host. `port_faults`
+        # checks the node's own URLs instead.
         wrong = [text for result in results for text in result.wrong if not text.startswith("port")]
         if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
             hint = "correct that first: the membership is as it was"
@@ -148,7 +149,7 @@ class SshBootstrapProvider(SshProvider):
         return host.shell.describe(description, root=self.boot.runner is Runner.SYSTEMD)
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Set up a host that is not in the member table as the bootstrap set up the others."""
+        """Prepare a node. A host outside the member table is set up like the bootstrapped hosts."""
         host = self._host(node.name)
         if not host.probed or host.available:
             host.refresh()
@@ -165,7 +166,7 @@ class SshBootstrapProvider(SshProvider):
         return host.name not in self._members and host.available and not is_remembered(host)
 
     def _plan_for(self, node: NewNode) -> MemberPlan:
-        """Return the row that the member table would have for the host."""
+        """Build a member table row for an additional host."""
         names = self._provisioning.member_names(self._host(node.name))
         name = node.member or member_name(node.name, names, set(names.values()))
         peer, client = urlsplit(node.peer_url), urlsplit(node.client_url)
@@ -173,7 +174,7 @@ class SshBootstrapProvider(SshProvider):
         return MemberPlan(node.name, name, peer.hostname or "", *ports)
 
     def _describe_join(self, member: MemberPlan, sibling: EtcdHost) -> str:
-        """Return what is installed there. Raises ProviderError for unusable certificates."""
+        """Describe the files to install on a new host. Raises ProviderError for unusable certificates."""
         boot = self.boot
         self._check_release(sibling)
         parts = []
@@ -190,7 +191,7 @@ class SshBootstrapProvider(SshProvider):
         return f"like the other members: {', '.join(parts)}; named {member.name}, {urls}"
 
     def _check_release(self, sibling: EtcdHost) -> None:
-        """Raise NodeError when the members have been given another release than the profile has."""
+        """Raise NodeError if the members run a different etcd version than the profile specifies."""
         planned = self.boot.release.version
         runs = sibling.releases.find().current if planned else ""
         if runs and runs != planned:
@@ -201,7 +202,7 @@ class SshBootstrapProvider(SshProvider):
             )
 
     def _tarball(self, progress: Progress) -> tuple[Path, str] | None:
-        """Return the release's file on this machine; None if the hosts download it or have it."""
+        """Return the local release tarball, or None if the hosts download etcd or already have it."""
         if self.boot.release.source not in (Source.TARBALL, Source.URL):
             return None
         return releases.local_tarball(self.boot.release, self._downloads, progress)
@@ -212,35 +213,32 @@ class SshBootstrapProvider(SshProvider):
     # -- Bootstrappable ----------------------------------------------------------------------------------
 
     def member_names(self) -> tuple[str, ...]:
-        """Return the names in the member table."""
         return tuple(member.name for member in self.boot.members)
 
     def peer_urls(self) -> tuple[str, ...]:
-        """Return the peer URLs in the member table."""
         return tuple(etcd_config.peer_url(self.boot, member) for member in self.boot.members)
 
     def additional_peer_urls(self) -> tuple[str, ...]:
-        """Return those of the additional hosts, also of hosts that were decommissioned since."""
+        """Return the peer URLs of the additional hosts, including hosts decommissioned in the meantime."""
         for host in self._additional_hosts():
             self._additional_urls |= dict.fromkeys(host.etcd.peer_urls)
         return tuple(self._additional_urls)
 
     def additional_nodes(self) -> tuple[str, ...]:
-        """Return the hosts that were set up to join members of the member table."""
+        """Return the names of the hosts that joined the cluster but are not in the member table."""
         return tuple(host.name for host in self._additional_hosts())
 
     def _additional_hosts(self) -> tuple[EtcdHost, ...]:
         return steps.additional_hosts(self._hosts, self._members, self.peer_urls())
 
     def advice(self) -> tuple[str, ...]:
-        """Return what could be better about the member table, and which DNS records it needs."""
+        """Return warnings about the member table, and the DNS records that it requires."""
         out = [sentence(problem) for problem in problems(self.boot)]
         if self.boot.discovery.by is Discovery.SRV:
             out += [f"DNS must have: {record}" for record in etcd_config.srv_records(self.boot)]
         return tuple(out)
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        """Return the steps of a bootstrap."""
         boot, each = self.boot, self._each
         probe = "ports, data directory, machine, clock, disk space, 100 synced writes; leaves nothing behind"
         out = [BootstrapStep("check", f"check {', '.join(self._members)}", probe, read_only=True)]
@@ -261,7 +259,7 @@ class SshBootstrapProvider(SshProvider):
         return tuple(steps.with_undo(step, each) for step in out)
 
     def preflight(self) -> tuple[PreflightResult, ...]:
-        """Check ports, data directory, machine, clock, disk and certificates on all hosts at once."""
+        """Check ports, data directory, architecture, clock, disk and certificates on all hosts."""
         pairs = [(self._host(name), member) for name, member in self._members.items()]
         results = preflight_hosts(pairs, self.boot, self.name)
         client = self._tls.cert if self._tls is not None else b""
@@ -280,11 +278,12 @@ class SshBootstrapProvider(SshProvider):
         self._members = {parse_host(member.host).host: member for member in boot.members}
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
-        """Return the steps that remove all but the releases, on additional hosts too."""
+        """Return the steps that remove everything except the etcd binaries, including on additional hosts."""
         known = [self._host(name).etcd.settings for name in self._members]
         token = next(filter(None, map(files.token_in, known)), "")
         if not token:
-            # If no host can be reached now, they are checked before anything is removed.
+            # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
+            # before it removes anything.
             with contextlib.suppress(ProviderError):
                 token = self._first().token()
         own = steps.teardown(self._each, token, delete=delete)
@@ -294,9 +293,9 @@ class SshBootstrapProvider(SshProvider):
         return "; ".join(f"{name}: {describe(self.boot, member)}" for name, member in self._members.items())
 
     def run_step(self, step: str, progress: Progress) -> str:
-        """Run a step by its name, even if the profile has changed and no longer leads to it.
+        """Run a step by name, even if the profile has changed and would no longer produce that step.
 
-        Raises ProviderError: naming the host.
+        Raises ProviderError with the name of the host that failed.
         """
         name, token, also = steps.split(step)
         additional = [self._host(host) for host in also]
@@ -319,7 +318,7 @@ class SshBootstrapProvider(SshProvider):
             case "undo announce":
                 return self._retract()
             case "stop":
-                # All or none are stopped: the remaining members could have no quorum.
+                # Check all hosts before stopping any, because a partial stop could cost the quorum.
                 self._all(lambda install: install.require_own(token))
                 return self._all(MemberInstall.stop, additional)
             case "data aside" | "data delete":
@@ -334,7 +333,7 @@ class SshBootstrapProvider(SshProvider):
         raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
 
     def _require_own(self, additional: Sequence[EtcdHost]) -> None:
-        """Raise NodeError where another cluster has come to an additional host since the plan was made."""
+        """Raise NodeError if an additional host has joined another cluster since the plan was created."""
         steps.run_on_all([partial(steps.probe, host) for host in additional])
         own = self._additional_hosts()
         if strangers := [host.name for host in additional if host not in own and not host.available]:
@@ -348,7 +347,7 @@ class SshBootstrapProvider(SshProvider):
         also: Callable[[EtcdHost], str] = steps.stop,
         token: str = "",
     ) -> str:
-        """Do something for every member of the table, and its counterpart on additional hosts."""
+        """Run `work` for every member in the member table, and `also` on every additional host."""
         jobs = [
             partial(work, self._install(self._host(name), member, token))
             for name, member in self._members.items()
@@ -360,9 +359,10 @@ class SshBootstrapProvider(SshProvider):
         return steps.run_on_all([*jobs, *(partial(unless_done, host) for host in additional)])
 
     def _token(self) -> str:
-        """Return the cluster token that this bootstrap began with, or a new one.
+        """Return the cluster token that this bootstrap already wrote to a host, or a new token.
 
-        Raises ProviderError where a host cannot tell: members with different tokens never meet.
+        Raises ProviderError if a host's token cannot be read, because members with different tokens cannot
+        form a cluster.
         """
         if self.boot.token:
             return self.boot.token
@@ -404,7 +404,10 @@ class SshBootstrapProvider(SshProvider):
         return self._install(self._host(name), member)
 
     def _discovery(self, step: str) -> str:
-        """Check DNS or the discovery service, or announce the members there, unless the cluster exists."""
+        """Run a discovery step: check DNS, check the service or register the members.
+
+        Skipped if the cluster already exists.
+        """
         first = self._first()
         if first.is_finalized():
             return "the cluster has been bootstrapped already"

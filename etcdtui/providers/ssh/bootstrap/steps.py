@@ -1,4 +1,4 @@
-"""The steps of a bootstrap, of its undo and of a teardown."""
+"""Steps to bootstrap a cluster over SSH, to undo the bootstrap and to tear the cluster down."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 Describe = Callable[[HostsBootstrap, MemberPlan], str]
 Each = Callable[[Describe], str]
-"""Descriptions for all hosts, joined."""
+"""A function that calls a `Describe` for every host and joins the results."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,9 +73,9 @@ STEPS = {
         MemberInstall.finalize,
     ),
 }
-"""By their names in plans."""
+"""Bootstrap steps by the name used in stored plans."""
 UNDO = "undo "
-"""Begins the names of undo steps; the rest is the name of the step that they undo."""
+"""Prefix of undo step names. The rest of the name is the step to undo."""
 UNDO_STEPS = {
     "release": HostStep(
         "point the link to the previous release",
@@ -105,12 +105,12 @@ _ONLY = "only what the bootstrap created, by the install record on each host"
 
 
 def host_step(name: str, each: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
-    """Return one of `STEPS` for a plan."""
+    """Build the plan step for an entry of `STEPS`."""
     return BootstrapStep(name, STEPS[name].title, each(STEPS[name].describe), starts=starts, final=final)
 
 
 def with_undo(step: BootstrapStep, each: Each) -> BootstrapStep:
-    """Return the step with the one that undoes it, if it creates anything."""
+    """Attach the matching undo step, if the step creates anything."""
     if step.id == "announce":
         call = "delete the keys of that token"
         return replace(step, undo=BootstrapStep(f"{UNDO}{step.id}", "withdraw the announcement", call))
@@ -135,14 +135,16 @@ def release(boot: HostsBootstrap) -> str:
 
 
 OF = " of "
-"""Separates the name of a teardown step from the cluster's token: a later cluster may have the same name."""
+"""Separator between a teardown step's name and the cluster token. The token is needed because a later cluster
+may reuse the name.
+"""
 
 
 def teardown(each: Each, token: str, *, delete: bool) -> tuple[BootstrapStep, ...]:
-    """Return the steps that stop all members, remove their data and what the bootstrap wrote.
+    """Return the steps that stop all members and remove their data and the files the bootstrap wrote.
 
     Args:
-        token: the cluster's own.
+        token: token of the cluster to tear down.
     """
     data = each(etcd_config.data_dir)
     written = each(lambda b, m: f"{etcd_config.config_file(b, m)}, unit and certificates")
@@ -163,13 +165,13 @@ def teardown(each: Each, token: str, *, delete: bool) -> tuple[BootstrapStep, ..
 
 
 PARALLEL = 8
-"""Hosts that are worked on at the same time."""
+"""Maximum number of hosts to work on in parallel."""
 
 
 def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
     """Run all jobs, up to `PARALLEL` at a time, and return their results in order.
 
-    Raises EtcdtuiError: the first error, with the messages of all, once the other jobs are done too.
+    If jobs fail, waits for the others and raises one error that combines all messages.
     """
 
     def one(job: Callable[[], str]) -> str | EtcdtuiError:
@@ -182,7 +184,7 @@ def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
         results = list(pool.map(one, jobs))
     failed = [result for result in results if isinstance(result, EtcdtuiError)]
     if failed:
-        # The type of the first error counts: an unknown outcome must stay one.
+        # Keep the type of the first error, so that OutcomeUnknown is not reported as a plain failure.
         text = "; ".join(dict.fromkeys(error.message for error in failed))
         raise type(failed[0])(text, failed[0].hint)
     return "; ".join(str(result) for result in results)
@@ -191,17 +193,19 @@ def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
 # -- additional hosts ---------------------------------------------------------------------------
 
 ALSO = " also "
-"""Separates a step's name from its additional hosts: only those that the plan showed are touched."""
+"""Separator between a step's name and its additional hosts. Only hosts that were listed in the reviewed plan
+are changed.
+"""
 
 
 def additional_hosts(
     all_hosts: Mapping[str, EtcdHost], planned: Collection[str], peer_urls: Sequence[str]
 ) -> tuple[EtcdHost, ...]:
-    """Return the hosts whose etcd was set up to join members of the member table.
+    """Return the hosts that joined the cluster but are not in the member table.
 
     Args:
         planned: names of the hosts in the member table.
-        peer_urls: those of the members in the table.
+        peer_urls: peer URLs of the members in the table.
     """
     own = {url.rstrip("/") for url in peer_urls}
     tokens = {files.token_in(all_hosts[name].etcd.settings) for name in planned if name in all_hosts} - {""}
@@ -219,7 +223,7 @@ def _joined(host: EtcdHost) -> set[str]:
 def with_additional_hosts(
     steps: tuple[BootstrapStep, ...], additional: Sequence[EtcdHost], describe_stop: Callable[[str], str]
 ) -> tuple[BootstrapStep, ...]:
-    """Return the steps of a teardown for additional hosts too. Raises NodeError for unknown data."""
+    """Extend teardown steps to the additional hosts. Raises NodeError if a data directory is unknown."""
     if not additional:
         return steps
     names = ",".join(host.name for host in additional)
@@ -242,31 +246,34 @@ def with_additional_hosts(
 
 
 def split(step: str) -> tuple[str, str, list[str]]:
-    """Split the name of a step from the cluster token and the additional hosts in it."""
+    """Split a step ID into the step name, the cluster token and the additional hosts."""
     name, _, also = step.partition(ALSO)
     name, _, token = name.partition(OF)
     return name, token, also.split(",") if also else []
 
 
 def probe(host: EtcdHost) -> str:
-    """Detect again how etcd is set up on a host. Raises ProviderError if it is not reached."""
+    """Detect the host's etcd setup again. Raises ProviderError if the host is unreachable."""
     host.probe(PATIENT_PROBE, full=True)
     return host.name
 
 
 def stop(host: EtcdHost) -> str:
-    """Stop its etcd. Raises NodeError."""
+    """Stop etcd on the host. Raises NodeError on failure."""
     return host.service.stop(STOP_TIMEOUT)
 
 
 def remove_additional_data(host: EtcdHost, *, delete: bool) -> str:
-    """Archive its data directory, or delete it. Raises NodeError."""
+    """Archive or delete the host's data directory. Raises NodeError on failure."""
     host.require_stopped("removed")
     return files.remove_data(host, host.data_dir.path(), host.files.run, delete=delete)
 
 
 def decommission(host: EtcdHost, boot: HostsBootstrap, cluster: str) -> str:
-    """Keep etcd from being started there, and delete what a bootstrap wrote. Raises NodeError."""
+    """Prevent etcd from starting on the host and delete the bootstrap's files.
+
+    Raises NodeError on failure.
+    """
     if host.configured.command and not host.configured_file:
         return f"{host.name}: the profile says how its etcd is started: remove the host from it"
     install = MemberInstall(host, boot, MemberPlan(host.name, host.etcd.member_name), cluster)
