@@ -36,14 +36,14 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.host import Host
 
 
-SKEW = 1.0
+MAX_CLOCK_SKEW = 1.0
 """Maximum allowed clock difference between hosts, in seconds."""
-FSYNC_P99 = 0.010
+MAX_FSYNC_P99 = 0.010
 """Highest p99 WAL fsync latency that the etcd FAQ recommends, in seconds."""
 LEAST_SPACE, GOOD_SPACE = 300_000_000, 4_000_000_000
 """Free disk space in bytes: the minimum for a new member, and enough for a full 2 GiB database and its WAL.
 """
-WRITES = 100
+FSYNC_SAMPLES = 100
 
 # Arguments: data directory, configuration file, unit file, etcd binary, other directories that must be
 # writable, required tools, member host names (each list is one argument), then the ports. The script leaves
@@ -164,7 +164,9 @@ class HostReport:
     def fsync_p99(self) -> float | None:
         """The p99 fsync latency in seconds, or None if there are too few samples."""
         order = sorted(self.fsyncs)
-        return order[min(len(order) - 1, int(len(order) * 0.99))] if len(order) >= WRITES // 2 else None
+        return (
+            order[min(len(order) - 1, int(len(order) * 0.99))] if len(order) >= FSYNC_SAMPLES // 2 else None
+        )
 
 
 def parse(text: str, asked: float, answered: float) -> HostReport:
@@ -211,11 +213,11 @@ def judge(reports: Mapping[str, HostReport], token: str, tarball: str) -> tuple[
     """
     out = [
         PreflightResult(
-            host, tuple(_wrong(report, token, tarball)), tuple(_advice(report)), _detected(report)
+            host, tuple(_host_problems(report, token, tarball)), tuple(_advice(report)), _host_summary(report)
         )
         for host, report in reports.items()
     ]
-    wrong, advice = tuple(_clock_differences(reports)), tuple(_mixed(reports))
+    wrong, advice = tuple(_clock_differences(reports)), tuple(_version_differences(reports))
     return (*out, *((PreflightResult("", wrong, advice),) if wrong or advice else ()))
 
 
@@ -224,19 +226,19 @@ def _clock_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
     clocks = [report for report in reports.values() if report.clock is not None]
     if len(clocks) < 2:
         return
-    late, early = min(clocks, key=_ahead), max(clocks, key=_ahead)
-    difference = _ahead(early) - _ahead(late)
-    if difference - max(late.uncertainty, early.uncertainty) > SKEW:
+    late, early = min(clocks, key=_clock_offset), max(clocks, key=_clock_offset)
+    difference = _clock_offset(early) - _clock_offset(late)
+    if difference - max(late.uncertainty, early.uncertainty) > MAX_CLOCK_SKEW:
         names = {id(report): host for host, report in reports.items()}
         pair = f"{names[id(early)]} is {difference:.1f} s ahead of {names[id(late)]}"
         yield f"the clocks differ: {pair}; leases and certificates need synchronized clocks"
 
 
-def _ahead(report: HostReport) -> float:
+def _clock_offset(report: HostReport) -> float:
     return report.clock or 0.0
 
 
-def _mixed(reports: Mapping[str, HostReport]) -> Iterator[str]:
+def _version_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
     """Yield a warning if the hosts have different etcd versions installed."""
     installed: dict[str, list[str]] = {}
     for host, report in reports.items():
@@ -260,23 +262,25 @@ def judge_release(
     """
     if not report.etcd or report.is_of(token):
         return (), ()
-    planned, found = boot.release.version, sanitize(report.etcd, 40)
-    other = (
-        (f"etcd {found} is installed, and the plan has {planned}",) if planned and found != planned else ()
+    planned, installed = boot.release.version, sanitize(report.etcd, 40)
+    mismatch = (
+        (f"etcd {installed} is installed, and the plan has {planned}",)
+        if planned and installed != planned
+        else ()
     )
-    as_found = replace(boot, release=replace(boot.release, version=found))
-    known = set(problems(boot))
-    new = [problem for problem in problems(as_found) if problem not in known]
-    hard = [sentence(problem) for problem in new if problem.hard]
-    return (*other, *hard), tuple(sentence(problem) for problem in new if not problem.hard)
+    with_installed = replace(boot, release=replace(boot.release, version=installed))
+    known_problems = set(problems(boot))
+    new_problems = [problem for problem in problems(with_installed) if problem not in known_problems]
+    hard = [sentence(problem) for problem in new_problems if problem.hard]
+    return (*mismatch, *hard), tuple(sentence(problem) for problem in new_problems if not problem.hard)
 
 
-def _wrong(report: HostReport, token: str, tarball: str) -> list[str]:
+def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
     out = []
     ours = report.is_of(token)
     if report.system != "Linux" or report.machine not in MACHINES:
         out.append(f"etcd is not built for {sanitize(report.system)} on {sanitize(report.machine)}")
-    elif (built := _built_for(tarball)) and built != MACHINES[report.machine]:
+    elif (built := _tarball_architecture(tarball)) and built != MACHINES[report.machine]:
         out.append(f"{tarball} is for {built}, and this is {MACHINES[report.machine]}")
     if report.etcd == "":
         out.append("etcd is not installed: install it, or set `release`")
@@ -303,9 +307,9 @@ def _wrong(report: HostReport, token: str, tarball: str) -> list[str]:
     return out
 
 
-def _built_for(tarball: str) -> str:
-    found = re.search(r"linux-([a-z0-9]+)", tarball)
-    return found[1] if found and found[1] in MACHINES.values() else ""
+def _tarball_architecture(tarball: str) -> str:
+    match = re.search(r"linux-([a-z0-9]+)", tarball)
+    return match[1] if match and match[1] in MACHINES.values() else ""
 
 
 def _advice(report: HostReport) -> list[str]:
@@ -315,15 +319,13 @@ def _advice(report: HostReport) -> list[str]:
             f"{si_bytes(report.space)} free: a full database and its log may take {si_bytes(GOOD_SPACE)}"
         )
     p99 = report.fsync_p99
-    if p99 is not None and p99 > FSYNC_P99:
-        text = (
-            f"99 of 100 writes are on disk within {p99 * 1000:.0f} ms, etcd wants {FSYNC_P99 * 1000:.0f} ms"
-        )
+    if p99 is not None and p99 > MAX_FSYNC_P99:
+        text = f"99 of 100 writes are on disk within {p99 * 1000:.0f} ms, etcd wants {MAX_FSYNC_P99 * 1000:.0f} ms"
         out.append(f"{text}: a slow disk causes elections")
     return out
 
 
-def _detected(report: HostReport) -> str:
+def _host_summary(report: HostReport) -> str:
     parts = [MACHINES.get(report.machine, report.machine)]
     if report.etcd:
         parts.append(f"etcd {report.etcd}")
@@ -356,7 +358,7 @@ def check_existing_member(report: HostReport, planned: Settings, token: str) -> 
 
 def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool, str]]:
     """Yield (blocks the bootstrap, message) if the host's clock differs from the local clock."""
-    if report.clock is None or abs(report.clock) - report.uncertainty <= SKEW:
+    if report.clock is None or abs(report.clock) - report.uncertainty <= MAX_CLOCK_SKEW:
         return
     way = "ahead of" if report.clock > 0 else "behind"
     text = f"its clock is {abs(report.clock):.1f} s {way} this machine's"
@@ -367,7 +369,7 @@ def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool
 
 
 PROBE_TIMEOUT = 60.0
-AGAIN = 10.0
+RECONNECT_TIMEOUT = 10.0
 """Timeout in seconds for reconnecting if the connection drops during the probe."""
 
 
@@ -388,7 +390,7 @@ def preflight_hosts(
                 return _probe(host, member, boot)
             except (ProviderError, OutcomeUnknown):
                 # The probe changes nothing, so it is safe to retry after a lost connection.
-                if not host.connection.wait_for_reconnect(before, AGAIN):
+                if not host.connection.wait_for_reconnect(before, RECONNECT_TIMEOUT):
                     raise
                 return _probe(host, member, boot)
         except EtcdtuiError as error:
@@ -397,17 +399,19 @@ def preflight_hosts(
     with ThreadPoolExecutor(PARALLEL, thread_name_prefix="etcdtui-preflight") as pool:
         reports = dict(zip([host.name for host, _ in pairs], pool.map(one, pairs), strict=True))
     tarball = releases.tarball_name(boot.release) if boot.release.source is not Source.INSTALLED else ""
-    good = {host: report for host, report in reports.items() if isinstance(report, HostReport)}
+    reachable = {host: report for host, report in reports.items() if isinstance(report, HostReport)}
     token = etcd_config.token_of(boot, cluster)
-    found = {result.place: result for result in judge(good, token, tarball)}
-    for each, member in pairs:
-        if each.name in good:
-            found[each.name] = _with_member_checks(found[each.name], good[each.name], member, boot, cluster)
+    results = {result.place: result for result in judge(reachable, token, tarball)}
+    for member_host, member in pairs:
+        if member_host.name in reachable:
+            results[member_host.name] = _with_member_checks(
+                results[member_host.name], reachable[member_host.name], member, boot, cluster
+            )
     for host, report in reports.items():
         if isinstance(report, EtcdtuiError):
-            found[host] = PreflightResult(host, (report.message.removeprefix(f"{host}: "),))
-    order = [*reports, *([""] if "" in found else [])]
-    return tuple(found[host] for host in order)
+            results[host] = PreflightResult(host, (report.message.removeprefix(f"{host}: "),))
+    order = [*reports, *([""] if "" in results else [])]
+    return tuple(results[host] for host in order)
 
 
 def _with_member_checks(
@@ -432,7 +436,10 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
     unit = f"{UNITS}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
     args = [etcd_config.data_dir(boot, member), etcd_config.config_file(boot, member), unit]
     args.append(files.program(boot) if boot.release.source is Source.INSTALLED else "")
-    args += [" ".join(each) for each in (_folders(boot), _tools(boot), _names(boot))]
+    args += [
+        " ".join(words)
+        for words in (_required_directories(boot), _required_tools(boot), _member_hostnames(boot))
+    ]
     ports = [str(member.client_port), str(member.peer_port)]
     # Log in first, so that the login time does not distort the clock measurement.
     checked(run(["true"]), host.name)
@@ -444,19 +451,19 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
     return parse(text + clock, asked, answered)
 
 
-def _folders(boot: HostsBootstrap) -> list[str]:
+def _required_directories(boot: HostsBootstrap) -> list[str]:
     """Return the directories to create, except for the data directory."""
     return [boot.config_dir, *([boot.install_dir] if boot.release.source is not Source.INSTALLED else [])]
 
 
-def _tools(boot: HostsBootstrap) -> list[str]:
+def _required_tools(boot: HostsBootstrap) -> list[str]:
     """Return the commands that the host needs to install a release."""
     if boot.release.source is Source.INSTALLED:
         return []
     return ["tar", "gzip", "sha256sum", *(["fetcher"] if boot.release.source is Source.HOST_URL else [])]
 
 
-def _names(boot: HostsBootstrap) -> list[str]:
+def _member_hostnames(boot: HostsBootstrap) -> list[str]:
     """Return the member addresses that are host names rather than IP addresses."""
     names = [member.dialed for member in boot.members]
     return [name for name in names if not name.startswith("[") and not is_address(name)]

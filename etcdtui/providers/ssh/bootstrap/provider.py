@@ -90,8 +90,8 @@ class SshBootstrapProvider(SshProvider):
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs from the member table and the URLs that the hosts advertise."""
         planned = [etcd_config.client_url(self.boot, member) for member in self.boot.members]
-        found = [url for host in list(self._hosts.values()) for url in host.etcd.client_urls]
-        return tuple(dict.fromkeys([*planned, *found]))
+        advertised = [url for host in list(self._hosts.values()) for url in host.etcd.client_urls]
+        return tuple(dict.fromkeys([*planned, *advertised]))
 
     def _usual_url(self, host: EtcdHost) -> str:
         member = self._members.get(host.name)
@@ -99,10 +99,10 @@ class SshBootstrapProvider(SshProvider):
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host that serves a URL. The member table takes precedence over detected URLs."""
-        name = self._planned_at(url)
+        name = self._planned_host_for(url)
         return self._host(name) if name else super().host_for(url)
 
-    def _planned_at(self, url: str) -> str:
+    def _planned_host_for(self, url: str) -> str:
         """Return the name of the host with this client URL in the member table, or an empty string."""
         parts = urlsplit(url)
         for name, member in self._members.items():
@@ -120,7 +120,7 @@ class SshBootstrapProvider(SshProvider):
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
         """Return whether the member uses auto TLS. This also works before its first start."""
-        planned = self.boot.tls is Tls.AUTO and self._planned_at(url) == host.name
+        planned = self.boot.tls is Tls.AUTO and self._planned_host_for(url) == host.name
         return planned or super().uses_auto_tls(host, url)
 
     def _planned(self, host: str) -> NewNode | None:
@@ -239,24 +239,29 @@ class SshBootstrapProvider(SshProvider):
         return tuple(out)
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        boot, each = self.boot, self._each
+        boot, describe_all = self.boot, self._each
         probe = "ports, data directory, machine, clock, disk space, 100 synced writes; leaves nothing behind"
         out = [BootstrapStep("check", f"check {', '.join(self._members)}", probe, read_only=True)]
         if boot.release.source is not Source.INSTALLED:
             out.append(BootstrapStep("release", f"install etcd {boot.release.version}", steps.release(boot)))
-        out.append(steps.host_step("places", each))
+        out.append(steps.host_step("places", describe_all))
         if boot.tls in (Tls.GENERATED, Tls.PROVIDED):
             owner = f"root:{boot.run_as_user} " if boot.runner is Runner.SYSTEMD else ""
             keys = f"{owner}{files.key_mode(boot):04o}"
-            call = each(lambda boot, m: f"{etcd_config.tls_dir(boot, m)}/*.pem (keys {keys})")
-            made = boot.tls is Tls.GENERATED
-            title = f"write the {'generated' if made else 'provided'} certificates"
-            out.append(BootstrapStep("tls", title, f"{self._store.describe()}; {call}" if made else call))
-        config = steps.host_step("files", each)
+            call = describe_all(lambda boot, m: f"{etcd_config.tls_dir(boot, m)}/*.pem (keys {keys})")
+            generated = boot.tls is Tls.GENERATED
+            title = f"write the {'generated' if generated else 'provided'} certificates"
+            out.append(
+                BootstrapStep("tls", title, f"{self._store.describe()}; {call}" if generated else call)
+            )
+        config = steps.host_step("files", describe_all)
         out.append(replace(config, call=f"{config.call}; `etcdtui render {self.name}` prints them"))
         out += discovery_steps(boot, self.name, next(iter(self._members)))
-        out += [steps.host_step("start", each, starts=True), steps.host_step("settle", each, final=True)]
-        return tuple(steps.with_undo(step, each) for step in out)
+        out += [
+            steps.host_step("start", describe_all, starts=True),
+            steps.host_step("settle", describe_all, final=True),
+        ]
+        return tuple(steps.with_undo(step, describe_all) for step in out)
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check ports, data directory, architecture, clock, disk and certificates on all hosts."""
@@ -383,11 +388,11 @@ class SshBootstrapProvider(SshProvider):
         return begun[0] if begun else etcd_config.unique_token(planned, secrets.randbits(32))
 
     def _check(self) -> str:
-        found = self.preflight()
-        if wrong := [text for result in found for text in result.sentences(result.wrong)]:
+        results = self.preflight()
+        if wrong := [text for result in results for text in result.sentences(result.wrong)]:
             raise ProviderError("; ".join(wrong))
-        summary = [f"{result.place}: {result.summary}" for result in found if result.summary]
-        advice = [text for result in found for text in result.sentences(result.advice)]
+        summary = [f"{result.place}: {result.summary}" for result in results if result.summary]
+        advice = [text for result in results for text in result.sentences(result.advice)]
         return "; ".join([*summary, *(f"advice: {text}" for text in advice)])
 
     def _install_certificates(self) -> str:

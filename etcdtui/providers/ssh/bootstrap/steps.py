@@ -101,7 +101,7 @@ UNDO_STEPS = {
     ),
     "start": HostStep("stop all members", _stop, MemberInstall.undo_start),
 }
-_ONLY = "only what the bootstrap created, by the install record on each host"
+_UNDO_SCOPE = "only what the bootstrap created, by the install record on each host"
 
 
 def host_step(name: str, each: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
@@ -117,7 +117,7 @@ def with_undo(step: BootstrapStep, each: Each) -> BootstrapStep:
     if step.id not in UNDO_STEPS:
         return step
     undo = UNDO_STEPS[step.id]
-    call = f"{each(undo.describe)}; {_ONLY}"
+    call = f"{each(undo.describe)}; {_UNDO_SCOPE}"
     return replace(step, undo=BootstrapStep(f"{UNDO}{step.id}", undo.title, call, ends=step.starts))
 
 
@@ -192,7 +192,7 @@ def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
 
 # -- additional hosts ---------------------------------------------------------------------------
 
-ALSO = " also "
+HOSTS_SEPARATOR = " also "
 """Separator between a step's name and its additional hosts. Only hosts that were listed in the reviewed plan
 are changed.
 """
@@ -209,9 +209,9 @@ def additional_hosts(
     """
     own = {url.rstrip("/") for url in peer_urls}
     tokens = {files.token_in(all_hosts[name].etcd.settings) for name in planned if name in all_hosts} - {""}
-    found = [host for name, host in all_hosts.items() if name not in planned and not host.available]
+    candidates = [host for name, host in all_hosts.items() if name not in planned and not host.available]
     return tuple(
-        host for host in found if own & _joined(host) or files.token_in(host.etcd.settings) in tokens
+        host for host in candidates if own & _joined(host) or files.token_in(host.etcd.settings) in tokens
     )
 
 
@@ -238,7 +238,7 @@ def with_additional_hosts(
     return tuple(
         replace(
             step,
-            id=f"{step.id}{ALSO}{names}",
+            id=f"{step.id}{HOSTS_SEPARATOR}{names}",
             call="; ".join([step.call, *(f"{host.name}: {describe(step, host)}" for host in additional)]),
         )
         for step in steps
@@ -247,7 +247,7 @@ def with_additional_hosts(
 
 def split(step: str) -> tuple[str, str, list[str]]:
     """Split a step ID into the step name, the cluster token and the additional hosts."""
-    name, _, also = step.partition(ALSO)
+    name, _, also = step.partition(HOSTS_SEPARATOR)
     name, _, token = name.partition(OF)
     return name, token, also.split(",") if also else []
 
