@@ -99,7 +99,7 @@ def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
     result = bring_up(elsewhere)
     elsewhere.close()
     assert result.outcome is Outcome.FAILED
-    assert f"data-dir {stage.root}/data/m0 (now {stage.root}/else/m0): a bootstrap does not" in result.message
+    assert f"data-dir {stage.root}/data/m0 (now {stage.root}/else/m0), which a bootstrap" in result.message
     assert [path.stat().st_mtime_ns for path in files] == settled
     assert not (stage.root / "else").exists()
     other = stage.session(replace(boot, settings={"heartbeat-interval": 200}))
@@ -252,19 +252,19 @@ def test_what_the_looks_mean() -> None:
     assert tuple(text for s in found for text in s.sentences(s.wrong)) == (
         "a: port 2379 is in use",
         "c: the data directory is not empty: it is not overwritten; archive it, or set another `data_dir`",
-        "c: a member of another cluster (other) is there already",
+        "c: a member of another cluster (other) already exists on this host",
         "d: etcd is not built for Linux on mips",
         "e: only 102 kB free for the data, 300 MB needed",
-        "g: etcd-v3.5.1-linux-amd64.tar.gz is for amd64, and this is arm64",
+        "g: etcd-v3.5.1-linux-amd64.tar.gz is for amd64, but this host is arm64",
         "g: the unit was not written by etcdtui: set another `unit`",
-        "h: there is no systemd: give `run: process`",
-        "h: there is no tar",
-        "h: m1 cannot be resolved there: set `address`",
+        "h: systemd is not installed: set `run: process`",
+        "h: tar is not installed",
+        "h: m1 cannot be resolved on this host: set `address`",
         "h: /etc cannot be written to: set other directories",
         "the clocks differ: a is 3.0 s ahead of b; leases and certificates need synchronized clocks",
     )
     assert tuple(text for s in found for text in s.sentences(s.advice)) == (
-        "f: 99 of 100 writes are on disk within 35 ms, etcd wants 10 ms: a slow disk causes elections",
+        "f: p99 fsync latency is 35 ms, etcd recommends at most 10 ms: a slow disk causes leader elections",
     )
 
 
@@ -282,7 +282,7 @@ def test_a_release_that_is_there_is_held_against_the_plan() -> None:
         (there, look("3.5.36"), (), ()),
         (there, look("3.5.1"), (), (corrupts,)),
         (there, look("3.3.10"), ("release.version: etcd 3.3.10: expected 3.4 or newer",), ()),
-        (said, look("3.5.36"), ("etcd 3.5.36 is installed, and the plan has 3.6.17",), ()),
+        (said, look("3.5.36"), ("etcd 3.5.36 is installed, but the plan specifies 3.6.17",), ()),
         (said, look("3.5.36", "config 1", "set initial-cluster-token: t"), (), ()),
         (said, look("3.6.17"), (), ()),
         (
@@ -295,7 +295,8 @@ def test_a_release_that_is_there_is_held_against_the_plan() -> None:
         assert preflight.judge_release(found, plan, "t") == (wrong, advice)
     *_, all_of_them = preflight.judge({"a": look("3.5.1"), "b": look("3.4.23"), "c": look("3.5.1")}, "t", "")
     text = (
-        "the releases differ: etcd 3.4.23 on b, 3.5.1 on a and c; the cluster has the features of the oldest"
+        "the versions differ: etcd 3.4.23 on b, 3.5.1 on a and c; "
+        "the cluster is limited to the features of the oldest"
     )
     assert (all_of_them.place, all_of_them.wrong, all_of_them.advice) == ("", (), (text,))
 

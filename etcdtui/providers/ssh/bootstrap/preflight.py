@@ -115,7 +115,7 @@ MACHINES = {
 """Architectures that etcd is built for. Maps the `uname -m` name to the name used in release tarballs."""
 
 
-_HINTS = {"systemd": ": give `run: process`"}
+_HINTS = {"systemd": ": set `run: process`"}
 
 
 @dataclass(slots=True)
@@ -248,7 +248,7 @@ def _version_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
         listed = ", ".join(
             f"{version} on {' and '.join(hosts)}" for version, hosts in sorted(installed.items())
         )
-        yield f"the releases differ: etcd {listed}; the cluster has the features of the oldest"
+        yield f"the versions differ: etcd {listed}; the cluster is limited to the features of the oldest"
 
 
 def judge_release(
@@ -264,7 +264,7 @@ def judge_release(
         return (), ()
     planned, installed = boot.release.version, sanitize(report.etcd, 40)
     mismatch = (
-        (f"etcd {installed} is installed, and the plan has {planned}",)
+        (f"etcd {installed} is installed, but the plan specifies {planned}",)
         if planned and installed != planned
         else ()
     )
@@ -281,7 +281,7 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
     if report.system != "Linux" or report.machine not in MACHINES:
         out.append(f"etcd is not built for {sanitize(report.system)} on {sanitize(report.machine)}")
     elif (built := _tarball_architecture(tarball)) and built != MACHINES[report.machine]:
-        out.append(f"{tarball} is for {built}, and this is {MACHINES[report.machine]}")
+        out.append(f"{tarball} is for {built}, but this host is {MACHINES[report.machine]}")
     if report.etcd == "":
         out.append("etcd is not installed: install it, or set `release`")
     if report.taken and not ours:
@@ -295,9 +295,9 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
     if report.config == "foreign":
         out.append("the configuration file was not written by etcdtui: it is not overwritten")
     elif report.config == "ours" and not ours and report.data in ("full", "hidden"):
-        out.append(f"a member of another cluster ({sanitize(report.token, 60)}) is there already")
-    out += [f"there is no {tool}" + _HINTS.get(tool, "") for tool in report.lacks]
-    out += [f"{sanitize(name)} cannot be resolved there: set `address`" for name in report.unknown]
+        out.append(f"a member of another cluster ({sanitize(report.token, 60)}) already exists on this host")
+    out += [f"{tool} is not installed" + _HINTS.get(tool, "") for tool in report.lacks]
+    out += [f"{sanitize(name)} cannot be resolved on this host: set `address`" for name in report.unknown]
     if report.closed and not ours:
         out.append(f"{', '.join(dict.fromkeys(report.closed))} cannot be written to: set other directories")
     if report.unit == "foreign":
@@ -316,12 +316,14 @@ def _advice(report: HostReport) -> list[str]:
     out = []
     if report.space is not None and LEAST_SPACE <= report.space < GOOD_SPACE:
         out.append(
-            f"{si_bytes(report.space)} free: a full database and its log may take {si_bytes(GOOD_SPACE)}"
+            f"{si_bytes(report.space)} free: a full database and its WAL may need {si_bytes(GOOD_SPACE)}"
         )
     p99 = report.fsync_p99
     if p99 is not None and p99 > MAX_FSYNC_P99:
-        text = f"99 of 100 writes are on disk within {p99 * 1000:.0f} ms, etcd wants {MAX_FSYNC_P99 * 1000:.0f} ms"
-        out.append(f"{text}: a slow disk causes elections")
+        text = (
+            f"p99 fsync latency is {p99 * 1000:.0f} ms, etcd recommends at most {MAX_FSYNC_P99 * 1000:.0f} ms"
+        )
+        out.append(f"{text}: a slow disk causes leader elections")
     return out
 
 
@@ -353,7 +355,7 @@ def check_existing_member(report: HostReport, planned: Settings, token: str) -> 
     remedy = "restore its settings in the profile"
     if not bootstrapped:
         remedy += ", or undo the bootstrap first (`etcdtui plans`)"
-    return (f"its member was set up with {changed}: a bootstrap does not change that; {remedy}",)
+    return (f"the existing member was set up with {changed}, which a bootstrap cannot change; {remedy}",)
 
 
 def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool, str]]:

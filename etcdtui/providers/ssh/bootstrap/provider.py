@@ -144,7 +144,7 @@ class SshBootstrapProvider(SshProvider):
         # checks the node's own URLs instead.
         wrong = [text for result in results for text in result.wrong if not text.startswith("port")]
         if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
-            hint = "correct that first: the membership is as it was"
+            hint = "fix this first; the membership has not changed"
             raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)
         return host.shell.describe(description, root=self.boot.runner is Runner.SYSTEMD)
 
@@ -196,9 +196,9 @@ class SshBootstrapProvider(SshProvider):
         runs = sibling.releases.find().current if planned else ""
         if runs and runs != planned:
             raise NodeError(
-                f"{sibling.name} runs etcd {sanitize(runs)}, and the profile would install {planned} on "
+                f"{sibling.name} runs etcd {sanitize(runs)}, but the profile would install {planned} on "
                 "additional hosts",
-                "enter that version into `bootstrap: release` of the profile",
+                "set that version under `bootstrap: release` in the profile",
             )
 
     def _tarball(self, progress: Progress) -> tuple[Path, str] | None:
@@ -240,7 +240,7 @@ class SshBootstrapProvider(SshProvider):
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
         boot, describe_all = self.boot, self._each
-        probe = "ports, data directory, machine, clock, disk space, 100 synced writes; leaves nothing behind"
+        probe = "ports, data directory, architecture, clock, disk space, 100 synced writes; leaves no files"
         out = [BootstrapStep("check", f"check {', '.join(self._members)}", probe, read_only=True)]
         if boot.release.source is not Source.INSTALLED:
             out.append(BootstrapStep("release", f"install etcd {boot.release.version}", steps.release(boot)))
@@ -343,7 +343,7 @@ class SshBootstrapProvider(SshProvider):
         own = self._additional_hosts()
         if strangers := [host.name for host in additional if host not in own and not host.available]:
             text = f"{', '.join(strangers)}: etcd now belongs to another cluster"
-            raise NodeError(text, "nothing of it is removed: make a new plan")
+            raise NodeError(text, "nothing of that cluster was removed; create a new plan")
 
     def _all(
         self,
@@ -381,8 +381,8 @@ class SshBootstrapProvider(SshProvider):
         if len(set(begun)) > 1:
             tokens = sanitize(", ".join(sorted(set(begun))))
             raise ProviderError(
-                f"{self.name}: the hosts have configurations of several bootstraps: {tokens}",
-                "undo the interrupted one first (`etcdtui plans`)",
+                f"{self.name}: the hosts have configuration files from different bootstraps: {tokens}",
+                "undo the interrupted bootstrap first (`etcdtui plans`)",
             )
         planned = etcd_config.token_of(self.boot, self.name)
         return begun[0] if begun else etcd_config.unique_token(planned, secrets.randbits(32))

@@ -40,7 +40,7 @@ def _stop(boot: HostsBootstrap, member: MemberPlan) -> str:
     if boot.runner is Runner.SYSTEMD:
         unit = files.unit_name(boot, member)
         return f"systemctl disable {unit}; systemctl stop {unit}"
-    return f"kill -TERM the etcd of {etcd_config.data_dir(boot, member)}.pid"
+    return f"kill -TERM the etcd process in {etcd_config.data_dir(boot, member)}.pid"
 
 
 def _start(boot: HostsBootstrap, member: MemberPlan) -> str:
@@ -101,7 +101,7 @@ UNDO_STEPS = {
     ),
     "start": HostStep("stop all members", _stop, MemberInstall.undo_start),
 }
-_UNDO_SCOPE = "only what the bootstrap created, by the install record on each host"
+_UNDO_SCOPE = "limited to files that the bootstrap created, according to each host's install record"
 
 
 def host_step(name: str, each: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
@@ -152,10 +152,10 @@ def teardown(each: Each, token: str, *, delete: bool) -> tuple[BootstrapStep, ..
     if delete:
         remove = BootstrapStep("data delete", "delete the data", f"rm -rf: {data}")
     steps = (
-        BootstrapStep("stop", "stop all members for good", each(_stop), ends=True),
+        BootstrapStep("stop", "stop all members permanently", each(_stop), ends=True),
         remove,
         BootstrapStep(
-            "files away", "delete what the bootstrap wrote", f"rm, where etcdtui wrote it: {written}"
+            "files away", "delete the files that the bootstrap wrote", f"rm, if written by etcdtui: {written}"
         ),
     )
     return tuple(replace(step, id=f"{step.id}{OF}{token}") for step in steps)
@@ -233,7 +233,7 @@ def with_additional_hosts(
             return describe_stop(host.name)
         if step.id.startswith("data"):
             return host.data_dir.path()
-        return "decommission it: mv what starts its etcd FILE.retired-TIME"
+        return "decommission the host: mv the file that starts etcd to FILE.retired-TIME"
 
     return tuple(
         replace(
@@ -275,7 +275,7 @@ def decommission(host: EtcdHost, boot: HostsBootstrap, cluster: str) -> str:
     Raises NodeError on failure.
     """
     if host.configured.command and not host.configured_file:
-        return f"{host.name}: the profile says how its etcd is started: remove the host from it"
+        return f"{host.name}: the profile defines the etcd start command: remove the host from the profile"
     install = MemberInstall(host, boot, MemberPlan(host.name, host.etcd.member_name), cluster)
     if read(host).config_file != install.config:
         return provisioning.decommission(host)
