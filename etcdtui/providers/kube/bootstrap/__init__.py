@@ -1,1 +1,1 @@
-"""A new cluster in Kubernetes."""
+"""Bootstrap of a new etcd cluster in Kubernetes."""

@@ -1,4 +1,4 @@
-"""The manifests of a new cluster, and its Secrets with generated certificates."""
+"""Kubernetes manifests for a new cluster, including the Secrets with generated certificates."""
 
 from __future__ import annotations
 
@@ -23,17 +23,17 @@ from etcdtui.providers.pki import OPERATOR, Names, PkiStore
 Json = dict[str, Any]
 
 GRACE = 30
-"""Grace period of the pods in seconds: transferring leadership takes one or two."""
+"""Termination grace period of the pods in seconds. A leadership transfer takes one or two seconds."""
 _PROBED = {4: (3, 4, 29), 5: (3, 5, 11)}
-"""By minor version: the first release that has ``/livez`` and ``/readyz``."""
+"""First patch release of each minor version that serves ``/livez`` and ``/readyz``."""
 
 
 class Manifests:
-    """All objects of one cluster.
+    """Builds the Kubernetes objects of one cluster.
 
     Args:
-        plan: the plan of the cluster.
-        name: of the StatefulSet and its headless Service, and prefix of the other names.
+        plan: the bootstrap settings.
+        name: name of the StatefulSet and its headless Service, and the prefix of all other object names.
     """
 
     def __init__(self, plan: KubeBootstrap, name: str, namespace: str) -> None:
@@ -43,17 +43,16 @@ class Manifests:
 
     @property
     def labels(self) -> dict[str, str]:
-        """The labels that select its pods."""
+        """Labels that select the cluster's pods."""
         return {"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": self.name}
 
     @property
     def cluster(self) -> str:
-        """The name from which its cluster token is derived."""
+        """Cluster name from which the cluster token is derived."""
         return f"{self.namespace}/{self.name}"
 
     @property
     def pods(self) -> tuple[str, ...]:
-        """The names of the pods."""
         return tuple(f"{self.name}-{ordinal}" for ordinal in range(self.plan.members))
 
     @property
@@ -63,7 +62,7 @@ class Manifests:
 
     @property
     def secrets(self) -> tuple[str, str]:
-        """The names of the Secrets for clients and for peers; both empty without TLS."""
+        """Names of the server and peer TLS Secrets. Both are empty without TLS."""
         if self.plan.tls is Tls.PROVIDED:
             return self.plan.secrets
         return (f"{self.name}-server", f"{self.name}-peer") if self.plan.tls is Tls.GENERATED else ("", "")
@@ -78,21 +77,24 @@ class Manifests:
             self.stateful_set(),
         )
 
-    # -- small objects -------------------------------------------------------------------------
+    # -- PodDisruptionBudget, Services and ConfigMap --------------------------------------------
 
     def object(self, version: str, kind: str, name: str, **fields: Any) -> Json:
-        """Return one object of the cluster, with its labels."""
+        """Build a manifest with the cluster's namespace and labels."""
         labels = {**self.labels, MANAGED_BY: MANAGER}
         meta = {"name": name, "namespace": self.namespace, "labels": labels}
         return {"apiVersion": version, "kind": kind, "metadata": meta, **fields}
 
     def budget(self) -> Json:
-        """Return the PodDisruptionBudget: a drain leaves a quorum running."""
+        """Return the PodDisruptionBudget that keeps a quorum running during a node drain."""
         spec = {"minAvailable": quorum_of(self.plan.members), "selector": {"matchLabels": self.labels}}
         return self.object("policy/v1", "PodDisruptionBudget", self.name, spec=spec)
 
     def headless_service(self) -> Json:
-        """Return the Service for DNS names of pods, also before they are ready: they must find each other."""
+        """Return the headless Service.
+
+        It also publishes unready pods, because members must resolve each other to form a quorum.
+        """
         spec = {
             "clusterIP": "None",
             "publishNotReadyAddresses": True,
@@ -102,7 +104,7 @@ class Manifests:
         return self.object("v1", "Service", self.name, spec=spec)
 
     def client_service(self) -> Json:
-        """Return the Service for clients, which leads to ready pods."""
+        """Return the client Service, which routes only to ready pods."""
         spec = {"selector": self.labels, "ports": [_port("client", CLIENT_PORT)]}
         return self.object("v1", "Service", f"{self.name}-client", spec=spec)
 
@@ -124,14 +126,14 @@ class Manifests:
     # -- the StatefulSet -----------------------------------------------------------------------
 
     def stateful_set(self) -> Json:
-        """Return the StatefulSet; its pods run only etcd itself, so that the image needs no shell."""
+        """Return the StatefulSet. Its pods run etcd directly, so the image needs no shell."""
         plan = self.plan
         spec: Json = {
             "replicas": plan.members,
             "serviceName": self.name,
-            # In order, the first pod would never become ready: that takes a quorum.
+            # With OrderedReady, the first pod would never become ready, because readiness needs a quorum.
             "podManagementPolicy": "Parallel",
-            # A rollout by Kubernetes would ignore etcd's health; etcdtui does not.
+            # A Kubernetes rolling update ignores etcd's health, so etcdtui restarts the pods instead.
             "updateStrategy": {"type": "OnDelete"},
             "selector": {"matchLabels": self.labels},
             "template": {"metadata": {"labels": self.labels}, "spec": self._pod()},
@@ -147,7 +149,7 @@ class Manifests:
         }
         if self.plan.storage_class:
             spec["storageClassName"] = self.plan.storage_class
-        # By this label a teardown knows which PVCs it may delete, even without the StatefulSet.
+        # Teardown uses this label to find the PVCs that it may delete, even if the StatefulSet is gone.
         return {"metadata": {"name": "data", "labels": {MANAGED_BY: MANAGER}}, "spec": spec}
 
     def _pod(self) -> Json:
@@ -155,7 +157,7 @@ class Manifests:
         volumes: list[Json] = [{"name": "config", "configMap": {"name": f"{self.name}-config"}}]
         for kind, secret in zip(("server", "peer"), self.secrets, strict=True):
             if secret:
-                # Readable by the pod's group, to which etcd belongs.
+                # Mode 0440 lets etcd read the files through the pod's fsGroup.
                 volumes.append(
                     {"name": f"tls-{kind}", "secret": {"secretName": secret, "defaultMode": 0o440}}
                 )
@@ -229,10 +231,10 @@ class Manifests:
 
 
 def probes(version: tuple[int, ...]) -> Json:
-    """Return the probes that this version of etcd supports.
+    """Return the probes that this etcd version supports.
 
-    A pod is not ready while its member has no leader. It is restarted only if etcd itself hangs, never
-    because other members are down.
+    A pod is unready while its member has no leader. It is restarted only if etcd itself hangs, never because
+    other members are down.
     """
     first = _PROBED.get(version[1], (3, 6, 0))
     if version >= first:
@@ -240,7 +242,8 @@ def probes(version: tuple[int, ...]) -> Json:
     elif version >= (3, 5, 0):
         alive, ready = _http("/health?exclude=NOSPACE&serializable=true"), _http("/health")
     else:
-        # Its /health needs a quorum: as a liveness probe it would restart every pod without one.
+        # In etcd 3.4, /health needs a quorum. As a liveness probe, it would restart every pod after quorum
+        # loss.
         alive, ready = {"tcpSocket": {"port": "metrics"}}, _http("/health")
     return {
         "startupProbe": {**alive, "periodSeconds": 5, "timeoutSeconds": 5, "failureThreshold": 60},
@@ -259,7 +262,8 @@ def _port(name: str, number: int) -> Json:
 
 
 NAMED_PODS = 9
-"""Pods that the certificates name individually, because etcd verifies a peer's address by resolving names."""
+"""Number of pods listed by name in the certificates. etcd verifies a peer's address by resolving those names.
+"""
 
 
 def tls_secrets(made: Manifests, store: PkiStore) -> list[dict[str, Any]]:

@@ -1,4 +1,4 @@
-"""Checks before a bootstrap: namespace, storage, nodes, certificates, PVCs of an earlier cluster."""
+"""Preflight checks for a bootstrap: namespace, storage, nodes, certificates and leftover PVCs."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _DEFAULT = "storageclass.kubernetes.io/is-default-class"
 
 
 def preflight_cluster(api: Api, made: Manifests) -> PreflightResult:
-    """Return the result of all checks. Raises ProviderError if the API server is not reached."""
+    """Run all preflight checks. Raises ProviderError if the API server is unreachable."""
     wrong = [*_no_namespace(api, made), *_leftover_pvcs(api, made), *_no_storage(api, made.plan)]
     wrong += _missing_secrets(api, made)
     room, advice = _room(api, made.plan)
@@ -33,7 +33,8 @@ def _no_namespace(api: Api, made: Manifests) -> Iterator[str]:
     except ApiError as error:
         if error.status != 403:
             raise
-        # Permissions may be limited to the namespace. If it does not exist, the other requests fail as well.
+        # Our permissions may be limited to the namespace. If the namespace is missing, later requests fail
+        # anyway.
         return
     if not exists:
         yield f"there is no namespace {made.namespace}: kubectl create namespace {made.namespace}"
@@ -68,7 +69,7 @@ def _no_storage(api: Api, plan: KubeBootstrap) -> Iterator[str]:
 
 
 def _missing_secrets(api: Api, made: Manifests) -> Iterator[str]:
-    """Yield what is wrong with the Secrets of provided certificates."""
+    """Yield the problems of the Secrets that hold user-provided certificates."""
     if made.plan.tls is not Tls.PROVIDED:
         return
     for name, peer in zip(made.secrets, (False, True), strict=True):
@@ -81,12 +82,12 @@ def _missing_secrets(api: Api, made: Manifests) -> Iterator[str]:
 
 
 def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, peer: bool) -> Iterator[str]:
-    """Yield what keeps members from using the certificates in a Secret.
+    """Yield the problems that prevent members from using the certificates in a Secret.
 
     Args:
-        what: name of the Secret for messages.
+        what: name of the Secret, used in messages.
         hosts: DNS names of the pods.
-        peer: whether members use it among each other.
+        peer: whether the certificates are for peer connections.
     """
     try:
         data = secret.get("data") or {}
@@ -99,7 +100,10 @@ def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, pe
 
 
 def _room(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[str]]:
-    """Return obstacles and advice about the number of Kubernetes nodes, if they may be listed."""
+    """Return errors and warnings if there are too few Kubernetes nodes.
+
+    Skipped if listing nodes is forbidden.
+    """
     if plan.pod_anti_affinity is PodAntiAffinity.NONE:
         return [], []
     try:

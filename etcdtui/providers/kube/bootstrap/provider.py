@@ -1,4 +1,4 @@
-"""KubeBootstrapProvider: creates the StatefulSet that its profile describes, and updates its settings."""
+"""KubeBootstrapProvider: creates the StatefulSet defined in a profile and updates its settings."""
 
 from __future__ import annotations
 
@@ -37,12 +37,16 @@ from etcdtui.providers.pki import PkiStore
 
 _CLUSTER = "initial-cluster"
 _FIRST_START = (_CLUSTER, "initial-cluster-token")
-"""Settings that etcd reads only if it starts without data; a joining member gets those of the cluster."""
+"""Settings that etcd reads only when it starts with an empty data directory. A joining member gets the
+cluster's values.
+"""
 Json = dict[str, Any]
 
 
 def _other_settings(text: str) -> dict[str, Any] | None:
-    """Return a file's settings without `_FIRST_START`; None if it does not say that the cluster exists."""
+    """Return the settings of a config file except `_FIRST_START`, or None if the file is not marked as
+    bootstrapped.
+    """
     found = settings_in(text)
     if not is_bootstrapped(found):
         return None
@@ -50,11 +54,11 @@ def _other_settings(text: str) -> dict[str, Any] | None:
 
 
 class KubeBootstrapProvider(KubeProvider):
-    """The provider for a StatefulSet that its profile describes: `Bootstrappable`.
+    """Provider for a StatefulSet that is defined in the profile. Implements `Bootstrappable`.
 
     Args:
-        profile: has `bootstrap`.
-        home: directory on this machine for the cluster's CA.
+        profile: a profile with a `bootstrap` section.
+        home: local directory that holds the cluster's CA.
     """
 
     def __init__(
@@ -66,7 +70,7 @@ class KubeBootstrapProvider(KubeProvider):
         credentials: Credentials | None = None,
     ) -> None:
         super().__init__(profile, tls=tls, credentials=credentials)
-        assert profile.bootstrap is not None  # noqa: S101  # the factory looked
+        assert profile.bootstrap is not None  # noqa: S101  # checked by the factory
         self.boot: KubeBootstrap = profile.bootstrap
         self._store = PkiStore(home / "pki" / self.name, self.name)
         self._own: Api | None = None
@@ -74,20 +78,20 @@ class KubeBootstrapProvider(KubeProvider):
     # -- without a StatefulSet --------------------------------------------------------------------------
 
     def connect(self, timeout: float = CONNECT) -> str:
-        """Connect as `KubeProvider.connect` does; it is no error if the StatefulSet does not exist yet.
+        """Connect like `KubeProvider.connect`, but accept a StatefulSet that does not exist yet.
 
-        Raises ProviderError: the API server is not reached.
+        Raises ProviderError if the API server is unreachable.
         """
         if self._exists():
             return super().connect(timeout)
         return f"there is no StatefulSet {self._manifests().namespace}/{self._manifests().name} yet"
 
     def connect_and_check(self) -> str:
-        """Connect as `connect` does."""
+        """Connect, and run the checks only if the StatefulSet exists."""
         return super().connect_and_check() if self._exists() else self.connect()
 
     def nodes(self) -> tuple[Node, ...]:
-        """Return the pods; none if the StatefulSet does not exist."""
+        """Return the pods, or an empty tuple if the StatefulSet does not exist."""
         if not self._exists():
             return ()
         try:
@@ -98,13 +102,13 @@ class KubeBootstrapProvider(KubeProvider):
             raise
 
     def dial(self, url: str) -> EtcdWriter:
-        """Connect as `KubeProvider.dial` does."""
+        """Connect to an endpoint, loading the pod state first if needed."""
         if self._state is None and self._exists():
             self.refresh()
         return super().dial(url)
 
     def close(self) -> None:
-        """Close every connection; does not wait."""
+        """Close all connections without waiting."""
         super().close()
         if self._own is not None:
             self._own.close()
@@ -118,7 +122,7 @@ class KubeBootstrapProvider(KubeProvider):
         return self._reader is not None or self._find_set() is not None
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each permission that is needed, also for a bootstrap."""
+        """Return a finding for each required permission, including the bootstrap permissions."""
         additional = permissions.for_bootstrap(secrets=self.boot.tls is Tls.GENERATED)
         found = permissions.check_permissions(
             self._api(), self._manifests().namespace, read_only, additional=additional
@@ -126,7 +130,7 @@ class KubeBootstrapProvider(KubeProvider):
         return (*found, *self.data_dir.restore_findings()) if self._exists() and not read_only else found
 
     def _failure_reason(self, node: Node) -> str:
-        """Return the reason, with a hint if etcd cannot write to its volume."""
+        """Return the failure reason, with a hint if etcd cannot write to its volume."""
         why, user = super()._failure_reason(node), self.boot.run_as_user
         if user == 0 or "/var/lib/etcd" not in why or "permission denied" not in why:
             return why
@@ -135,11 +139,9 @@ class KubeBootstrapProvider(KubeProvider):
     # -- Bootstrappable ---------------------------------------------------------------------------------
 
     def member_names(self) -> tuple[str, ...]:
-        """Return the pods' names."""
         return self._offline_manifests().pods
 
     def peer_urls(self) -> tuple[str, ...]:
-        """Return the pods' peer URLs."""
         made, scheme = self._offline_manifests(), "http" if self.boot.tls is Tls.NONE else "https"
         return tuple(f"{scheme}://{pod}.{made.domain}:2380" for pod in made.pods)
 
@@ -149,7 +151,7 @@ class KubeBootstrapProvider(KubeProvider):
         return (f"{scheme}://{made.name}-*.{made.domain}:2380",)
 
     def additional_nodes(self) -> tuple[str, ...]:
-        """Return nothing: additional pods are deleted with the StatefulSet."""
+        """Return an empty tuple, because additional pods are deleted with the StatefulSet."""
         return ()
 
     def advice(self) -> tuple[str, ...]:
@@ -163,7 +165,7 @@ class KubeBootstrapProvider(KubeProvider):
         return steps.with_release_that_runs(self._api(), self._manifests())
 
     def preflight(self) -> tuple[PreflightResult, ...]:
-        """Check namespace, StorageClass, Kubernetes nodes and PVCs of an earlier cluster."""
+        """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
         made = self._manifests()
         if self._exists():
             text = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
@@ -175,14 +177,14 @@ class KubeBootstrapProvider(KubeProvider):
         return self.boot.auth
 
     def replan(self, boot: KubeBootstrap) -> None:
-        """Plan another cluster for the same StatefulSet."""
+        """Replace the bootstrap settings, keeping the same StatefulSet."""
         self.boot = boot
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
         return tuple(steps.teardown_steps(self._manifests(), self._api(), delete=delete))
 
     def run_step(self, step: str, progress: Progress) -> str:
-        """Run a step by its name, even if the profile no longer needs it. Raises ProviderError."""
+        """Run a step by name, even if the current profile would not plan it. Raises ProviderError."""
         name, _, uids = step.partition(steps.OF)
         if name not in steps.RUN:
             raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
@@ -201,9 +203,10 @@ class KubeBootstrapProvider(KubeProvider):
     # -- after scaling ----------------------------------------------------------------------------------
 
     def resize_remark(self, members: int) -> str:
-        """Return what must change in the profile too, and who else manages the StatefulSet.
+        """Return a note about the profile change that scaling requires and about other managers of the
+        StatefulSet.
 
-        Raises ProviderError if that number would be taken back.
+        Raises ProviderError if the new replica count would be reverted.
         """
         others = super().resize_remark(members)
         if members == self.boot.members:
@@ -215,16 +218,17 @@ class KubeBootstrapProvider(KubeProvider):
         return "; ".join(filter(None, (own, others)))
 
     def describe_resize(self, members: int) -> str:
-        """Return the patch of the ConfigMap."""
+        """Describe the ConfigMap patch for the new size."""
         made = self._sized(members)
         return short_call(
             "PATCH", path_of(made.config_map(bootstrapped=True)), f"{_CLUSTER}: {' '.join(made.pods)}"
         )
 
     def resize(self, members: int) -> str:
-        """Write the files as `render` prints them for so many members.
+        """Rewrite the members' config files to match the output of `render` for the new size.
 
-        A file that differs in more than format, initial members and token was edited, and is kept.
+        A file counts as manually edited, and is kept, if it differs in more than formatting, initial members
+        and token.
         """
         made = self._sized(members)
         config_map = made.config_map(bootstrapped=True)
@@ -245,9 +249,10 @@ class KubeBootstrapProvider(KubeProvider):
         return Manifests(replace(self.boot, members=members), made.name, made.namespace)
 
     def _stuck_pods(self) -> list[str]:
-        """Return the pods with an older template in which etcd has not started. Raises ProviderError.
+        """Return the pods that have an outdated template and in which etcd never started. Raises
+        ProviderError.
 
-        Nothing else replaces them: a StatefulSet does not update pods that have never been ready.
+        A StatefulSet does not update pods that have never been ready, so we must replace them.
         """
         reader, deadline = self.reader(), time.monotonic() + MARGIN
         while not reader.read_set().revision and time.monotonic() < deadline:
@@ -272,14 +277,20 @@ class KubeBootstrapProvider(KubeProvider):
             return self._own
 
     def _offline_manifests(self) -> Manifests:
-        """Return the manifests without a request; the context's namespace may be unknown then."""
+        """Return the manifests without calling the API server.
+
+        The context's namespace may not be known yet.
+        """
         of_context = self._own.access.namespace if self._own is not None else ""
         return Manifests(
             self.boot, self.profile.statefulset, self.profile.namespace or of_context or "default"
         )
 
     def _manifests(self) -> Manifests:
-        """Return the manifests, in the context's namespace if the profile has none. Raises ProviderError."""
+        """Return the manifests, using the context's namespace if the profile sets none.
+
+        Raises ProviderError.
+        """
         namespace = self.profile.namespace or self._api().access.namespace or "default"
         return Manifests(self.boot, self.profile.statefulset, namespace)
 

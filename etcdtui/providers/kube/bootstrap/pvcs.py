@@ -1,4 +1,4 @@
-"""The PVCs of the StatefulSet that a profile describes: those that a teardown keeps or deletes."""
+"""Finds the PVCs that a teardown keeps or deletes, and detaches them from their StatefulSet."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]
 RELEASED = 30.0
-"""Seconds until the controller must have released the PVCs of a StatefulSet that is to be deleted."""
+"""Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
 
 
 def pvcs_of(api: Api, made: Manifests) -> list[Json]:
-    """Return the metadata of all PVCs whose names are those of the StatefulSet's pods, of any ordinal."""
+    """Return the metadata of all PVCs that are named after a pod of the StatefulSet, with any ordinal."""
     path, start = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims", f"data-{made.name}-"
     found = [each["metadata"] for each in api.get(path)["items"]]
     return [m for m in found if m["name"].startswith(start) and m["name"].removeprefix(start).isdecimal()]
 
 
 def own_pvcs(api: Api, made: Manifests, since: str) -> dict[str, str]:
-    """Return the UIDs of the PVCs that etcdtui's StatefulSet has created, by name.
+    """Return a name-to-UID map of the PVCs that etcdtui's StatefulSet created.
 
     Args:
-        since: when the StatefulSet was created; empty if it does not exist, so that only the label counts.
+        since: creation time of the StatefulSet. If empty (no StatefulSet), PVCs are matched by label only.
     """
     return {
         meta["name"]: meta["uid"]
@@ -38,12 +38,12 @@ def own_pvcs(api: Api, made: Manifests, since: str) -> dict[str, str]:
 
 
 def release_pvcs(api: Api, made: Manifests, stateful_set: Json, path: str) -> None:
-    """Keep Kubernetes from deleting the PVCs with their StatefulSet; they have a step of their own.
+    """Prevent Kubernetes from deleting the PVCs together with the StatefulSet. A separate step deletes them.
 
     Args:
         path: API path of the StatefulSet.
 
-    Raises ProviderError: it does not release them in time, and nothing is deleted.
+    Raises ProviderError if the controller does not release the PVCs in time. Nothing is deleted in that case.
     """
     policy, uid = "persistentVolumeClaimRetentionPolicy", stateful_set["metadata"]["uid"]
     if (stateful_set["spec"].get(policy) or {}).get("whenDeleted") != "Delete":
@@ -58,5 +58,5 @@ def release_pvcs(api: Api, made: Manifests, stateful_set: Json, path: str) -> No
 
 
 def _owners(meta: Json) -> list[str]:
-    """Return the UIDs of the objects with which Kubernetes deletes this one."""
+    """Return the UIDs in an object's ownerReferences."""
     return [owner["uid"] for owner in meta.get("ownerReferences") or ()]

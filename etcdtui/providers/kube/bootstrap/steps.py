@@ -1,7 +1,7 @@
-"""The steps of a bootstrap, of its undo and of a teardown; applies objects and explains conflicts.
+"""Steps to bootstrap a cluster in Kubernetes, undo the bootstrap, or tear the cluster down.
 
-An object that the bootstrap creates is annotated until the cluster is up, so that an undo recognizes it.
-Objects that existed before, or that git applied, have no such annotation.
+Objects that the bootstrap creates carry an annotation until the cluster is up, so that an undo can recognize
+them. Objects that already existed, or were applied from git, do not have the annotation.
 """
 
 from __future__ import annotations
@@ -28,29 +28,31 @@ from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, co
 from etcdtui.providers.pki import PkiStore
 
 GONE = 300.0
-"""Seconds until the pods of a deleted StatefulSet must be gone: their grace period, and a busy kubelet."""
+"""Timeout in seconds for the pods of a deleted StatefulSet to disappear. Allows for the grace period and a
+busy kubelet.
+"""
 MARK = "etcdtui/bring-up"
 UNFINISHED = "unfinished"
-"""The annotation of objects whose bootstrap has not finished, and its value."""
+"""Key and value of the annotation that marks objects of an unfinished bootstrap."""
 UNDO = "undo "
-"""Prefix of an undo step, before the name of the step that it undoes."""
+"""Prefix of an undo step's name. The name of the step to undo follows it."""
 Json = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """The objects of one cluster on its API server. Every call raises ProviderError."""
+    """Applies and deletes the Kubernetes objects of one cluster. All methods can raise ProviderError."""
 
     api: Api
     manifests: Manifests
     store: PkiStore
     profile: str
-    """Name of the profile, for hints."""
+    """Profile name, used in hints."""
 
     # -- bootstrap -----------------------------------------------------------------------------
 
     def check(self) -> str:
-        """Check the Kubernetes cluster, and have the server validate all objects."""
+        """Run the preflight checks and validate all objects with a server-side dry run."""
         made = self.manifests
         found = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
         if self.api.find(path_of(made.stateful_set())) is None:
@@ -74,7 +76,9 @@ class Installation:
         return self._apply([self.manifests.stateful_set()])
 
     def finalize(self) -> str:
-        """Record in the members' files that their cluster exists, and that the bootstrap has ended."""
+        """Set `initial-cluster-state: existing` in the members' config files and remove the bootstrap
+        annotations.
+        """
         done = self._apply([self._config_map(bootstrapped=True)])
         for paths in CREATED.values():
             for path in paths(self.manifests):
@@ -84,15 +88,15 @@ class Installation:
         return done
 
     def _objects(self) -> list[Json]:
-        """Return all objects except the Secrets; the StatefulSet is the last one."""
+        """Return all objects except the Secrets, with the StatefulSet last."""
         made = self.manifests
         small = [o for o in made.all() if o["kind"] not in ("StatefulSet", "ConfigMap")]
         return [*small, self._config_map(bootstrapped=False), made.stateful_set()]
 
     def _config_map(self, *, bootstrapped: bool) -> Json:
-        """Return the ConfigMap; a file that says that its cluster exists already continues to say so.
+        """Return the ConfigMap. A config file that is already marked as bootstrapped keeps that mark.
 
-        A new bootstrap gets a cluster token of its own.
+        Each new bootstrap gets a unique cluster token.
         """
         wanted = self.manifests.config_map(bootstrapped=bootstrapped)
         existing = (self.api.find(path_of(wanted)) or {}).get("data") or {}
@@ -107,7 +111,10 @@ class Installation:
         return wanted
 
     def _dry_run(self, objects: Iterable[Json]) -> None:
-        """Have the server validate all objects. Raises ProviderError: names all that it rejects."""
+        """Validate all objects with a server-side dry run.
+
+        Raises ProviderError listing every rejected object.
+        """
         wrong, hints = [], []
         for each in objects:
             try:
@@ -132,7 +139,7 @@ class Installation:
             raise ProviderError(f"nothing was applied: {'; '.join(wrong)}", hint)
 
     def _apply(self, objects: Sequence[Json]) -> str:
-        """Apply the objects in this order, if all are valid, and return the result in words."""
+        """Validate all objects, apply them in order, and return a summary."""
         self._dry_run(objects)
         applied: list[str] = []
         for each in objects:
@@ -152,7 +159,7 @@ class Installation:
     # -- undo ----------------------------------------------------------------------------------
 
     def undo(self, step: str) -> str:
-        """Delete what a step has created, unless the bootstrap has finished since."""
+        """Delete the objects that a step created, unless the bootstrap has finished in the meantime."""
         gone = []
         for path in CREATED[step](self.manifests):
             existing = self.api.find(path)
@@ -177,10 +184,10 @@ class Installation:
     # -- teardown ------------------------------------------------------------------------------
 
     def stop(self, uid: str = "") -> str:
-        """Delete the StatefulSet with its pods, and wait until they are gone.
+        """Delete the StatefulSet and wait until it and its pods are gone.
 
         Args:
-            uid: of the StatefulSet for which this was planned; empty if unknown.
+            uid: UID that the StatefulSet had when the step was planned. Empty if unknown.
         """
         made, path = self.manifests, path_of(self.manifests.stateful_set())
         found = self.api.find(path)
@@ -210,10 +217,10 @@ class Installation:
         return f"deleted {', '.join(gone)}" if gone else "nothing to delete"
 
     def delete_pvcs(self, uids: str = "") -> str:
-        """Delete the planned PVCs, and return the names of others that are kept.
+        """Delete the planned PVCs. The returned summary also lists the PVCs that were kept.
 
         Args:
-            uids: ``NAME=UID``, joined by commas.
+            uids: comma-separated ``NAME=UID`` pairs.
         """
         self._require_no_set()
         made = self.manifests
@@ -229,12 +236,14 @@ class Installation:
         return result
 
     def _require_no_set(self) -> None:
-        """Raise ProviderError if a new StatefulSet exists: it uses what the old one has left."""
+        """Raise ProviderError if a new StatefulSet exists, because it uses the objects that the old one left
+        behind.
+        """
         if self.api.find(path_of(self.manifests.stateful_set())) is not None:
             raise _bootstrapped_again(self.manifests)
 
     def _require_ours(self, objects: Iterable[Json]) -> None:
-        """Raise ProviderError for objects whose labels are not those of our manifests."""
+        """Raise ProviderError if any object lacks the labels that our manifests set."""
         ours = {**self.manifests.labels, MANAGED_BY: MANAGER}
         others = []
         for found in objects:
@@ -250,9 +259,10 @@ class Installation:
 
 
 def with_release_that_runs(api: Api, made: Manifests) -> Manifests:
-    """Return manifests that keep the image of a StatefulSet whose bootstrap has ended.
+    """Return manifests that keep the current image if the StatefulSet is already bootstrapped.
 
-    The profile's may be another one by now. An upgrade changes it, member by member and release by release.
+    The profile may specify a different image by now. Only an upgrade may change the image, one member and one
+    version at a time.
     """
     existing = api.find(path_of(made.stateful_set()))
     if existing is None or _is_marked(existing):
@@ -267,9 +277,9 @@ def _bootstrapped_again(made: Manifests) -> ProviderError:
 
 
 def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
-    """Return manifests with a unique cluster token, which a resumed bootstrap takes from its files.
+    """Return manifests with a unique cluster token. A resumed bootstrap reuses the token in its config files.
 
-    etcd never reads the token again once the cluster exists; the files are then as `render` prints them.
+    etcd ignores the token once the cluster exists, so the final files match the output of `render`.
     """
     if manifests.plan.token:
         return manifests
@@ -295,11 +305,11 @@ CREATED: dict[str, Callable[[Manifests], tuple[str, ...]]] = {
     "objects": _object_paths,
     "start": lambda made: (path_of(made.stateful_set()),),
 }
-"""By step: the API paths of the objects that it creates, in the order in which its undo deletes them."""
+"""Maps each step to the API paths of the objects that it creates, in the order in which undo deletes them."""
 
 
 def _with_mark(each: Json, existing: Json | None) -> Json:
-    """Return an object as it is applied: annotated if this bootstrap creates it or has created it."""
+    """Add the bootstrap annotation to a manifest, unless the object existed before this bootstrap."""
     if existing is not None and not _is_marked(existing):
         return each
     return {**each, "metadata": {**each["metadata"], "annotations": {MARK: UNFINISHED}}}
@@ -317,7 +327,9 @@ _PATHS = {
     "StatefulSet": "/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}",
 }
 _HARMLESS = ("PodDisruptionBudget", "Service")
-"""Kinds whose fields may be taken over by force; for replicas or the pods' files that could cost members."""
+"""Kinds that are safe to apply with --force-conflicts. Forcing the replica count or config files could lose
+members.
+"""
 
 
 def path_of(each: Json) -> str:
@@ -327,7 +339,10 @@ def path_of(each: Json) -> str:
 
 
 def _foreign_labels(each: Json, existing: Json) -> list[str]:
-    """Return the selector's labels that only the existing object has: an apply would not remove them."""
+    """Return the selector labels that only the existing object has.
+
+    Server-side apply would not remove them.
+    """
     if each["kind"] not in _HARMLESS:
         return []
     ours, theirs = _selected(each), _selected(existing)
@@ -335,7 +350,7 @@ def _foreign_labels(each: Json, existing: Json) -> list[str]:
 
 
 def _selected(each: Json) -> dict[str, str]:
-    """Return the labels by which a Service or a PodDisruptionBudget selects pods."""
+    """Return the pod selector of a Service or PodDisruptionBudget as printable terms."""
     selector = (each.get("spec") or {}).get("selector") or {}
     labels = selector if each.get("kind") == "Service" else selector.get("matchLabels") or {}
     rules = selector.get("matchExpressions") or () if labels is not selector else ()
@@ -348,7 +363,7 @@ def _name(each: Json) -> str:
 
 
 def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
-    """Return the error for a refused object; for a conflict it names the fields and their managers."""
+    """Build the error for a rejected apply. For a conflict, list the fields and their field managers."""
     if error.status != 409 or not error.causes:
         return ProviderError(f"{_name(each)}: {error.message}", error.hint)
     owners: dict[str, list[str]] = {}
@@ -381,15 +396,15 @@ def _listed(fields: Sequence[str], most: int = 3) -> str:
 
 
 def _calls(verb: str, made: Manifests, *of: str) -> str:
-    """Return a call for each object that the steps `of` create."""
+    """Describe one API call for each object that the given steps create."""
     return "; ".join(short_call(verb, path) for step in of for path in CREATED[step](made))
 
 
 def bootstrap_steps(made: Manifests, authority: str) -> Iterator[BootstrapStep]:
-    """Yield the steps of a bootstrap, each with its undo.
+    """Yield the steps of a bootstrap, each with its undo step.
 
     Args:
-        authority: describes where generated certificates come from.
+        authority: description of the CA that signs the generated certificates.
     """
     description = "namespace, StorageClass, nodes, earlier PVCs; APPLY of all objects with dryRun=All"
     yield BootstrapStep("check", "check the Kubernetes cluster", description, read_only=True)
@@ -418,11 +433,13 @@ def _undo(step: str, made: Manifests) -> BootstrapStep:
 
 
 OF = " of "
-"""Separates the name of a teardown step from the UIDs of what it deletes, as names are used again."""
+"""Separates a teardown step's name from the UIDs that it deletes. UIDs are needed because object names can be
+reused.
+"""
 
 
 def teardown_steps(made: Manifests, api: Api, *, delete: bool) -> Iterator[BootstrapStep]:
-    """Yield the steps of a teardown; with `delete` the PVCs go too. Raises ProviderError."""
+    """Yield the steps of a teardown. With `delete`, also delete the PVCs. Raises ProviderError."""
     stateful_set = (api.find(path_of(made.stateful_set())) or {}).get("metadata") or {}
     uid = stateful_set.get("uid", "")
     title = "delete the StatefulSet and wait for its pods to end"
@@ -447,4 +464,4 @@ RUN: dict[str, Callable[..., str]] = {
     "files away": Installation.delete_objects,
     "data delete": Installation.delete_pvcs,
 }
-"""By the name of a step in plans: the method that runs it, called with the UIDs after the name if any."""
+"""Maps step names to methods. Any UIDs that follow the step name are passed as an argument."""

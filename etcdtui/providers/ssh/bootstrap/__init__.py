@@ -1,1 +1,1 @@
-"""A new cluster on hosts."""
+"""Bootstrap of a new etcd cluster on SSH hosts."""
