@@ -22,9 +22,9 @@ from etcdtui.providers.pki import OPERATOR, Names, PkiStore
 
 Json = dict[str, Any]
 
-GRACE = 30
+TERMINATION_GRACE_PERIOD = 30
 """Termination grace period of the pods in seconds. A leadership transfer takes one or two seconds."""
-_PROBED = {4: (3, 4, 29), 5: (3, 5, 11)}
+_FIRST_WITH_LIVEZ = {4: (3, 4, 29), 5: (3, 5, 11)}
 """First patch release of each minor version that serves ``/livez`` and ``/readyz``."""
 
 
@@ -166,7 +166,7 @@ class Manifests:
         out: Json = {
             "automountServiceAccountToken": False,
             "enableServiceLinks": False,
-            "terminationGracePeriodSeconds": GRACE,
+            "terminationGracePeriodSeconds": TERMINATION_GRACE_PERIOD,
             "securityContext": {
                 "runAsUser": user,
                 "runAsGroup": user,
@@ -236,7 +236,7 @@ def probes(version: tuple[int, ...]) -> Json:
     A pod is unready while its member has no leader. It is restarted only if etcd itself hangs, never because
     other members are down.
     """
-    first = _PROBED.get(version[1], (3, 6, 0))
+    first = _FIRST_WITH_LIVEZ.get(version[1], (3, 6, 0))
     if version >= first:
         alive, ready = _http("/livez"), _http("/readyz")
     elif version >= (3, 5, 0):

@@ -15,19 +15,23 @@ from etcdtui.providers.pki import utc_now
 from etcdtui.providers.tls import ProvidedCertificates, faults
 
 _FILES = ("ca.crt", "tls.crt", "tls.key")
-_DEFAULT = "storageclass.kubernetes.io/is-default-class"
+_DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"
 
 
 def preflight_cluster(api: Api, made: Manifests) -> PreflightResult:
     """Run all preflight checks. Raises ProviderError if the API server is unreachable."""
-    wrong = [*_no_namespace(api, made), *_leftover_pvcs(api, made), *_no_storage(api, made.plan)]
-    wrong += _missing_secrets(api, made)
-    room, advice = _room(api, made.plan)
+    problems = [
+        *_check_namespace(api, made),
+        *_leftover_pvcs(api, made),
+        *_check_storage_class(api, made.plan),
+    ]
+    problems += _missing_secrets(api, made)
+    node_problems, advice = _check_node_count(api, made.plan)
     summary = f"namespace {made.namespace} exists and has no PVC of an earlier cluster"
-    return PreflightResult("", (*wrong, *room), tuple(advice), "" if wrong else summary)
+    return PreflightResult("", (*problems, *node_problems), tuple(advice), "" if problems else summary)
 
 
-def _no_namespace(api: Api, made: Manifests) -> Iterator[str]:
+def _check_namespace(api: Api, made: Manifests) -> Iterator[str]:
     try:
         exists = api.find(f"/api/v1/namespaces/{made.namespace}") is not None
     except ApiError as error:
@@ -51,7 +55,7 @@ def _leftover_pvcs(api: Api, made: Manifests) -> Iterator[str]:
         )
 
 
-def _no_storage(api: Api, plan: KubeBootstrap) -> Iterator[str]:
+def _check_storage_class(api: Api, plan: KubeBootstrap) -> Iterator[str]:
     if not plan.storage:
         return
     try:
@@ -60,11 +64,11 @@ def _no_storage(api: Api, plan: KubeBootstrap) -> Iterator[str]:
         if error.status != 403:
             raise
         return
-    names, wanted = [c["metadata"]["name"] for c in classes], plan.storage_class
-    if wanted and wanted not in names:
-        yield f"there is no StorageClass {wanted}; available: {', '.join(map(sanitize, names)) or 'none'}"
-    defaults = [(c["metadata"].get("annotations") or {}).get(_DEFAULT) for c in classes]
-    if not wanted and "true" not in defaults:
+    names, requested = [c["metadata"]["name"] for c in classes], plan.storage_class
+    if requested and requested not in names:
+        yield f"there is no StorageClass {requested}; available: {', '.join(map(sanitize, names)) or 'none'}"
+    defaults = [(c["metadata"].get("annotations") or {}).get(_DEFAULT_CLASS_ANNOTATION) for c in classes]
+    if not requested and "true" not in defaults:
         yield "no StorageClass is the default one: name one as `storage_class`"
 
 
@@ -73,12 +77,12 @@ def _missing_secrets(api: Api, made: Manifests) -> Iterator[str]:
     if made.plan.tls is not Tls.PROVIDED:
         return
     for name, peer in zip(made.secrets, (False, True), strict=True):
-        what = f"Secret {made.namespace}/{name}"
+        label = f"Secret {made.namespace}/{name}"
         secret = api.find(f"/api/v1/namespaces/{made.namespace}/secrets/{name}")
         if secret is None:
-            yield f"there is no {what} with the certificates you provide"
+            yield f"there is no {label} with the certificates you provide"
         else:
-            yield from secret_faults(what, secret, [f"{pod}.{made.domain}" for pod in made.pods], peer=peer)
+            yield from secret_faults(label, secret, [f"{pod}.{made.domain}" for pod in made.pods], peer=peer)
 
 
 def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, peer: bool) -> Iterator[str]:
@@ -95,11 +99,11 @@ def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, pe
     except (KeyError, ValueError):
         yield f"{what}: expected {', '.join(_FILES)}"
         return
-    it = ProvidedCertificates(ca, cert, key, *(f"{what}: {file}" for file in _FILES))
-    yield from (text for forbids, text in faults(it, hosts, utc_now(), peer=peer) if forbids)
+    certs = ProvidedCertificates(ca, cert, key, *(f"{what}: {file}" for file in _FILES))
+    yield from (text for fatal, text in faults(certs, hosts, utc_now(), peer=peer) if fatal)
 
 
-def _room(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[str]]:
+def _check_node_count(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[str]]:
     """Return errors and warnings if there are too few Kubernetes nodes.
 
     Skipped if listing nodes is forbidden.
@@ -112,10 +116,10 @@ def _room(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[str]]:
         if error.status != 403:
             raise
         return [], []
-    free = [node for node in nodes if not (node.get("spec") or {}).get("unschedulable")]
-    if len(free) >= plan.members:
+    schedulable = [node for node in nodes if not (node.get("spec") or {}).get("unschedulable")]
+    if len(schedulable) >= plan.members:
         return [], []
-    few = f"{plural(len(free), 'node')} for {plural(plan.members, 'pod')}"
+    shortage = f"{plural(len(schedulable), 'node')} for {plural(plan.members, 'pod')}"
     if plan.pod_anti_affinity is PodAntiAffinity.REQUIRED:
-        return [f"{few}, but `pod_anti_affinity: required` needs one for each"], []
-    return [], [f"{few}: pods on the same node fail together"]
+        return [f"{shortage}, but `pod_anti_affinity: required` needs one for each"], []
+    return [], [f"{shortage}: pods on the same node fail together"]

@@ -47,10 +47,10 @@ def _other_settings(text: str) -> dict[str, Any] | None:
     """Return the settings of a config file except `_FIRST_START`, or None if the file is not marked as
     bootstrapped.
     """
-    found = settings_in(text)
-    if not is_bootstrapped(found):
+    settings = settings_in(text)
+    if not is_bootstrapped(settings):
         return None
-    return {key: value for key, value in found.items() if key not in _FIRST_START}
+    return {key: value for key, value in settings.items() if key not in _FIRST_START}
 
 
 class KubeBootstrapProvider(KubeProvider):
@@ -114,8 +114,8 @@ class KubeBootstrapProvider(KubeProvider):
             self._own.close()
 
     def _client_tls(self) -> ClientTls | None:
-        made = self._store.client() if self.boot.tls is Tls.GENERATED else None
-        return super()._client_tls() or made
+        generated = self._store.client() if self.boot.tls is Tls.GENERATED else None
+        return super()._client_tls() or generated
 
     def _exists(self) -> bool:
         """Return whether the StatefulSet exists. Raises ProviderError."""
@@ -124,17 +124,19 @@ class KubeBootstrapProvider(KubeProvider):
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each required permission, including the bootstrap permissions."""
         additional = permissions.for_bootstrap(secrets=self.boot.tls is Tls.GENERATED)
-        found = permissions.check_permissions(
+        findings = permissions.check_permissions(
             self._api(), self._manifests().namespace, read_only, additional=additional
         )
-        return (*found, *self.data_dir.restore_findings()) if self._exists() and not read_only else found
+        return (
+            (*findings, *self.data_dir.restore_findings()) if self._exists() and not read_only else findings
+        )
 
     def _failure_reason(self, node: Node) -> str:
         """Return the failure reason, with a hint if etcd cannot write to its volume."""
-        why, user = super()._failure_reason(node), self.boot.run_as_user
-        if user == 0 or "/var/lib/etcd" not in why or "permission denied" not in why:
-            return why
-        return f"{why} (etcd runs as user {user}: set `run_as_user: 0` where volumes belong to root)"
+        reason, user = super()._failure_reason(node), self.boot.run_as_user
+        if user == 0 or "/var/lib/etcd" not in reason or "permission denied" not in reason:
+            return reason
+        return f"{reason} (etcd runs as user {user}: set `run_as_user: 0` where volumes belong to root)"
 
     # -- Bootstrappable ---------------------------------------------------------------------------------
 
@@ -159,9 +161,9 @@ class KubeBootstrapProvider(KubeProvider):
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
         """Return the steps of a bootstrap. Raises ProviderError."""
-        return tuple(steps.bootstrap_steps(self._as_it_runs(), self._store.describe()))
+        return tuple(steps.bootstrap_steps(self._live_manifests(), self._store.describe()))
 
-    def _as_it_runs(self) -> Manifests:
+    def _live_manifests(self) -> Manifests:
         return steps.with_release_that_runs(self._api(), self._manifests())
 
     def preflight(self) -> tuple[PreflightResult, ...]:
@@ -188,17 +190,17 @@ class KubeBootstrapProvider(KubeProvider):
         name, _, uids = step.partition(steps.OF)
         if name not in steps.RUN:
             raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
-        installation = steps.Installation(self._api(), self._as_it_runs(), self._store, self.name)
-        done = steps.RUN[name](installation, *([uids] if uids else []))
+        installation = steps.Installation(self._api(), self._live_manifests(), self._store, self.name)
+        result = steps.RUN[name](installation, *([uids] if uids else []))
         if self._reader is not None:
             self._reader.invalidate()
         if step != "start":
-            return done
+            return result
         progress("connecting to the pods")
         stuck: list[str] = []
         with contextlib.suppress(ProviderError):
             stuck = self._stuck_pods()
-        return "; ".join((done, *map(self.restart_node, stuck)))
+        return "; ".join((result, *map(self.restart_node, stuck)))
 
     # -- after scaling ----------------------------------------------------------------------------------
 
@@ -219,7 +221,7 @@ class KubeBootstrapProvider(KubeProvider):
 
     def describe_resize(self, members: int) -> str:
         """Describe the ConfigMap patch for the new size."""
-        made = self._sized(members)
+        made = self._manifests_for_size(members)
         return short_call(
             "PATCH", path_of(made.config_map(bootstrapped=True)), f"{_CLUSTER}: {' '.join(made.pods)}"
         )
@@ -230,13 +232,13 @@ class KubeBootstrapProvider(KubeProvider):
         A file counts as manually edited, and is kept, if it differs in more than formatting, initial members
         and token.
         """
-        made = self._sized(members)
+        made = self._manifests_for_size(members)
         config_map = made.config_map(bootstrapped=True)
-        path, wanted = path_of(config_map), config_map["data"]
+        path, desired = path_of(config_map), config_map["data"]
         existing = (self._api().find(path) or {}).get("data") or {}
-        common = [key for key in wanted if key in existing]
-        edited = [key for key in common if _other_settings(existing[key]) != _other_settings(wanted[key])]
-        changed = {k: wanted[k] for k in common if k not in edited and existing[k] != wanted[k]}
+        common = [key for key in desired if key in existing]
+        edited = [key for key in common if _other_settings(existing[key]) != _other_settings(desired[key])]
+        changed = {k: desired[k] for k in common if k not in edited and existing[k] != desired[k]}
         if changed:
             self._api().patch(path, {"data": changed}, {"fieldManager": MANAGER})
             if self._reader is not None:
@@ -244,7 +246,7 @@ class KubeBootstrapProvider(KubeProvider):
         kept = f"; kept edited files: {', '.join(sorted(edited))}" if edited else ""
         return f"{', '.join(changed) or 'no file'} written for {plural(members, 'member')}{kept}"
 
-    def _sized(self, members: int) -> Manifests:
+    def _manifests_for_size(self, members: int) -> Manifests:
         made = self._offline_manifests()
         return Manifests(replace(self.boot, members=members), made.name, made.namespace)
 

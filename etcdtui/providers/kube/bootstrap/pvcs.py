@@ -12,15 +12,15 @@ from etcdtui.providers.kube.statefulset.provider_base import POLL
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]
-RELEASED = 30.0
+PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
 
 
 def pvcs_of(api: Api, made: Manifests) -> list[Json]:
     """Return the metadata of all PVCs that are named after a pod of the StatefulSet, with any ordinal."""
-    path, start = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims", f"data-{made.name}-"
-    found = [each["metadata"] for each in api.get(path)["items"]]
-    return [m for m in found if m["name"].startswith(start) and m["name"].removeprefix(start).isdecimal()]
+    path, prefix = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims", f"data-{made.name}-"
+    claims = [claim["metadata"] for claim in api.get(path)["items"]]
+    return [m for m in claims if m["name"].startswith(prefix) and m["name"].removeprefix(prefix).isdecimal()]
 
 
 def own_pvcs(api: Api, made: Manifests, since: str) -> dict[str, str]:
@@ -49,7 +49,7 @@ def release_pvcs(api: Api, made: Manifests, stateful_set: Json, path: str) -> No
     if (stateful_set["spec"].get(policy) or {}).get("whenDeleted") != "Delete":
         return
     api.patch(path, {"spec": {policy: {"whenDeleted": "Retain"}}})
-    deadline = time.monotonic() + RELEASED
+    deadline = time.monotonic() + PVC_RELEASE_TIMEOUT
     while bound := [m["name"] for m in pvcs_of(api, made) if uid in _owners(m)]:
         if time.monotonic() > deadline:
             text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"

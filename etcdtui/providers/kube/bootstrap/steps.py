@@ -54,14 +54,14 @@ class Installation:
     def check(self) -> str:
         """Run the preflight checks and validate all objects with a server-side dry run."""
         made = self.manifests
-        found = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
+        summary = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
         if self.api.find(path_of(made.stateful_set())) is None:
             result = preflight.preflight_cluster(self.api, made)
             if result.wrong:
                 raise ProviderError("; ".join(result.wrong))
-            found = "; ".join((result.summary, *(f"advice: {text}" for text in result.advice)))
+            summary = "; ".join((result.summary, *(f"advice: {text}" for text in result.advice)))
         self._dry_run(self._objects())
-        return found
+        return summary
 
     def apply_secrets(self) -> str:
         """Apply the Secrets with generated certificates."""
@@ -79,13 +79,13 @@ class Installation:
         """Set `initial-cluster-state: existing` in the members' config files and remove the bootstrap
         annotations.
         """
-        done = self._apply([self._config_map(bootstrapped=True)])
+        result = self._apply([self._config_map(bootstrapped=True)])
         for paths in CREATED.values():
             for path in paths(self.manifests):
                 existing = self.api.find(path)
                 if existing is not None and _is_marked(existing):
                     self.api.patch(path, {"metadata": {"annotations": {MARK: None}}})
-        return done
+        return result
 
     def _objects(self) -> list[Json]:
         """Return all objects except the Secrets, with the StatefulSet last."""
@@ -98,79 +98,79 @@ class Installation:
 
         Each new bootstrap gets a unique cluster token.
         """
-        wanted = self.manifests.config_map(bootstrapped=bootstrapped)
-        existing = (self.api.find(path_of(wanted)) or {}).get("data") or {}
+        desired = self.manifests.config_map(bootstrapped=bootstrapped)
+        existing = (self.api.find(path_of(desired)) or {}).get("data") or {}
         if not bootstrapped:
-            wanted = _with_token(self.manifests, existing).config_map(bootstrapped=False)
+            desired = _with_token(self.manifests, existing).config_map(bootstrapped=False)
         after = self.manifests.config_map(bootstrapped=True)["data"]
         check_unchanged(existing, after)
-        wanted["data"] = {
+        desired["data"] = {
             key: after[key] if is_bootstrapped(settings_in(existing.get(key, ""))) else text
-            for key, text in wanted["data"].items()
+            for key, text in desired["data"].items()
         }
-        return wanted
+        return desired
 
     def _dry_run(self, objects: Iterable[Json]) -> None:
         """Validate all objects with a server-side dry run.
 
         Raises ProviderError listing every rejected object.
         """
-        wrong, hints = [], []
-        for each in objects:
+        problems, hints = [], []
+        for manifest in objects:
             try:
-                existing = self.api.find(path_of(each))
-                if foreign := _foreign_labels(each, existing or {}):
+                existing = self.api.find(path_of(manifest))
+                if foreign := _foreign_labels(manifest, existing or {}):
                     labels = f"selects pods with {', '.join(foreign)}, which these lack"
-                    wrong.append(f"{_name(each)}: it belongs to somebody else and {labels}")
+                    problems.append(f"{_name(manifest)}: it belongs to somebody else and {labels}")
                     hints.append("delete it, or choose another name for the StatefulSet in the profile")
                     continue
-                self.api.apply(path_of(each), _with_mark(each, existing), MANAGER, dry_run=True)
+                self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER, dry_run=True)
             except ApiError as error:
                 if error.status == 400 and "dry run" in error.message:
                     # A webhook that does not support dry runs.
                     continue
-                refusal = refusal_of(each, error, self.profile)
-                wrong.append(refusal.message)
+                refusal = refusal_of(manifest, error, self.profile)
+                problems.append(refusal.message)
                 hints.append(refusal.hint)
                 if error.status not in (403, 409, 422):
                     break
-        if wrong:
+        if problems:
             hint = "; ".join(dict.fromkeys(filter(None, hints)))
-            raise ProviderError(f"nothing was applied: {'; '.join(wrong)}", hint)
+            raise ProviderError(f"nothing was applied: {'; '.join(problems)}", hint)
 
     def _apply(self, objects: Sequence[Json]) -> str:
         """Validate all objects, apply them in order, and return a summary."""
         self._dry_run(objects)
         applied: list[str] = []
-        for each in objects:
-            existing = self.api.find(path_of(each))
+        for manifest in objects:
+            existing = self.api.find(path_of(manifest))
             before = ((existing or {}).get("metadata") or {}).get("resourceVersion")
             try:
-                made = self.api.apply(path_of(each), _with_mark(each, existing), MANAGER)
+                response = self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER)
             except ApiError as error:
-                refusal = refusal_of(each, error, self.profile)
-                done = f"; before: {'; '.join(applied)}" if applied else ""
-                raise ProviderError(f"{refusal.message}{done}", refusal.hint) from None
-            after = made["metadata"]["resourceVersion"]
-            word = "created" if before is None else "unchanged" if before == after else "changed"
-            applied.append(f"{_name(each)} {word}")
+                refusal = refusal_of(manifest, error, self.profile)
+                progress = f"; before: {'; '.join(applied)}" if applied else ""
+                raise ProviderError(f"{refusal.message}{progress}", refusal.hint) from None
+            after = response["metadata"]["resourceVersion"]
+            outcome = "created" if before is None else "unchanged" if before == after else "changed"
+            applied.append(f"{_name(manifest)} {outcome}")
         return "; ".join(applied)
 
     # -- undo ----------------------------------------------------------------------------------
 
     def undo(self, step: str) -> str:
         """Delete the objects that a step created, unless the bootstrap has finished in the meantime."""
-        gone = []
+        deleted = []
         for path in CREATED[step](self.manifests):
             existing = self.api.find(path)
             if existing is None or not _is_marked(existing):
                 continue
             if step == "start":
-                done = self.stop()
-                return f"{done}; {self._remaining_pvcs()}" if self.manifests.plan.storage else done
+                result = self.stop()
+                return f"{result}; {self._remaining_pvcs()}" if self.manifests.plan.storage else result
             self.api.delete(path, existing["metadata"]["uid"])
-            gone.append("/".join(path.split("/")[-2:]))
-        return f"deleted {', '.join(gone)}" if gone else "nothing of an interrupted bootstrap exists"
+            deleted.append("/".join(path.split("/")[-2:]))
+        return f"deleted {', '.join(deleted)}" if deleted else "nothing of an interrupted bootstrap exists"
 
     def _remaining_pvcs(self) -> str:
         made = self.manifests
@@ -190,14 +190,14 @@ class Installation:
             uid: UID that the StatefulSet had when the step was planned. Empty if unknown.
         """
         made, path = self.manifests, path_of(self.manifests.stateful_set())
-        found = self.api.find(path)
-        if found is None:
+        live = self.api.find(path)
+        if live is None:
             return f"StatefulSet {made.namespace}/{made.name} does not exist"
-        self._require_ours([found])
-        if uid and found["metadata"]["uid"] != uid:
+        self._require_ours([live])
+        if uid and live["metadata"]["uid"] != uid:
             raise _bootstrapped_again(made)
-        release_pvcs(self.api, made, found, path)
-        self.api.delete(path, found["metadata"]["uid"], propagationPolicy="Foreground")
+        release_pvcs(self.api, made, live, path)
+        self.api.delete(path, live["metadata"]["uid"], propagationPolicy="Foreground")
         deadline = time.monotonic() + GONE
         while self.api.find(path) is not None:
             if time.monotonic() > deadline:
@@ -209,12 +209,12 @@ class Installation:
         """Delete PodDisruptionBudget, Services, ConfigMap and generated Secrets."""
         self._require_no_set()
         paths = (*_object_paths(self.manifests), *_secret_paths(self.manifests))
-        existing = {path: found for path in paths if (found := self.api.find(path)) is not None}
+        existing = {path: live for path in paths if (live := self.api.find(path)) is not None}
         self._require_ours(existing.values())
-        for path, found in existing.items():
-            self.api.delete(path, found["metadata"]["uid"])
-        gone = ["/".join(path.split("/")[-2:]) for path in existing]
-        return f"deleted {', '.join(gone)}" if gone else "nothing to delete"
+        for path, live in existing.items():
+            self.api.delete(path, live["metadata"]["uid"])
+        deleted = ["/".join(path.split("/")[-2:]) for path in existing]
+        return f"deleted {', '.join(deleted)}" if deleted else "nothing to delete"
 
     def delete_pvcs(self, uids: str = "") -> str:
         """Delete the planned PVCs. The returned summary also lists the PVCs that were kept.
@@ -246,13 +246,13 @@ class Installation:
         """Raise ProviderError if any object lacks the labels that our manifests set."""
         ours = {**self.manifests.labels, MANAGED_BY: MANAGER}
         others = []
-        for found in objects:
-            labels = found["metadata"].get("labels") or {}
-            if wrong := [
+        for live in objects:
+            labels = live["metadata"].get("labels") or {}
+            if mismatches := [
                 f"{key}={labels.get(key, '')}" for key, value in ours.items() if labels.get(key) != value
             ]:
-                what = f"{found.get('kind', 'object')} {found['metadata']['name']}"
-                others.append(f"{what} ({sanitize(', '.join(wrong), 200)})")
+                name = f"{live.get('kind', 'object')} {live['metadata']['name']}"
+                others.append(f"{name} ({sanitize(', '.join(mismatches), 200)})")
         if others:
             text = f"not created by this profile, so that nothing is deleted: {', '.join(others)}"
             raise ProviderError(text, "delete it with the tool that has created it")
@@ -284,14 +284,14 @@ def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
     if manifests.plan.token:
         return manifests
     planned = token_of(manifests.plan, manifests.cluster)
-    found = (str(settings_in(text).get("initial-cluster-token")) for text in existing.values())
-    begun = next((token for token in found if is_token_of(token, planned)), "")
-    token = begun or unique_token(planned, secrets.randbits(32))
+    tokens = (str(settings_in(text).get("initial-cluster-token")) for text in existing.values())
+    previous = next((token for token in tokens if is_token_of(token, planned)), "")
+    token = previous or unique_token(planned, secrets.randbits(32))
     return Manifests(replace(manifests.plan, token=token), manifests.name, manifests.namespace)
 
 
 def _object_paths(made: Manifests) -> tuple[str, ...]:
-    return tuple(path_of(each) for each in made.all()[:-1])
+    return tuple(path_of(manifest) for manifest in made.all()[:-1])
 
 
 def _secret_paths(made: Manifests) -> tuple[str, ...]:
@@ -308,11 +308,11 @@ CREATED: dict[str, Callable[[Manifests], tuple[str, ...]]] = {
 """Maps each step to the API paths of the objects that it creates, in the order in which undo deletes them."""
 
 
-def _with_mark(each: Json, existing: Json | None) -> Json:
+def _with_mark(manifest: Json, existing: Json | None) -> Json:
     """Add the bootstrap annotation to a manifest, unless the object existed before this bootstrap."""
     if existing is not None and not _is_marked(existing):
-        return each
-    return {**each, "metadata": {**each["metadata"], "annotations": {MARK: UNFINISHED}}}
+        return manifest
+    return {**manifest, "metadata": {**manifest["metadata"], "annotations": {MARK: UNFINISHED}}}
 
 
 def _is_marked(existing: Json) -> bool:
@@ -326,7 +326,7 @@ _PATHS = {
     "Secret": "/api/v1/namespaces/{namespace}/secrets/{name}",
     "StatefulSet": "/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}",
 }
-_HARMLESS = ("PodDisruptionBudget", "Service")
+_FORCEABLE_KINDS = ("PodDisruptionBudget", "Service")
 """Kinds that are safe to apply with --force-conflicts. Forcing the replica count or config files could lose
 members.
 """
@@ -338,28 +338,28 @@ def path_of(each: Json) -> str:
     return _PATHS[each["kind"]].format(namespace=meta["namespace"], name=meta["name"])
 
 
-def _foreign_labels(each: Json, existing: Json) -> list[str]:
+def _foreign_labels(manifest: Json, existing: Json) -> list[str]:
     """Return the selector labels that only the existing object has.
 
     Server-side apply would not remove them.
     """
-    if each["kind"] not in _HARMLESS:
+    if manifest["kind"] not in _FORCEABLE_KINDS:
         return []
-    ours, theirs = _selected(each), _selected(existing)
+    ours, theirs = _selector_terms(manifest), _selector_terms(existing)
     return [sanitize(word, 120) for key, word in theirs.items() if key not in ours]
 
 
-def _selected(each: Json) -> dict[str, str]:
+def _selector_terms(manifest: Json) -> dict[str, str]:
     """Return the pod selector of a Service or PodDisruptionBudget as printable terms."""
-    selector = (each.get("spec") or {}).get("selector") or {}
-    labels = selector if each.get("kind") == "Service" else selector.get("matchLabels") or {}
+    selector = (manifest.get("spec") or {}).get("selector") or {}
+    labels = selector if manifest.get("kind") == "Service" else selector.get("matchLabels") or {}
     rules = selector.get("matchExpressions") or () if labels is not selector else ()
-    asked = (f"{rule['key']} {rule['operator']}" for rule in rules)
-    return {key: f"{key}={value}" for key, value in labels.items()} | {word: word for word in asked}
+    expressions = (f"{rule['key']} {rule['operator']}" for rule in rules)
+    return {key: f"{key}={value}" for key, value in labels.items()} | {word: word for word in expressions}
 
 
-def _name(each: Json) -> str:
-    return f"{each['kind']} {each['metadata']['name']}"
+def _name(manifest: Json) -> str:
+    return f"{manifest['kind']} {manifest['metadata']['name']}"
 
 
 def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
@@ -368,18 +368,18 @@ def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
         return ProviderError(f"{_name(each)}: {error.message}", error.hint)
     owners: dict[str, list[str]] = {}
     for field, message in error.causes:
-        found = re.search(r'conflict with "([^"]*)"', message)
-        owners.setdefault(sanitize(found[1], 60) if found else "somebody else", []).append(
+        match = re.search(r'conflict with "([^"]*)"', message)
+        owners.setdefault(sanitize(match[1], 60) if match else "somebody else", []).append(
             sanitize(field, 120)
         )
-    conflicts = "; ".join(f"{_listed(fields)}, managed by {who}" for who, fields in owners.items())
+    conflicts = "; ".join(f"{_format_fields(fields)}, managed by {owner}" for owner, fields in owners.items())
     text = f"{_name(each)}: this would change {conflicts}"
     if set(owners) == {MANAGER}:
         return ProviderError(
             text, "etcdtui itself has changed that (scaled, upgraded, restored): set the same in the profile"
         )
     hint = "set the same in the profile, or have it changed there"
-    if each["kind"] in _HARMLESS:
+    if each["kind"] in _FORCEABLE_KINDS:
         hint += (
             f"; to take it over: etcdtui render {profile} --only {_name(each).replace(' ', '/').lower()} | "
             f"kubectl apply --server-side --field-manager={MANAGER} --force-conflicts -f -"
@@ -387,7 +387,7 @@ def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
     return ProviderError(text, hint)
 
 
-def _listed(fields: Sequence[str], most: int = 3) -> str:
+def _format_fields(fields: Sequence[str], most: int = 3) -> str:
     more = f" and {len(fields) - most} more" if len(fields) > most else ""
     return ", ".join(fields[:most]) + more
 
@@ -449,7 +449,7 @@ def teardown_steps(made: Manifests, api: Api, *, delete: bool) -> Iterator[Boots
     if delete and made.plan.storage:
         pvcs = own_pvcs(api, made, stateful_set.get("creationTimestamp", ""))
         call = f"DELETE persistentvolumeclaims {', '.join(pvcs) or 'none'}, by UID"
-        step = f"data delete{OF}{','.join(f'{name}={each}' for name, each in pvcs.items())}"
+        step = f"data delete{OF}{','.join(f'{name}={pvc_uid}' for name, pvc_uid in pvcs.items())}"
         yield BootstrapStep(step, "delete the PVCs and their data", call)
 
 
