@@ -205,7 +205,7 @@ def test_a_teardown_deletes_only_what_is_its_own(place: Place, tmp_path: Path) -
         place.run("label", "statefulset", "etcd", "app.kubernetes.io/managed-by=Helm", "--overwrite")
         refused = session.execute(session.prepare("destroy", None, {"data": "delete"}), override="new")
         assert refused.outcome is Outcome.FAILED
-        assert "not created by this profile, so that nothing is deleted: StatefulSet etcd" in refused.message
+        assert "nothing was deleted; not created by this profile: StatefulSet etcd" in refused.message
         assert len(place.pods()) == 3
         place.run("label", "statefulset", "etcd", "app.kubernetes.io/managed-by=etcdtui", "--overwrite")
         teardown = session.prepare("destroy", None, {"data": "delete"})

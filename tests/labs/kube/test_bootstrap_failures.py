@@ -163,7 +163,8 @@ def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
         result = bring_up(session)
     assert result.outcome is Outcome.FAILED and objects(place) == before
     assert (
-        "Service etcd-client: it belongs to somebody else and selects pods with app=other" in result.message
+        "Service etcd-client: it belongs to another application and selects pods with app=other"
+        in result.message
     )
     service["spec"] = {**service["spec"], "selector": ours}
     place.run("apply", "--server-side", "--field-manager=argocd", "-f", "-", stdin=yaml.safe_dump(service))

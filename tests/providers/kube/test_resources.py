@@ -437,8 +437,8 @@ def test_a_budget_that_would_let_a_drain_take_the_quorum_is_told(spec: dict[str,
 @pytest.mark.parametrize(
     ("kind", "manager", "way"),
     [
-        ("StatefulSet", "etcdtui", "etcdtui itself has changed that"),
-        ("StatefulSet", "kubectl-edit", "set the same in the profile, or have it changed there"),
+        ("StatefulSet", "etcdtui", "etcdtui changed this"),
+        ("StatefulSet", "kubectl-edit", "set the same value in the profile, or change it"),
         ("Service", "argocd", "to take it over: etcdtui render prod --only service/etcd | kubectl apply"),
     ],
 )

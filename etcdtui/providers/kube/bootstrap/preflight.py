@@ -18,22 +18,22 @@ _FILES = ("ca.crt", "tls.crt", "tls.key")
 _DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"
 
 
-def preflight_cluster(api: Api, made: Manifests) -> PreflightResult:
+def preflight_cluster(api: Api, manifests: Manifests) -> PreflightResult:
     """Run all preflight checks. Raises ProviderError if the API server is unreachable."""
     problems = [
-        *_check_namespace(api, made),
-        *_leftover_pvcs(api, made),
-        *_check_storage_class(api, made.plan),
+        *_check_namespace(api, manifests),
+        *_leftover_pvcs(api, manifests),
+        *_check_storage_class(api, manifests.plan),
     ]
-    problems += _missing_secrets(api, made)
-    node_problems, advice = _check_node_count(api, made.plan)
-    summary = f"namespace {made.namespace} exists and has no PVC of an earlier cluster"
+    problems += _missing_secrets(api, manifests)
+    node_problems, advice = _check_node_count(api, manifests.plan)
+    summary = f"namespace {manifests.namespace} exists and has no PVC of an earlier cluster"
     return PreflightResult("", (*problems, *node_problems), tuple(advice), "" if problems else summary)
 
 
-def _check_namespace(api: Api, made: Manifests) -> Iterator[str]:
+def _check_namespace(api: Api, manifests: Manifests) -> Iterator[str]:
     try:
-        exists = api.find(f"/api/v1/namespaces/{made.namespace}") is not None
+        exists = api.find(f"/api/v1/namespaces/{manifests.namespace}") is not None
     except ApiError as error:
         if error.status != 403:
             raise
@@ -41,17 +41,17 @@ def _check_namespace(api: Api, made: Manifests) -> Iterator[str]:
         # anyway.
         return
     if not exists:
-        yield f"there is no namespace {made.namespace}: kubectl create namespace {made.namespace}"
+        yield f"there is no namespace {manifests.namespace}: kubectl create namespace {manifests.namespace}"
 
 
-def _leftover_pvcs(api: Api, made: Manifests) -> Iterator[str]:
-    items = api.get(f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims")["items"]
+def _leftover_pvcs(api: Api, manifests: Manifests) -> Iterator[str]:
+    items = api.get(f"/api/v1/namespaces/{manifests.namespace}/persistentvolumeclaims")["items"]
     pvcs = {pvc["metadata"]["name"] for pvc in items}
-    leftover = [f"data-{pod}" for pod in made.pods if f"data-{pod}" in pvcs]
+    leftover = [f"data-{pod}" for pod in manifests.pods if f"data-{pod}" in pvcs]
     if leftover:
         yield (
             f"{plural(len(leftover), 'PVC')} of an earlier cluster exist, and data is never "
-            f"overwritten; to delete them: kubectl -n {made.namespace} delete pvc {' '.join(leftover)}"
+            f"overwritten; to delete them: kubectl -n {manifests.namespace} delete pvc {' '.join(leftover)}"
         )
 
 
@@ -69,20 +69,22 @@ def _check_storage_class(api: Api, plan: KubeBootstrap) -> Iterator[str]:
         yield f"there is no StorageClass {requested}; available: {', '.join(map(sanitize, names)) or 'none'}"
     defaults = [(c["metadata"].get("annotations") or {}).get(_DEFAULT_CLASS_ANNOTATION) for c in classes]
     if not requested and "true" not in defaults:
-        yield "no StorageClass is the default one: name one as `storage_class`"
+        yield "there is no default StorageClass: set `storage_class` in the profile"
 
 
-def _missing_secrets(api: Api, made: Manifests) -> Iterator[str]:
+def _missing_secrets(api: Api, manifests: Manifests) -> Iterator[str]:
     """Yield the problems of the Secrets that hold user-provided certificates."""
-    if made.plan.tls is not Tls.PROVIDED:
+    if manifests.plan.tls is not Tls.PROVIDED:
         return
-    for name, peer in zip(made.secrets, (False, True), strict=True):
-        label = f"Secret {made.namespace}/{name}"
-        secret = api.find(f"/api/v1/namespaces/{made.namespace}/secrets/{name}")
+    for name, peer in zip(manifests.secrets, (False, True), strict=True):
+        label = f"Secret {manifests.namespace}/{name}"
+        secret = api.find(f"/api/v1/namespaces/{manifests.namespace}/secrets/{name}")
         if secret is None:
-            yield f"there is no {label} with the certificates you provide"
+            yield f"there is no {label}: create it with your certificates"
         else:
-            yield from secret_faults(label, secret, [f"{pod}.{made.domain}" for pod in made.pods], peer=peer)
+            yield from secret_faults(
+                label, secret, [f"{pod}.{manifests.domain}" for pod in manifests.pods], peer=peer
+            )
 
 
 def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, peer: bool) -> Iterator[str]:
@@ -121,5 +123,5 @@ def _check_node_count(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[st
         return [], []
     shortage = f"{plural(len(schedulable), 'node')} for {plural(plan.members, 'pod')}"
     if plan.pod_anti_affinity is PodAntiAffinity.REQUIRED:
-        return [f"{shortage}, but `pod_anti_affinity: required` needs one for each"], []
+        return [f"{shortage}, but `pod_anti_affinity: required` needs one node per pod"], []
     return [], [f"{shortage}: pods on the same node fail together"]

@@ -170,7 +170,7 @@ class KubeBootstrapProvider(KubeProvider):
         """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
         made = self._manifests()
         if self._exists():
-            text = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
+            text = f"StatefulSet {made.namespace}/{made.name} exists: only missing parts will be applied"
             return (PreflightResult("", advice=(text,)),)
         return (preflight.preflight_cluster(self._api(), made),)
 

@@ -16,14 +16,17 @@ PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
 
 
-def pvcs_of(api: Api, made: Manifests) -> list[Json]:
+def pvcs_of(api: Api, manifests: Manifests) -> list[Json]:
     """Return the metadata of all PVCs that are named after a pod of the StatefulSet, with any ordinal."""
-    path, prefix = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims", f"data-{made.name}-"
+    path, prefix = (
+        f"/api/v1/namespaces/{manifests.namespace}/persistentvolumeclaims",
+        f"data-{manifests.name}-",
+    )
     claims = [claim["metadata"] for claim in api.get(path)["items"]]
     return [m for m in claims if m["name"].startswith(prefix) and m["name"].removeprefix(prefix).isdecimal()]
 
 
-def own_pvcs(api: Api, made: Manifests, since: str) -> dict[str, str]:
+def own_pvcs(api: Api, manifests: Manifests, since: str) -> dict[str, str]:
     """Return a name-to-UID map of the PVCs that etcdtui's StatefulSet created.
 
     Args:
@@ -31,13 +34,13 @@ def own_pvcs(api: Api, made: Manifests, since: str) -> dict[str, str]:
     """
     return {
         meta["name"]: meta["uid"]
-        for meta in pvcs_of(api, made)
+        for meta in pvcs_of(api, manifests)
         if (meta.get("labels") or {}).get(MANAGED_BY) == MANAGER
         or (since and meta["creationTimestamp"] >= since)
     }
 
 
-def release_pvcs(api: Api, made: Manifests, stateful_set: Json, path: str) -> None:
+def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json, path: str) -> None:
     """Prevent Kubernetes from deleting the PVCs together with the StatefulSet. A separate step deletes them.
 
     Args:
@@ -50,7 +53,7 @@ def release_pvcs(api: Api, made: Manifests, stateful_set: Json, path: str) -> No
         return
     api.patch(path, {"spec": {policy: {"whenDeleted": "Retain"}}})
     deadline = time.monotonic() + PVC_RELEASE_TIMEOUT
-    while bound := [m["name"] for m in pvcs_of(api, made) if uid in _owners(m)]:
+    while bound := [m["name"] for m in pvcs_of(api, manifests) if uid in _owners(m)]:
         if time.monotonic() > deadline:
             text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"
             raise ProviderError(text, "try again once its pods are ready")

@@ -54,7 +54,7 @@ class Installation:
     def check(self) -> str:
         """Run the preflight checks and validate all objects with a server-side dry run."""
         made = self.manifests
-        summary = f"StatefulSet {made.namespace}/{made.name} exists: what is missing is applied"
+        summary = f"StatefulSet {made.namespace}/{made.name} exists: only missing parts will be applied"
         if self.api.find(path_of(made.stateful_set())) is None:
             result = preflight.preflight_cluster(self.api, made)
             if result.wrong:
@@ -120,8 +120,8 @@ class Installation:
             try:
                 existing = self.api.find(path_of(manifest))
                 if foreign := _foreign_labels(manifest, existing or {}):
-                    labels = f"selects pods with {', '.join(foreign)}, which these lack"
-                    problems.append(f"{_name(manifest)}: it belongs to somebody else and {labels}")
+                    labels = f"selects pods with {', '.join(foreign)}, which the new pods lack"
+                    problems.append(f"{_name(manifest)}: it belongs to another application and {labels}")
                     hints.append("delete it, or choose another name for the StatefulSet in the profile")
                     continue
                 self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER, dry_run=True)
@@ -149,7 +149,7 @@ class Installation:
                 response = self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER)
             except ApiError as error:
                 refusal = refusal_of(manifest, error, self.profile)
-                progress = f"; before: {'; '.join(applied)}" if applied else ""
+                progress = f"; already applied: {'; '.join(applied)}" if applied else ""
                 raise ProviderError(f"{refusal.message}{progress}", refusal.hint) from None
             after = response["metadata"]["resourceVersion"]
             outcome = "created" if before is None else "unchanged" if before == after else "changed"
@@ -170,7 +170,7 @@ class Installation:
                 return f"{result}; {self._remaining_pvcs()}" if self.manifests.plan.storage else result
             self.api.delete(path, existing["metadata"]["uid"])
             deleted.append("/".join(path.split("/")[-2:]))
-        return f"deleted {', '.join(deleted)}" if deleted else "nothing of an interrupted bootstrap exists"
+        return f"deleted {', '.join(deleted)}" if deleted else "no objects of an interrupted bootstrap exist"
 
     def _remaining_pvcs(self) -> str:
         made = self.manifests
@@ -179,7 +179,7 @@ class Installation:
         if not left:
             return "no PVC is left"
         pvcs = " ".join(left)
-        return f"PVCs kept, and in the way of a new cluster: kubectl -n {made.namespace} delete pvc {pvcs}"
+        return f"PVCs kept; they block a new bootstrap: kubectl -n {made.namespace} delete pvc {pvcs}"
 
     # -- teardown ------------------------------------------------------------------------------
 
@@ -254,8 +254,8 @@ class Installation:
                 name = f"{live.get('kind', 'object')} {live['metadata']['name']}"
                 others.append(f"{name} ({sanitize(', '.join(mismatches), 200)})")
         if others:
-            text = f"not created by this profile, so that nothing is deleted: {', '.join(others)}"
-            raise ProviderError(text, "delete it with the tool that has created it")
+            text = f"nothing was deleted; not created by this profile: {', '.join(others)}"
+            raise ProviderError(text, "delete it with the tool that created it")
 
 
 def with_release_that_runs(api: Api, made: Manifests) -> Manifests:
@@ -273,7 +273,7 @@ def with_release_that_runs(api: Api, made: Manifests) -> Manifests:
 
 def _bootstrapped_again(made: Manifests) -> ProviderError:
     text = f"{made.namespace}/{made.name} was bootstrapped again since this was planned"
-    return ProviderError(text, "dismiss the old plan, and tear the new cluster down with a plan of its own")
+    return ProviderError(text, "dismiss the old plan, and start a new teardown for the new cluster")
 
 
 def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
@@ -369,16 +369,16 @@ def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
     owners: dict[str, list[str]] = {}
     for field, message in error.causes:
         match = re.search(r'conflict with "([^"]*)"', message)
-        owners.setdefault(sanitize(match[1], 60) if match else "somebody else", []).append(
+        owners.setdefault(sanitize(match[1], 60) if match else "another field manager", []).append(
             sanitize(field, 120)
         )
     conflicts = "; ".join(f"{_format_fields(fields)}, managed by {owner}" for owner, fields in owners.items())
     text = f"{_name(each)}: this would change {conflicts}"
     if set(owners) == {MANAGER}:
         return ProviderError(
-            text, "etcdtui itself has changed that (scaled, upgraded, restored): set the same in the profile"
+            text, "etcdtui changed this in a scale, upgrade or restore: set the same in the profile"
         )
-    hint = "set the same in the profile, or have it changed there"
+    hint = "set the same value in the profile, or change it with the tool that manages it"
     if each["kind"] in _FORCEABLE_KINDS:
         hint += (
             f"; to take it over: etcdtui render {profile} --only {_name(each).replace(' ', '/').lower()} | "
@@ -422,7 +422,7 @@ def bootstrap_steps(made: Manifests, authority: str) -> Iterator[BootstrapStep]:
 _UNDO_TITLES = {
     "secrets": "delete the Secrets",
     "objects": "delete PodDisruptionBudget, Services and ConfigMap",
-    "start": "delete the StatefulSet and wait for its pods to end",
+    "start": "delete the StatefulSet and wait for its pods to terminate",
 }
 
 
@@ -442,10 +442,10 @@ def teardown_steps(made: Manifests, api: Api, *, delete: bool) -> Iterator[Boots
     """Yield the steps of a teardown. With `delete`, also delete the PVCs. Raises ProviderError."""
     stateful_set = (api.find(path_of(made.stateful_set())) or {}).get("metadata") or {}
     uid = stateful_set.get("uid", "")
-    title = "delete the StatefulSet and wait for its pods to end"
+    title = "delete the StatefulSet and wait for its pods to terminate"
     yield BootstrapStep(f"stop{OF}{uid}", title, _calls("DELETE", made, "start"), ends=True)
     call = _calls("DELETE", made, "objects", "secrets")
-    yield BootstrapStep("files away", "delete what the bootstrap created", call)
+    yield BootstrapStep("files away", "delete the objects that the bootstrap created", call)
     if delete and made.plan.storage:
         pvcs = own_pvcs(api, made, stateful_set.get("creationTimestamp", ""))
         call = f"DELETE persistentvolumeclaims {', '.join(pvcs) or 'none'}, by UID"
