@@ -15,8 +15,8 @@ from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.rules import Rule, cause_of, ranked, rule_of
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.rules import Rule, cause_of, ranked, rule_of
 from etcdtui.model.text import plural, sanitize
 
 if TYPE_CHECKING:

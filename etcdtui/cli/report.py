@@ -17,9 +17,9 @@ from etcdtui.model.charts import CHARTS, Values, sparkline
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Event
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding
 from etcdtui.model.quorum import is_settled, quorum_status
-from etcdtui.model.rules import ranked
 from etcdtui.model.tables import status_columns, status_objects
 from etcdtui.model.text import duration, sanitize
 from etcdtui.runtime.diagnosis import gather

@@ -16,6 +16,8 @@ class Severity(StrEnum):
     OK = "ok"
     WARNING = "warning"
     CRITICAL = "critical"
+    NOT_CHECKED = "not checked"
+    """Only for findings: the check could not run."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,8 +9,8 @@ from enum import StrEnum
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import ranked
 from etcdtui.model.quorum import quorum_status
-from etcdtui.model.rules import ranked
 from etcdtui.model.tables import Cell, ColumnLayout, Sheet
 from etcdtui.model.text import has_words, sanitize, si_bytes
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from etcdtui.model.events import Severity
 from etcdtui.model.tables import Json
@@ -24,22 +25,45 @@ class EndpointHealth:
     """What an operator should know though it is no error, such as ``learner``."""
 
 
+class Remedy(NamedTuple):
+    """An action that may fix a finding, with its arguments."""
+
+    action: str
+    """`Action.id`, such as ``replace-member``."""
+    row: str = ""
+    """`EndpointRow.key` of the target; empty for an action on the whole cluster."""
+    options: tuple[tuple[str, str], ...] = ()
+    """Names of the action's fields and their values, as an operator would type them."""
+
+
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One observation about the cluster as a whole."""
+    """The result of one check. Build it with the functions in `etcdtui.model.findings.base`."""
 
     check: str
-    """``leader agreement``, ``alarms``, ``version skew``, ``index lag``, ``quorum``, ..."""
+    """The name of the rule: ``leader agreement``, ``alarms``, ``quorum``, ..."""
     severity: Severity
     message: str
+    """One line."""
     remedy: str = ""
-    """ID of the action that fixes it, such as ``free-space``; empty if there is none."""
+    """ID of the offered action; empty for none. Until the planner was asked, it is the first candidate."""
     row: str = ""
-    """`EndpointRow.key` of the member to fix; empty where the action concerns the cluster."""
+    """`EndpointRow.key` of the affected member; empty if the finding concerns the whole cluster."""
     cause: str = ""
-    """What is behind it, in a sentence; empty for the usual cause of its rule."""
+    """The cause in a sentence; empty for the usual cause of the rule."""
     follows: str = ""
-    """`check` of the finding that it only follows from; empty for one that stands for itself."""
+    """`check` of the finding that this one is a consequence of; empty for a root cause."""
+    candidates: tuple[Remedy, ...] = ()
+    """Actions that fix the problem, the best first. The first one that can be planned is offered."""
+    manual: str = ""
+    """The command or instruction to show if no candidate can be planned."""
+    details: tuple[str, ...] = ()
+    """More lines, shown behind Enter in the console and included in JSON."""
+
+    @property
+    def is_problem(self) -> bool:
+        """Whether the finding is a warning or critical."""
+        return self.severity in (Severity.WARNING, Severity.CRITICAL)
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,16 +5,16 @@ from __future__ import annotations
 import contextlib
 import json
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.base import not_checked
+from etcdtui.model.findings.certificates import expiry
 from etcdtui.model.health import Finding
-from etcdtui.model.metric_findings import expiry
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
@@ -27,41 +27,43 @@ if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
 
 DIAGNOSIS_TIMEOUT = 5.0
-"""Seconds that all of it may take; what is not found by then is left out."""
-_CONNECT = 2.0
+"""Seconds for all sources together. A source that takes longer is reported as not checked."""
+_CONNECT_TIMEOUT = 2.0
 _DAY = 86_400.0
 
 
+class Source(NamedTuple):
+    """Reads facts that polling does not, and judges them. `SOURCES` lists them all."""
+
+    check: str
+    """The name under which a failure is reported as not checked."""
+    read: Callable[..., Iterable[Finding]]
+    """Takes the session, the snapshot and, with `per_row`, a row. May block and raise EtcdtuiError."""
+    per_row: bool = True
+
+
 def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-    """Return the findings that a snapshot does not show; blocks for `DIAGNOSIS_TIMEOUT` seconds at most."""
-    found: list[Finding] = []
+    """Run all sources in parallel, for at most `DIAGNOSIS_TIMEOUT` seconds."""
+    jobs = [(source, row) for source in SOURCES for row in (snapshot.rows if source.per_row else (None,))]
+    results: list[list[Finding]] = [[] for _ in jobs]
+    errors = dict.fromkeys(range(len(jobs)), f"no result within {DIAGNOSIS_TIMEOUT:g} s")
 
-    def read_for(
-        read: Callable[[OpenCluster, ClusterSnapshot, EndpointRow], Iterable[Finding]], row: EndpointRow
-    ) -> None:
-        # What cannot be read is no fault of the cluster.
-        with contextlib.suppress(EtcdtuiError):
-            found.extend(read(session, snapshot, row))
+    def run(index: int) -> None:
+        source, row = jobs[index]
+        try:
+            results[index].extend(source.read(session, snapshot, *([row] if row else [])))
+        except (EtcdtuiError, OSError) as error:
+            errors[index] = str(error)
+        else:
+            del errors[index]
 
-    reads = (
-        partial(read_for, read, row) for row in snapshot.rows for read in (_log, _data, _peer_certificate)
-    )
-    run_all(reads, "diagnose", DIAGNOSIS_TIMEOUT)
-    return tuple(dict.fromkeys([*found, *_earlier_revision(snapshot)]))
-
-
-def explained(found: Iterable[Finding], more: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return the findings of a snapshot with those of `gather`: no node is to be started that must not."""
-    more = tuple(more)
-    lost = {finding.row for finding in more if finding.check == _LOST}
-    follow = (
-        replace(each, follows=_LOST, remedy="") if each.remedy == "start-node" and each.row in lost else each
-        for each in found
-    )
-    return (*follow, *more)
-
-
-_LOST = "lost data"
+    run_all((partial(run, index) for index in range(len(jobs))), "diagnose", DIAGNOSIS_TIMEOUT)
+    findings = [finding for result in results for finding in result]
+    for index, error in errors.copy().items():
+        source, row = jobs[index]
+        reason = f"{row.name}: {error}" if row else error
+        findings.append(not_checked(source.check, reason, row.key if row else ""))
+    return tuple(dict.fromkeys(findings))
 
 
 def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
@@ -73,7 +75,7 @@ def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> 
     if check.problem:
         serves = quorum_status(snapshot).has_quorum
         severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
-        yield Finding(_LOST, severity, check.problem, remedy, row.key, as_sentence(check.hint))
+        yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(check.hint))
 
 
 def _log(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
@@ -90,11 +92,11 @@ def _peer_certificate(session: OpenCluster, snapshot: ClusterSnapshot, row: Endp
     urls = row.member.peer_urls if row.member is not None else ()
     for url in [url for url in urls if url.startswith("https:")][:1]:
         with contextlib.closing(session.provider.dial(url)) as reader:
-            end = end_of(reader.certificate(_CONNECT))
+            end = end_of(reader.certificate(_CONNECT_TIMEOUT))
         yield from expiry(end, snapshot.wall_time, f"the peer certificate of {sanitize(row.name, 60)}")
 
 
-def _earlier_revision(snapshot: ClusterSnapshot) -> Iterable[Finding]:
+def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
     """Compare the revision with the highest one of the last day, and remember it.
 
     The raft index goes back, too, where a snapshot was restored; a leader that has just started only lags.
@@ -116,3 +118,11 @@ def _earlier_revision(snapshot: ClusterSnapshot) -> Iterable[Finding]:
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         text = json.dumps([status.revision, status.raft_index, snapshot.wall_time])
         paths.replace_file(file, text, durable=False)
+
+
+SOURCES = (
+    Source("logs", _log),
+    Source("lost data", _data),
+    Source("certificates", _peer_certificate),
+    Source("restored data", _earlier_revision, per_row=False),
+)

@@ -453,7 +453,8 @@ class Session:
         Args:
             told: see `check_health`.
         """
-        from etcdtui.runtime.diagnosis import explained, gather
+        from etcdtui.model.findings.rules import link_causes
+        from etcdtui.runtime.diagnosis import gather
 
         patience = self._poller.patience
         deadline = time.monotonic() + patience
@@ -463,11 +464,11 @@ class Session:
             time.sleep(0.3)
             snapshot = self.fresh(patience)
         report = self.check_health(snapshot, told=told)
-        return replace(report, findings=explained(report.findings, gather(self, snapshot)))
+        return replace(report, findings=link_causes((*report.findings, *gather(self, snapshot))))
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters, whose whole databases are read for it."""
-        from etcdtui.model.findings import compared
+        from etcdtui.model.findings.consistency import compared
         from etcdtui.model.health import Finding
         from etcdtui.ops.maintenance.compare import hash_data
 

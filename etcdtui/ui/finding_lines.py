@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.rules import cause_of, in_brief, ranked
 from etcdtui.model.health import Finding
-from etcdtui.model.rules import cause_of, in_brief, ranked
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.render import SIGN
 from etcdtui.ui.spans import Line, Span, cut, fitted

@@ -62,7 +62,7 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
         return Headline("writes rejected: database full", Severity.CRITICAL, "free-space")
     # Imported late, because the first frame has no findings yet.
     from etcdtui.model.findings import findings
-    from etcdtui.model.rules import in_brief
+    from etcdtui.model.findings.rules import in_brief
 
     found = [f for f in in_brief(findings(snapshot)) if not down or f.check not in IN_OTHER_WORDS]
     if demo:

@@ -55,7 +55,12 @@ STATE_STYLES = {
     State.NOT_PERMITTED: "warn",
 }
 DOT = Span(" · ", "dim")
-SIGN = {Severity.CRITICAL: ("✖", "bad"), Severity.WARNING: ("▲", "warn"), Severity.OK: ("✔", "ok")}
+SIGN = {
+    Severity.CRITICAL: ("✖", "bad"),
+    Severity.WARNING: ("▲", "warn"),
+    Severity.OK: ("✔", "ok"),
+    Severity.NOT_CHECKED: ("?", "dim"),
+}
 IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})
 """Columns whose values the details below the table contain anyway, in other words."""
 MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.exit_codes import FAILED
-from etcdtui.model import metric_findings
+from etcdtui.model.findings import metrics as metric_findings
 from tests.cli.command import Cli
 from tests.cli.test_diagnose import diagnosed, urls
 from tests.providers.local.support import wait_until

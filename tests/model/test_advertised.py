@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.advertised_findings import advertised
 from etcdtui.model.cluster import ClusterSnapshot, Member, Reading, State
+from etcdtui.model.findings.availability import advertised
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.topology import join_rows
 from tests.model.build import down, member, up

@@ -19,8 +19,8 @@ from etcdtui.model.cluster import (
 )
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import cause_of
 from etcdtui.model.health import Finding
-from etcdtui.model.rules import cause_of
 from etcdtui.model.topology import join_rows
 from tests.model import build
 

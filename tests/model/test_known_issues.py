@@ -7,8 +7,8 @@ import pytest
 from etcdtui.model.bootstrap import KubeBootstrap, planned_version, problems
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import in_brief
 from etcdtui.model.health import Finding
-from etcdtui.model.rules import in_brief
 from etcdtui.model.upgrade import upgrade_notes
 from etcdtui.model.versions import (
     Version,

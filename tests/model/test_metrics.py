@@ -11,8 +11,8 @@ import pytest
 
 from etcdtui.model import metrics
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.metrics import performance
 from etcdtui.model.measures import MINUTE, QUARTER, Measures
-from etcdtui.model.metric_findings import performance
 from etcdtui.model.metrics import Period, Scrape, Series, keep, measure, parse
 from tests.support.etcd import running
 from tests.support.tools import binaries, release

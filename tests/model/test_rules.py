@@ -10,8 +10,8 @@ import pytest
 
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import RULES, ranked, rule_of
 from etcdtui.model.health import Finding
-from etcdtui.model.rules import RULES, ranked, rule_of
 from tests.ui.scripted import healthy
 
 ROOT = Path(__file__).parents[2]
@@ -21,7 +21,7 @@ OWN = {"performance", "rights", "restore"}
 
 def test_every_check_has_a_rule() -> None:
     sources = [p.read_text(encoding="utf-8") for p in (ROOT / "etcdtui").rglob("*.py")]
-    pattern = r'(?:\bFinding|_ok|_warning|_critical)\(\s*"([a-zA-Z ]+)"'
+    pattern = r'(?:\bFinding|\b_?ok|\b_?warning|\b_?critical)\(\s*"([a-zA-Z ]+)"'
     found = {name for text in sources for name in re.findall(pattern, text)}
     assert len(found) > 15
     assert found - OWN <= {rule.name for rule in RULES}

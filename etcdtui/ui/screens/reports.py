@@ -14,9 +14,9 @@ from textual.timer import Timer
 
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.quorum import loss_sentence
-from etcdtui.model.rules import ranked
 from etcdtui.model.space import space_of
 from etcdtui.model.tables import STATUS_COLUMNS
 from etcdtui.model.text import sanitize

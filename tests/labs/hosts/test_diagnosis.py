@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding
-from etcdtui.model.rules import ranked
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import opened

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
-from etcdtui.model.findings import MEMBER_LAG_WARNING
+from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.certificates import served
 from etcdtui.model.health import Finding
 from etcdtui.model.measures import QUARTER, SLOW_COMMIT, SLOW_FSYNC, Measures
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
@@ -32,8 +33,6 @@ CLOCKS = 1.0
 """Seconds between the clocks of two members at which etcd complains."""
 SETTLED = 5.0
 """Seconds that two members must have run before they count as cut off from each other."""
-DAY, WEEK = 86_400.0, 604_800.0
-"""Seconds until a certificate expires, from which that is critical, and a warning."""
 SOON = 4 * 3600.0
 """Seconds until the quota is reached."""
 
@@ -192,29 +191,8 @@ def _peer(snapshot: ClusterSnapshot, peer: str) -> str:
     return _name(row) if row is not None else sanitize(peer, 20)
 
 
-def _certificates(snapshot: ClusterSnapshot, row: EndpointRow, its: Measures) -> Iterator[Finding]:
-    ends = [(its.certificate_end, f"the certificate of {_name(row)}")]
-    if row.endpoint == next(iter(snapshot.measures)):
-        ends.append((its.client_certificate_end, "the client certificate of this console"))
-    for end, which in ends:
-        yield from expiry(end, snapshot.wall_time, which)
-
-
-def expiry(end: float | None, now: float, which: str) -> Iterator[Finding]:
-    """Yield that a certificate has expired or soon will; nothing where its end is not known.
-
-    Args:
-        which: what to call it.
-    """
-    left = math.inf if end is None else end - now
-    if left < WEEK:
-        severity = Severity.CRITICAL if left < DAY else Severity.WARNING
-        when = f"expires in {duration(left)}" if left > 0 else "has expired"
-        yield Finding("certificates", severity, f"{which} {when}")
-
-
 _CHECKS = (
-    _certificates,
+    served,
     _memory,
     _disk,
     _links,
