@@ -1,4 +1,4 @@
-"""The bootstrap wizard: pages of a draft, preflight checks in the background, review."""
+"""The bootstrap wizard: edits a draft, runs preflight checks in the background and shows a review."""
 
 from __future__ import annotations
 
@@ -35,7 +35,6 @@ REVIEW = 3
 _NOT_CHECKED = ("name", "release", "srv_domain", "discovery", "secrets")
 """Prefixes of the fields that preflight checks do not need."""
 _OWN = ("page", "next", "enter", "move", "add_row", "drop_row", "check_again", "leave", "approve")
-"""The wizard's actions."""
 
 
 class WizardBackend(Protocol):
@@ -43,24 +42,24 @@ class WizardBackend(Protocol):
 
     @property
     def file(self) -> str:
-        """Return the configuration file that the profile will be added to."""
+        """Return the path of the configuration file that the profile will be added to."""
 
     def taken(self, name: str) -> bool:
         """Return whether a profile with this name exists. Must not block."""
 
     def preflight(self, draft: Draft) -> Sequence[PreflightResult]:
-        """Check the hosts or the namespace of a draft; blocks for seconds. Raises `EtcdtuiError`."""
+        """Check the draft's hosts or namespace. Blocks for several seconds. Raises `EtcdtuiError`."""
 
     def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
-        """Return heading and text of everything that will be written or run. Raises `EtcdtuiError`."""
+        """Return a heading and a text for each file to write and command to run. Raises `EtcdtuiError`."""
 
 
 class WizardApp(InputApp[Draft]):
-    """Edits the draft of a new cluster; returns it if approved, else None.
+    """Edits the draft of a new cluster. The app returns the draft if it is approved, otherwise None.
 
     Args:
-        draft: initial values; updated while typing.
-        prompter: shows the prompts of SSH connections.
+        draft: initial values; updated as the user types.
+        prompter: shows prompts from SSH connections.
     """
 
     CSS = """
@@ -85,7 +84,7 @@ class WizardApp(InputApp[Draft]):
     Input > .input--placeholder { color: $tone-dim; text-style: none; }
     #review-text { height: auto; }
     """
-    # With priority, so that a key acts on the field that the previous key has moved to.
+    # Priority bindings keep fast typing in order: a key acts on the field that the previous key focused.
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("pagedown,ctrl+f", "page(1)", show=False, priority=True),
         Binding("pageup,ctrl+b", "page(-1)", show=False, priority=True),
@@ -128,7 +127,7 @@ class WizardApp(InputApp[Draft]):
         self.own_theme = "" if theme else self.theme
 
     def compose(self) -> ComposeResult:
-        """Return tabs, pages, messages and key hints."""
+        """Yield the tabs, pages, messages and key hints."""
         yield Static("", id="tabs")
         with VerticalScroll(id="body", can_focus=False):
             yield FieldPage(WHERE, self.draft)
@@ -186,7 +185,7 @@ class WizardApp(InputApp[Draft]):
 
     def _fields(self) -> Any:
         """Return the visible inputs of the page, in order."""
-        # A choice may show more fields, and its message may not have been handled yet.
+        # A changed choice can reveal more fields, but its Changed message may still be queued.
         if isinstance(focused := self.focused, Choice) and self._store(focused):
             for each in self.query(FieldPage):
                 each.show_applicable()
@@ -194,7 +193,7 @@ class WizardApp(InputApp[Draft]):
         return (f for f in page.query(Input) if all(n.display for n in f.ancestors_with_self))
 
     def action_page(self, by: int) -> None:
-        """Go to the next or previous page; scroll the review first."""
+        """Go to the next or previous page. On the review page, scroll instead while possible."""
         if self.at == REVIEW:
             review = self.query_one("#review")
             if by > 0 or review.scroll_y:
@@ -265,7 +264,7 @@ class WizardApp(InputApp[Draft]):
             self._changed()
 
     def _store(self, field: Input) -> bool:
-        """Store the value of a field in the draft; return False if it is the field of a prompt."""
+        """Store a field's value in the draft. Return False if the field belongs to a prompt."""
         if isinstance(field, Cell):
             if field.row < len(self.draft.rows):
                 self.draft.rows[field.row][field.column] = str(field.value)
@@ -312,7 +311,7 @@ class WizardApp(InputApp[Draft]):
     def _preflight_if_needed(self) -> None:
         """Run the preflight checks if the draft is complete and has changed."""
         if not self.screen_stack:
-            # It was asked for a moment before the end.
+            # The app is exiting; this call was scheduled just before.
             return
         if self.draft.kind == KUBE:
             complete = self.at > 0
@@ -371,7 +370,7 @@ class WizardApp(InputApp[Draft]):
     # -- drawing ---------------------------------------------------------------------------
 
     def on_resize(self) -> None:
-        """Fit the tabs."""
+        """Redraw the tabs for the new width."""
         self._draw()
 
     def _draw(self) -> None:

@@ -33,7 +33,7 @@ class FieldPage(VerticalScroll, can_focus=False):
         self._draft = draft
 
     def compose(self) -> ComposeResult:
-        """Return label and input of every field."""
+        """Yield a label and an input for every field."""
         for each in self._fields:
             with Horizontal(classes="field"):
                 yield Label(each.label)
@@ -51,13 +51,13 @@ class FieldPage(VerticalScroll, can_focus=False):
         for each, line in zip(self._fields, self.query(".field"), strict=True):
             shown = self._draft.shows(each)
             if shown and not line.display:
-                # Hosts and Kubernetes have settings of the same name.
+                # Hosts and Kubernetes share some setting names, so reload the value from the draft.
                 line.query_one(Input).value = self._draft.values.get(each.key, "") or _proposed(each)
             line.display = shown
 
 
 def _proposed(each: About) -> str:
-    """Return the text of a field in which nothing was typed: a choice always has a value."""
+    """Return the initial text of a field: the default for a choice, otherwise empty."""
     return each.proposal if each.choices else ""
 
 
@@ -70,16 +70,16 @@ class Cell(Input):
 
     @property
     def place(self) -> str:
-        """Return the cell's name in `Problem.where`."""
+        """Return the cell's key, as used in `Problem.where`."""
         return f"members[{self.row}].{self.column}"
 
 
 def place_of(widget: Widget | None) -> str:
-    """Return the name in `Problem.where` of the field or cell that a widget edits; empty for none."""
+    """Return the `Problem.where` key of the field or cell that a widget edits; empty for other widgets."""
     if isinstance(widget, Cell):
         return widget.place
     start, _, key = ((widget and widget.id) or "").partition("value-")
-    # An ID has no dots, and a key no dashes.
+    # Widget IDs cannot contain dots, so they use dashes. Keys never contain dashes.
     return "" if start else key.replace("-", ".")
 
 
@@ -91,7 +91,7 @@ class MemberTable(VerticalScroll, can_focus=False):
         self._draft = draft
 
     def compose(self) -> ComposeResult:
-        """Return the titles and the maximum number of rows."""
+        """Yield the column titles and all rows, including the unused ones."""
         with Horizontal(classes="row heading"):
             yield Static("", classes="mark")
             for column in COLUMNS:
@@ -119,7 +119,6 @@ class MemberTable(VerticalScroll, can_focus=False):
                 cell.placeholder = self._draft.default(cell.row, cell.column) or hint
 
     def cell(self, row: int, column: str) -> Cell:
-        """Return a cell."""
         return self.query_one(f"#cell-{row}-{column}", Cell)
 
 
@@ -135,7 +134,7 @@ def tabs(page: int, width: int) -> Line:
 
 
 def label_of(draft: Draft, where: str) -> str:
-    """Return the label of a field or cell, given its name in `Problem.where`."""
+    """Return the label of the field or cell with the given `Problem.where` key."""
     if where.startswith("members["):
         row, _, column = where.removeprefix("members[").partition("].")
         return f"row {int(row) + 1}, {column.replace('_', ' ')}"
@@ -143,13 +142,13 @@ def label_of(draft: Draft, where: str) -> str:
 
 
 def problem_line(problem: Problem, label: str = "") -> Line:
-    """Return a problem as a line, behind the label of its field."""
+    """Format a problem as one line, prefixed with its field's label."""
     sign, tone = ("✖ ", "bad") if problem.hard else ("▲ ", "warn")
     return (Span(sign, tone), Span(f"{label and f'{label}: '}{sanitize(problem.text)}", tone))
 
 
 def result_lines(result: PreflightResult) -> list[Line]:
-    """Return a preflight result as lines, errors first."""
+    """Format a preflight result as lines, errors first."""
     where = f"{sanitize(result.place)}: " if result.place else ""
     out: list[Line] = [(Span("✖ ", "bad"), Span(where + sanitize(text), "bad")) for text in result.wrong]
     out += [(Span("▲ ", "warn"), Span(where + sanitize(text), "warn")) for text in result.advice]
@@ -159,7 +158,7 @@ def result_lines(result: PreflightResult) -> list[Line]:
 
 
 def sign_of(result: PreflightResult | None, checking: bool) -> Span:
-    """Return a preflight result as a symbol."""
+    """Return the status symbol for a preflight result."""
     if result is None:
         return Span("…" if checking else " ", "dim")
     if result.wrong:
@@ -168,7 +167,7 @@ def sign_of(result: PreflightResult | None, checking: bool) -> Span:
 
 
 def host_of(draft: Draft, row: int) -> str:
-    """Return the host of a row as in `PreflightResult.place`."""
+    """Return a row's host in the form that `PreflightResult.place` uses."""
     return bare_host(draft.cell(row, "host"))
 
 
@@ -179,11 +178,11 @@ def message_lines(
     results: Mapping[str, PreflightResult],
     state: str,
 ) -> list[Line]:
-    """Return the messages below a page, those of the focused field first.
+    """Return the messages shown below a page, starting with the focused field's.
 
     Args:
         results: preflight results by host.
-        state: progress of the preflight checks, such as ``checking 3 hosts``.
+        state: progress of the preflight checks, for example ``checking 3 hosts``.
     """
     where, host = place_of(focused), ""
     lines: list[Line] = []
@@ -195,7 +194,7 @@ def message_lines(
     lines += [problem_line(p) for p in problems if p.where == where]
     if host in results and host:
         lines += result_lines(results[host])
-    # Advice for a host is shown only with its row, errors always.
+    # A host's warnings are shown only while its row is focused. Its errors are always shown.
     others = (result for place, result in results.items() if place not in ("", host))
     lines += [line for result in others for line in result_lines(result) if line[0].text == "✖ "]
     lines += [problem_line(p, label_of(draft, p.where)) for p in problems if p.where != where]
@@ -204,7 +203,7 @@ def message_lines(
 
 
 def preview_lines(parts: Sequence[tuple[str, str]]) -> list[Line]:
-    """Return everything that will be written or run."""
+    """Format the preview of the files to write and the commands to run."""
     lines: list[Line] = []
     for heading, text in parts:
         lines.append((Span(sanitize(heading), "title"),))
