@@ -28,13 +28,13 @@ if TYPE_CHECKING:
     from etcdtui.providers.bootstrap import PreflightResult
     from etcdtui.ui.prompter import ConsolePrompter
 
-REST = 0.8
+PREFLIGHT_DELAY = 0.8
 """Seconds without a keystroke before the preflight checks start."""
-REVIEW = 3
+REVIEW_PAGE = 3
 """Index of the last page."""
-_NOT_CHECKED = ("name", "release", "srv_domain", "discovery", "secrets")
+_PREFLIGHT_IGNORED_FIELDS = ("name", "release", "srv_domain", "discovery", "secrets")
 """Prefixes of the fields that preflight checks do not need."""
-_OWN = ("page", "next", "enter", "move", "add_row", "drop_row", "check_again", "leave", "approve")
+_WIZARD_ACTIONS = ("page", "next", "enter", "move", "add_row", "drop_row", "check_again", "leave", "approve")
 
 
 class WizardBackend(Protocol):
@@ -148,7 +148,7 @@ class WizardApp(InputApp[Draft]):
             self._prompter.attach(self)
         self.query_one(MemberTable).fill()
         self._check()
-        self._turn_to(0)
+        self._show_page(0)
 
     def on_unmount(self) -> None:
         """Stop handling signals and prompts."""
@@ -159,7 +159,7 @@ class WizardApp(InputApp[Draft]):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Disable the wizard's keys while a prompt is open."""
         del parameters
-        return action not in _OWN or len(self.screen_stack) == 1
+        return action not in _WIZARD_ACTIONS or len(self.screen_stack) == 1
 
     # -- pages -----------------------------------------------------------------------------
 
@@ -169,11 +169,11 @@ class WizardApp(InputApp[Draft]):
         plan = f"page-{PLAN}" if self.draft.kind == KUBE else "member-table"
         return (f"page-{WHERE}", plan, f"page-{HOW}", "review")[self.at]
 
-    def _turn_to(self, at: int) -> None:
+    def _show_page(self, at: int) -> None:
         self.at = at
         for page in self.query_one("#body").children:
             page.display = page.id == self.page_id
-        if at == REVIEW:
+        if at == REVIEW_PAGE:
             self._begin_review()
             self.screen.set_focus(self.query_one("#review"))
         else:
@@ -187,23 +187,23 @@ class WizardApp(InputApp[Draft]):
         """Return the visible inputs of the page, in order."""
         # A changed choice can reveal more fields, but its Changed message may still be queued.
         if isinstance(focused := self.focused, Choice) and self._store(focused):
-            for each in self.query(FieldPage):
-                each.show_applicable()
+            for field_page in self.query(FieldPage):
+                field_page.show_applicable()
         page = self.query_one(f"#{self.page_id}")
         return (f for f in page.query(Input) if all(n.display for n in f.ancestors_with_self))
 
     def action_page(self, by: int) -> None:
         """Go to the next or previous page. On the review page, scroll instead while possible."""
-        if self.at == REVIEW:
+        if self.at == REVIEW_PAGE:
             review = self.query_one("#review")
             if by > 0 or review.scroll_y:
                 review.scroll_relative(y=by * max(1, review.size.height - 1), animate=False)
                 return
-        self._turn_to(min(REVIEW, max(0, self.at + by)))
+        self._show_page(min(REVIEW_PAGE, max(0, self.at + by)))
 
     def action_move(self, by: int) -> None:
         """Move to the next field, row or line."""
-        if self.at == REVIEW:
+        if self.at == REVIEW_PAGE:
             self.query_one("#review").scroll_relative(y=by, animate=False)
             return
         focused = self.focused
@@ -252,7 +252,7 @@ class WizardApp(InputApp[Draft]):
     def action_leave(self) -> None:
         """Go back a page, or cancel on the first one."""
         if self.at:
-            self._turn_to(self.at - 1)
+            self._show_page(self.at - 1)
         else:
             self.exit(None)
 
@@ -276,21 +276,21 @@ class WizardApp(InputApp[Draft]):
         self._check()
         if self._timer is not None:
             self._timer.stop()
-        self._timer = self.set_timer(REST, self._preflight_if_needed)
+        self._timer = self.set_timer(PREFLIGHT_DELAY, self._preflight_if_needed)
         self._draw()
 
     def _check(self) -> None:
-        found = self.draft.problems()
+        problems = self.draft.problems()
         if self._backend.taken(self.draft.name):
             text = f"{sanitize(self._backend.file)} already has a profile with this name"
-            found = (Problem("name", text), *found)
-        self.problems = found
+            problems = (Problem("name", text), *problems)
+        self.problems = problems
         for page in self.query(FieldPage):
             page.show_applicable()
         self.query_one(MemberTable).show_defaults()
-        wrong = {problem.where for problem in found if problem.hard}
+        invalid = {problem.where for problem in problems if problem.hard}
         for field in self.query(Input):
-            field.set_class(place_of(field) in wrong, "-wrong")
+            field.set_class(place_of(field) in invalid, "-wrong")
 
     def on_descendant_focus(self) -> None:
         """Show the help of the focused field."""
@@ -317,13 +317,22 @@ class WizardApp(InputApp[Draft]):
             complete = self.at > 0
         else:
             complete = all(row.get("host", "").strip() for row in self.draft.rows)
-        wrong = any(problem.hard and not problem.where.startswith(_NOT_CHECKED) for problem in self.problems)
+        wrong = any(
+            problem.hard and not problem.where.startswith(_PREFLIGHT_IGNORED_FIELDS)
+            for problem in self.problems
+        )
         mapping = self.draft.mapping()
         if self._checking or wrong or not complete or mapping == self._checked_draft:
             return
         self._checking, self._checked_draft = True, mapping
         draft = Draft(dict(self.draft.values), [dict(row) for row in self.draft.rows])
-        run(self, lambda: self._backend.preflight(draft), self._checked, self._not_checked, "etcdtui-checks")
+        run(
+            self,
+            lambda: self._backend.preflight(draft),
+            self._checked,
+            self._on_preflight_error,
+            "etcdtui-checks",
+        )
         self._draw()
 
     def _checked(self, results: Sequence[PreflightResult]) -> None:
@@ -332,7 +341,7 @@ class WizardApp(InputApp[Draft]):
         self._preflight_if_needed()
         self._draw()
 
-    def _not_checked(self, error: EtcdtuiError) -> None:
+    def _on_preflight_error(self, error: EtcdtuiError) -> None:
         self._checking, self._preflight_error = False, sanitize(str(error), 300)
         self.results = {}
         self._draw()
@@ -343,20 +352,20 @@ class WizardApp(InputApp[Draft]):
         self._previewed = False
         self._preflight_if_needed()
         if not self.ready:
-            hard = [
+            errors = [
                 pages.problem_line(p, pages.label_of(self.draft, p.where)) for p in self.problems if p.hard
             ]
-            self._show_review([(Span("Required before you can continue:", "strong"),), *hard])
+            self._show_review([(Span("Required before you can continue:", "strong"),), *errors])
             return
         draft = self.draft
-        run(self, lambda: self._backend.preview(draft), self._show_preview, self._no_preview)
+        run(self, lambda: self._backend.preview(draft), self._show_preview, self._on_preview_error)
 
     def _show_preview(self, parts: Sequence[tuple[str, str]]) -> None:
         self._previewed = True
         self._show_review(pages.preview_lines(parts))
         self._draw()
 
-    def _no_preview(self, error: EtcdtuiError) -> None:
+    def _on_preview_error(self, error: EtcdtuiError) -> None:
         self._show_review([(Span(sanitize(str(error)), "bad"),)])
 
     def _show_review(self, lines: list[Line]) -> None:
@@ -364,7 +373,7 @@ class WizardApp(InputApp[Draft]):
 
     def action_approve(self) -> None:
         """Approve the draft, once the review is complete."""
-        if self.at == REVIEW and self._previewed and self.ready:
+        if self.at == REVIEW_PAGE and self._previewed and self.ready:
             self.exit(self.draft)
 
     # -- drawing ---------------------------------------------------------------------------
@@ -395,7 +404,7 @@ class WizardApp(InputApp[Draft]):
         return f"… checking {plural(len(self.draft.rows), 'host')}"
 
     def _keys(self) -> str:
-        if self.at == REVIEW:
+        if self.at == REVIEW_PAGE:
             go = "y: save the profile and open the console · " if self._previewed and self.ready else ""
             return f"{go}↑↓ PgUp PgDn: scroll · Esc: back"
         table = "^n: add · ^x: delete · " if self.page_id == "member-table" else ""

@@ -29,36 +29,36 @@ class FieldPage(VerticalScroll, can_focus=False):
 
     def __init__(self, page: str, draft: Draft) -> None:
         super().__init__(id=f"page-{page}")
-        self._fields = [each for each in FIELDS if each.page == page]
+        self._fields = [field for field in FIELDS if field.page == page]
         self._draft = draft
 
     def compose(self) -> ComposeResult:
         """Yield a label and an input for every field."""
-        for each in self._fields:
+        for field in self._fields:
             with Horizontal(classes="field"):
-                yield Label(each.label)
-                yield self._input(each)
+                yield Label(field.label)
+                yield self._input(field)
 
-    def _input(self, each: About) -> Input:
-        widget_id = f"value-{each.key.replace('.', '-')}"
-        typed = self._draft.values.get(each.key, "") or _proposed(each)
-        if each.choices:
-            return Choice(typed, each.choices, widget_id)
-        return Input(typed, placeholder=each.proposal, id=widget_id, compact=True)
+    def _input(self, field: About) -> Input:
+        widget_id = f"value-{field.key.replace('.', '-')}"
+        typed = self._draft.values.get(field.key, "") or _initial_value(field)
+        if field.choices:
+            return Choice(typed, field.choices, widget_id)
+        return Input(typed, placeholder=field.proposal, id=widget_id, compact=True)
 
     def show_applicable(self) -> None:
         """Show the fields that apply to the current values; hide the others."""
-        for each, line in zip(self._fields, self.query(".field"), strict=True):
-            shown = self._draft.shows(each)
+        for field, line in zip(self._fields, self.query(".field"), strict=True):
+            shown = self._draft.shows(field)
             if shown and not line.display:
                 # Hosts and Kubernetes share some setting names, so reload the value from the draft.
-                line.query_one(Input).value = self._draft.values.get(each.key, "") or _proposed(each)
+                line.query_one(Input).value = self._draft.values.get(field.key, "") or _initial_value(field)
             line.display = shown
 
 
-def _proposed(each: About) -> str:
+def _initial_value(field: About) -> str:
     """Return the initial text of a field: the default for a choice, otherwise empty."""
-    return each.proposal if each.choices else ""
+    return field.proposal if field.choices else ""
 
 
 class Cell(Input):
@@ -138,7 +138,7 @@ def label_of(draft: Draft, where: str) -> str:
     if where.startswith("members["):
         row, _, column = where.removeprefix("members[").partition("].")
         return f"row {int(row) + 1}, {column.replace('_', ' ')}"
-    return next((each.label for each in FIELDS if each.key == where and draft.shows(each)), where)
+    return next((field.label for field in FIELDS if field.key == where and draft.shows(field)), where)
 
 
 def problem_line(problem: Problem, label: str = "") -> Line:
