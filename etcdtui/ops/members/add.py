@@ -20,7 +20,7 @@ from etcdtui.providers.capabilities import HasAvailableNodes, NewNode
 
 
 def plan_add_member(request: Request) -> Plan:
-    """Plan to add a member on a new node; if peer URLs are given, without a node."""
+    """Plan adding a member on a new node. If peer URLs are given, no node is prepared."""
     snapshot = request.snapshot
     members_steps.known_members(snapshot)
     learner = not request.options.get("voter")
@@ -57,7 +57,7 @@ def plan_add_member(request: Request) -> Plan:
 
 
 def _new_node(request: Request) -> NewNode:
-    """Return the requested node, by default the next available one. Raises UsageError or ProviderError."""
+    """Return the requested node, or the next available node. Raises UsageError or ProviderError."""
     node, name = (str(request.options.get(key) or "") for key in ("node", "name"))
     if not node and not name:
         return growable(request.provider).propose_nodes(1)[0]
@@ -87,7 +87,7 @@ def _check_name(snapshot: ClusterSnapshot, name: str) -> None:
 
 
 def _available_names(request: Request) -> tuple[str, ...]:
-    """Return the names of the available hosts; none where they are unknown."""
+    """Return the names of the available hosts; empty if the provider cannot list them."""
     if not isinstance(request.provider, HasAvailableNodes):
         return ()
     try:
@@ -97,7 +97,7 @@ def _available_names(request: Request) -> tuple[str, ...]:
 
 
 def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
-    """Plan to add a member whose etcd the operator starts, with the flags that the review shows."""
+    """Plan adding a member that the operator starts manually, using the flags shown in the review."""
     snapshot = request.snapshot
     most = members_steps.max_learners(request)
     if member_by_urls(snapshot.members, urls) is not None:
@@ -132,10 +132,10 @@ def _free_name(snapshot: ClusterSnapshot) -> str:
 def join_sentences(
     snapshot: ClusterSnapshot, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
 ) -> tuple[str, ...]:
-    """Return what additional members mean for the cluster.
+    """Return the consequences of adding members, for the review.
 
     Args:
-        voters: number of additional voters; by default one for each new node.
+        voters: number of additional voters; defaults to one for each new node.
     """
     now = sum(not m.is_learner for m in snapshot.members)
     then = now + (len(new_nodes) if voters is None else voters)
@@ -211,7 +211,7 @@ ADD_MEMBER = Action(
 
 
 def plan_promote(request: Request) -> Plan:
-    """Plan to wait until a learner is in sync, and to promote it."""
+    """Plan waiting until a learner is in sync and then promoting it."""
     members_steps.known_members(request.snapshot)
     row, member = members_steps.member_row(request.row, "promoting")
     name = sanitize(row.name)

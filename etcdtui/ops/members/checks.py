@@ -1,7 +1,7 @@
-"""Guards and verifications of membership changes: whether etcd allows them, quorum afterwards, joining.
+"""Guards and verifications for membership changes.
 
-Arguments name a member by ``member`` (its ID), or by ``peer_urls`` until it is added and its ID is known:
-etcd does not let two members have the same peer URL.
+The arguments identify a member by ``member`` (its ID). Before the member is added and has an ID, they use
+``peer_urls``, which etcd requires to be unique.
 """
 
 from __future__ import annotations
@@ -20,20 +20,20 @@ from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 
 ENDED_FOR = 3.0
-"""Seconds a process must be gone or frozen before waiting is hopeless: it may be restarted."""
+"""Seconds that a process must stay down or frozen before a check gives up, because it may be restarted."""
 LOOPS = 4
-"""Restarts of a node by its service manager after which waiting is hopeless."""
+"""A check gives up after the service manager has restarted a node this many times."""
 
 
 def find(args: Args, members: Iterable[Member]) -> Member | None:
-    """Return the member that the arguments name; None if it is not in the list."""
+    """Return the member that the arguments identify, or None if it is not in the list."""
     if (wanted := args.get("member")) is not None:
         return next((m for m in members if m.id == wanted), None)
     return membership.member_by_urls(members, args["peer_urls"])
 
 
 def called(args: Args, snapshot: ClusterSnapshot) -> str:
-    """Return the name of the member in the arguments: its node's name if known."""
+    """Return the member's name, falling back to its node name, ID or peer URLs."""
     member = find(args, snapshot.members)
     if member is not None and member.name:
         return sanitize(member.name)
@@ -42,20 +42,20 @@ def called(args: Args, snapshot: ClusterSnapshot) -> str:
     return f"{args['member']:x}" if args.get("member") is not None else sanitize(", ".join(args["peer_urls"]))
 
 
-# -- what etcd allows ----------------------------------------------------------------------
+# -- etcd's own checks ---------------------------------------------------------------------
 
 
 def predict(args: Args, snapshot: ClusterSnapshot) -> Prediction:
-    """Return whether etcd would allow a change. One that has already been made is allowed.
+    """Predict whether etcd would allow a change. A change that is already applied counts as allowed.
 
-    Args: ``change`` (``add``, ``remove``, ``promote`` or ``update``), the member, ``learner`` and
-    ``max_learners`` for ``add``.
+    Args: ``change`` (``add``, ``remove``, ``promote`` or ``update``) and the member; for ``add`` also
+    ``learner`` and ``max_learners``.
     """
     member, change = find(args, snapshot.members), args["change"]
     if change == "add":
         if member is not None and (args.get("member") is not None or not member.started):
             return membership.ALLOWED
-        # Plans that an earlier console has stored do not say how many learners are allowed.
+        # Plans stored by older versions of etcdtui have no `max_learners`.
         most = args.get("max_learners", 1)
         return membership.predict_add(
             snapshot, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=most
@@ -70,14 +70,14 @@ def predict(args: Args, snapshot: ClusterSnapshot) -> Prediction:
 
 
 def refusal(prediction: Prediction) -> str:
-    """Return a predicted refusal in one line: etcd's message, what it means, and the remedy."""
+    """Format a predicted refusal as one line with etcd's message, an explanation and the remedy."""
     way = f" ({prediction.remedy})" if prediction.remedy else ""
     return f'etcd says "{prediction.message}": {prediction.explanation}{way}'
 
 
 @guard("etcd-allows")
 def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that etcd would allow a change, now or after some waiting. Args: as for `predict`."""
+    """Check that etcd would allow a change, now or after a wait. Args: see `predict`."""
     if not snapshot.members_known:
         return Answer(
             False, f"the member list is not known: {sanitize(snapshot.members_error) or 'no answer'}"
@@ -87,12 +87,12 @@ def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return Answer(True, f"etcd will {args['change']} {called(args, snapshot)}")
     if prediction.wait > 0 or (args["change"] == "promote" and _catches_up(args, snapshot)):
         return Answer(True, f"{prediction.explanation}: the plan waits for that")
-    # A member that this console cannot reach may well be connected to the others.
+    # A member that etcdtui cannot reach may still be connected to its peers.
     return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
 
 
 def _catches_up(args: Args, snapshot: ClusterSnapshot) -> bool:
-    """Return whether a learner is healthy, so that it will be in sync after some waiting."""
+    """Return whether the learner is healthy and can therefore be expected to catch up."""
     member = find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
     return row is not None and is_healthy(snapshot, row)
@@ -100,7 +100,7 @@ def _catches_up(args: Args, snapshot: ClusterSnapshot) -> bool:
 
 @verification("etcd-allows")
 def _allows(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check what the guard of that name checks: etcd requires all members to be connected for 5 s."""
+    """Check that etcd allows the change now: it requires all members to have been connected for 5 s."""
     prediction = predict(args, snapshot)
     if not prediction.refused:
         return CheckResult(True, f"all members are connected: {quorum_status(snapshot).sentence()}")
@@ -115,7 +115,8 @@ def _allows(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 def after_change(args: Args, snapshot: ClusterSnapshot) -> QuorumStatus:
     """Return the quorum status after a change.
 
-    An added voter is not healthy, as it does not run yet. A promoted learner stays as healthy as it is.
+    An added voter counts as unhealthy because it is not running yet. A promoted learner keeps its current
+    health.
     """
     now, member = quorum_status(snapshot), find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
@@ -131,7 +132,7 @@ def after_change(args: Args, snapshot: ClusterSnapshot) -> QuorumStatus:
 
 @guard("quorum-after-change")
 def _quorum_after_change(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the healthy voters are a quorum after the change. Args: as for `predict`."""
+    """Check that the healthy voters still form a quorum after the change. Args: see `predict`."""
     if problem := quorum_unknown(snapshot):
         return problem
     after, name = after_change(args, snapshot), called(args, snapshot)
@@ -147,7 +148,7 @@ def _quorum_after_change(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("voters-as-planned")
 def _voters_as_planned(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that there are as many voters as planned. Args: ``voters``, and as for `predict`."""
+    """Check that the number of voters matches the plan. Args: ``voters``, plus the arguments of `predict`."""
     if problem := quorum_unknown(snapshot):
         return problem
     now, planned = len(snapshot.voters), args["voters"]
@@ -161,7 +162,7 @@ def _voters_as_planned(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("quorum-if-cut-off")
 def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the other voters are a quorum if they lose the connection to a member. Args: ``member``."""
+    """Check that the other voters keep quorum if they cannot reach this member. Args: ``member``."""
     if problem := quorum_unknown(snapshot):
         return problem
     row, now = snapshot.row_of_member(args["member"]), quorum_status(snapshot)
@@ -174,7 +175,10 @@ def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("holds-no-vote")
 def _not_a_voter(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that a node's member does not vote: it is gone, a learner, or unstarted. Args: the member."""
+    """Check that a node's member is removed, a learner or unstarted, so it does not vote.
+
+    Args: the member.
+    """
     member, name = find(args, snapshot.members), called(args, snapshot)
     if member is None and snapshot.members_error and snapshot.answers:
         return Answer(False, f"the member list is outdated: {sanitize(snapshot.members_error)}", True)
@@ -220,7 +224,7 @@ def _retired(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 def _find_member(
     args: Args, snapshot: ClusterSnapshot
 ) -> tuple[Member | None, EndpointRow | None, CheckResult | None]:
-    """Return a new member and its row, or why waiting for it may be hopeless."""
+    """Return a new member, its row, and a failed result if the member was removed or its node is down."""
     member = find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
     if member is None:
@@ -233,14 +237,16 @@ def _find_member(
 def _ended(node: Node | None) -> CheckResult | None:
     if node is None or not node.run_state.cannot_answer:
         return None
-    # Peers reject a pod that joins with TLS until DNS resolves its address; Kubernetes restarts it.
+    # With TLS, peers reject a joining pod until DNS resolves its address, so expect a few restarts.
     hopeless = node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= LOOPS
     return CheckResult(False, describe_node(node), lost=hopeless, stable_for=ENDED_FOR)
 
 
 @verification("learner-in-sync")
 def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the learner is in sync with the leader, more closely than etcd requires: it will vote.
+    """Check that the learner is in sync with the leader.
+
+    This is stricter than etcd's own check, because the learner is about to vote.
 
     Args: the member, ``node``.
     """
@@ -267,9 +273,9 @@ def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification("joined")
 def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the member is a healthy voter, and so are the others, without a break for some seconds.
+    """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds.
 
-    Args: the member; ``node`` (or None), ``apart`` (IDs of members that need not be healthy), ``hold``.
+    Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``.
     """
     member, row, problem = _find_member(args, snapshot)
     name = called(args, snapshot)
@@ -283,7 +289,7 @@ def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 def check_voter(
     snapshot: ClusterSnapshot, row: EndpointRow, name: str, exclude: set[int], stable_for: float
 ) -> CheckResult:
-    """Check that a member is a healthy voter, and all but the excluded ones are healthy too."""
+    """Check that a member is a healthy voter and that all members not in `exclude` are healthy."""
     if not is_healthy_voter(snapshot, row):
         reason = sanitize(row.reading.reason) or "it does not know the agreed leader yet"
         return CheckResult(False, f"{name} is not healthy yet: {reason}")

@@ -1,4 +1,4 @@
-"""Executors of membership changes. Each checks first whether the change has already been made."""
+"""Executors for membership changes. Each executor first checks whether its change is already applied."""
 
 from __future__ import annotations
 
@@ -39,15 +39,14 @@ from etcdtui.providers.orchestrated import Orchestrated
 
 DECOMMISSION = "node.retire"
 LIST_TIMEOUT = 2.0
-"""Seconds of a call for the member list."""
+"""Timeout in seconds for a MemberList request."""
 CONFIRM_TIMEOUT = 10.0
-"""Seconds until all members that answer must have applied a removal."""
+"""Timeout in seconds for all responding members to apply a removal."""
 PAUSE = 0.1
-"""Seconds between two snapshots while waiting."""
 SETTLING = 0.5
-"""Seconds before a change is sent again that etcd refused because its members were not connected yet."""
+"""Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
 CONNECTING = 35.0
-"""Seconds until members are connected: Kubernetes' DNS may name a pod's former address for 30 of them."""
+"""Timeout in seconds for members to connect. Kubernetes DNS can return a pod's old address for 30 s."""
 
 
 # -- the membership ------------------------------------------------------------------------
@@ -57,7 +56,7 @@ CONNECTING = 35.0
 def _add(args: Args, context: Context) -> str:
     """Call Cluster.MemberAdd on the leader.
 
-    Args: ``peer_urls``, ``learner``; ``node``, which the plan prepares for the member, or None.
+    Args: ``peer_urls``, ``learner``; ``node`` (the node that the plan prepares for the member, or None).
     """
     change = {**args, "change": "add"}
     snapshot = _stable_snapshot(change, context)
@@ -83,11 +82,12 @@ def _add(args: Args, context: Context) -> str:
             args["peer_urls"], api.member_add(args["peer_urls"], CALL_TIMEOUT, learner=args["learner"]).id
         ),
         lambda shot: added(shot) is not None,
-        # etcd makes an ID from the URLs and the second: a member that was removed in this one had the same.
+        # etcd derives the ID from the URLs and the time in seconds, so it can equal the ID of a member that
+        # was removed in the same second. etcd then reports NOT_FOUND.
         retry_on=(UNHEALTHY, NOT_FOUND),
     )
     if (member := added(context.snapshot())) is not None:
-        # If the answer was lost, the member list still tells the ID.
+        # If the response was lost, take the ID from the member list.
         report_member(args["peer_urls"], member.id)
     return f"added {called(args, context.fresh(FRESH))} as a {'learner' if args['learner'] else 'voter'}"
 
@@ -113,9 +113,9 @@ def _promote(args: Args, context: Context) -> str:
 
 @executor("member.remove")
 def _remove(args: Args, context: Context) -> str:
-    """Call Cluster.MemberRemove on another member, and confirm the removal with all that answer.
+    """Call Cluster.MemberRemove on another member and confirm the removal with all responding members.
 
-    If the member leads, leadership is moved first: that may have changed since the plan was made.
+    If the member is the leader, leadership is transferred first. The leader may have changed since planning.
 
     Args: the member.
     """
@@ -162,7 +162,10 @@ def _update(args: Args, context: Context) -> str:
 
 
 def _stable_snapshot(args: Args, context: Context) -> ClusterSnapshot:
-    """Return a snapshot once all members have been connected for 5 s, as etcd requires, or time is up."""
+    """Wait until all members have been connected for 5 s, as etcd requires, and return the cluster state.
+
+    On timeout, the latest state is returned anyway.
+    """
     deadline = time.monotonic() + MIN_CONNECTED + 2
     while True:
         snapshot = context.fresh(FRESH)
@@ -172,7 +175,7 @@ def _stable_snapshot(args: Args, context: Context) -> ClusterSnapshot:
 
 
 def _receiver(snapshot: ClusterSnapshot, exclude: int | None = None) -> int:
-    """Return the ID of the member to which a change is sent: the leader, unless it is the excluded one."""
+    """Return the ID of the member to send a change to: the leader, or another voter if it is excluded."""
     leader = snapshot.leader_id
     if leader is None:
         raise Refused("no leader: the membership cannot change", "wait for an election")
@@ -192,17 +195,17 @@ def _send(
     retry_on: Sequence[str] = (UNHEALTHY,),
     before_retry: Callable[[], None] = lambda: None,
 ) -> None:
-    """Send a change once; if the answer is lost, check whether it took effect.
+    """Send a change once. If the response is lost, check whether the change took effect.
 
-    Members that have just started may answer this console before they are connected to each other. etcd then
-    refuses the change without doing anything, and it is sent again until they must be connected.
+    Members that have just started can respond to etcdtui before they are connected to each other. etcd then
+    refuses the change without applying it, so the request is retried until PEER_CONNECT_TIMEOUT.
 
     Args:
-        happened: whether a snapshot shows the change.
-        retry_on: refusals by etcd after which it is sent again.
-        before_retry: raises GuardRefused when it must not be sent again.
+        happened: returns whether the cluster state shows the change.
+        retry_on: etcd errors after which the request is retried.
+        before_retry: raises GuardRefused if a retry is no longer safe.
 
-    Raises OutcomeUnknown: the change was sent, its answer was lost, and it has not taken effect yet.
+    Raises OutcomeUnknown if the response was lost and the change has not taken effect yet.
     """
     deadline = time.monotonic() + CONNECTING
     try:
@@ -226,7 +229,7 @@ def _send(
 
 
 def _require_quorum(change: Args, context: Context) -> None:
-    """Raise GuardRefused if a change would cost the quorum by now: others may have failed meanwhile."""
+    """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
     verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH))
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
@@ -250,7 +253,7 @@ def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Contex
             _send(context, member, lambda api: api.move_leader(target.member_id or 0, CALL_TIMEOUT), moved)
         except OutcomeUnknown as error:
             lost = error
-    # If the leader has just ended, the others report it as leader until they have elected another.
+    # If the leader has just stopped, the other members still report it as leader until the next election.
     deadline = time.monotonic() + CALL_TIMEOUT
     while not moved(now := context.fresh(FRESH)):
         if time.monotonic() >= deadline:
@@ -260,9 +263,9 @@ def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Contex
 
 
 def _confirm(args: Args, context: Context) -> str:
-    """Wait until no member that answers lists the removed one; return how many have confirmed it, in words.
+    """Wait until no responding member lists the removed member, and describe how many confirmed it.
 
-    Raises Refused: some still list it, or none answers.
+    Raises Refused if a member still lists it or no member responds.
     """
     deadline = time.monotonic() + CONFIRM_TIMEOUT
     while True:
@@ -276,12 +279,12 @@ def _confirm(args: Args, context: Context) -> str:
 
 
 def _who_lists(args: Args, context: Context) -> tuple[int, list[str]]:
-    """Return how many members answer, and the names of those that still list the member."""
+    """Return the number of responding members and the names of the members that still list the member."""
     snapshot = context.fresh(FRESH)
     listed = {m.id for m in snapshot.members}
     answered, listing = 0, []
     for row in snapshot.rows:
-        # The removed member may still answer for a moment, with an old list.
+        # The removed member can still respond briefly, with an outdated member list.
         if not row.reading.answered or row.member_id not in listed or row.member_id == args.get("member"):
             continue
         try:
@@ -298,7 +301,7 @@ def _who_lists(args: Args, context: Context) -> tuple[int, list[str]]:
 
 
 def growable(provider: Provider) -> Growable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider if it can add nodes. Raises NotOffered otherwise."""
     if not isinstance(provider, Growable) or not isinstance(provider, StartStop):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot prepare nodes for members")
     return provider
@@ -324,7 +327,7 @@ def _prepare(args: Args, context: Context) -> str:
 
 @executor("node.require-data")
 def _require_data(args: Args, context: Context) -> str:
-    """Have a node start only with its data from now on. Args: ``node``."""
+    """Configure a node to refuse to start without its data. Args: ``node``."""
     provider = context.provider
     if not isinstance(provider, DataRequiring):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot change how a node starts")

@@ -15,7 +15,7 @@ from etcdtui.ops.members import steps as members_steps
 
 
 def plan_update_peer_urls(request: Request) -> Plan:
-    """Plan to change the URLs and to check that the member stays healthy; undoing restores the old URLs."""
+    """Plan changing the peer URLs and checking that the member stays healthy. Undo restores the old URLs."""
     members_steps.known_members(request.snapshot)
     row, member = members_steps.member_row(request.row, "changing peer URLs")
     urls = members_steps.split_urls(str(request.options.get("peer_urls") or ""), "--peer-urls")

@@ -25,7 +25,7 @@ from etcdtui.providers.orchestrated import Orchestrated
 
 
 def plan_remove_member(request: Request) -> Plan:
-    """Plan to remove a member and its node; a node without a member is decommissioned alone."""
+    """Plan removing a member and its node. A node without a member is only decommissioned."""
     row, provider = request.row, request.provider
     if row is not None and row.member is None and row.node is not None:
         return _remove_node(request, row, row.node)
@@ -49,7 +49,7 @@ def plan_remove_member(request: Request) -> Plan:
 
 
 def plan_membership_only(request: Request) -> Plan:
-    """Plan to remove a member without its node."""
+    """Plan removing a member while leaving its node untouched."""
     row, member = members_steps.member_row(request.row, "removing")
     members_steps.known_members(request.snapshot)
     consequences = (members_steps.size_sentence(_remaining_voters(request.snapshot, row, member)),)
@@ -59,7 +59,7 @@ def plan_membership_only(request: Request) -> Plan:
 
 
 def _remaining_voters(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> int:
-    """Return the number of voters without that member. Raises GuardRefused if there are none."""
+    """Return the number of voters left after the removal. Raises GuardRefused if none would be left."""
     rest = sum(not m.is_learner and m.id != member.id for m in snapshot.members)
     if not rest:
         raise GuardRefused(f"{sanitize(row.name)} is the last voter and cannot be removed")
@@ -67,7 +67,7 @@ def _remaining_voters(snapshot: ClusterSnapshot, row: EndpointRow, member: Membe
 
 
 def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
-    """Plan to decommission a node without a member, as after an interrupted removal."""
+    """Plan decommissioning a node that has no member, for example after an interrupted removal."""
     members_steps.known_members(request.snapshot)
     name = sanitize(node.name)
     if not members_steps.can_grow(request.provider):
@@ -86,7 +86,7 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
 def _removal_sentences(
     provider: Provider, snapshot: ClusterSnapshot, row: EndpointRow, member: Member
 ) -> tuple[str, ...]:
-    """Return what removing a member means for the leadership and its node."""
+    """Return the consequences of a removal for leadership and for the member's node."""
     name, consequences = sanitize(row.name), []
     target = transferee(snapshot)
     if member.id == snapshot.leader_id:
@@ -117,7 +117,7 @@ REMOVE_MEMBER = Action(
 
 
 def plan_replace_member(request: Request) -> Plan:
-    """Plan to remove the member, archive its data and add a new member on the same node."""
+    """Plan removing the member, archiving its data and adding a new member on the same node."""
     provider, snapshot = request.provider, request.snapshot
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
@@ -125,7 +125,7 @@ def plan_replace_member(request: Request) -> Plan:
     members_steps.known_members(snapshot)
     name = sanitize(row.name)
     node = row.node
-    # Where the data is lost with the pod, replacing the member is the only way to renew the pod.
+    # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
     if is_healthy(snapshot, row) and not (node is not None and nodes.kept_data(provider, row, node)):
         raise GuardRefused(f"{name} is healthy and need not be replaced", "stop it first if you must")
     if node is None or not node.client_urls:
@@ -183,7 +183,7 @@ def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
 
 
 def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Plan:
-    """Plan to add a new member on the node of a removed one, which has returned after a recovery."""
+    """Plan adding a new member on a node that came back after a recovery had removed its member."""
     provider, snapshot, name = request.provider, request.snapshot, sanitize(node.name)
     members_steps.known_members(snapshot)
     if isinstance(provider, Orchestrated):
@@ -191,7 +191,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     if node.run_state is RunState.UNKNOWN:
         raise UsageError(f"{name}: its state is unknown{node_detail(node)}", "make it reachable again")
     if not node.peer_urls or not node.client_urls:
-        # As on a host that has just returned.
+        # This happens on a host that has just come back.
         raise UsageError(
             f"{name}: the URLs of its etcd are not known yet", "try again, or scale the cluster with S"
         )
@@ -215,9 +215,10 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
 def _replace_with_volume(
     request: Request, provider: Orchestrated, row: EndpointRow, member: Member, new_node: NewNode
 ) -> Plan:
-    """Plan to replace a member and its volume.
+    """Plan replacing a member and its volume.
 
-    The new member is added first, as the pod starts by itself as soon as it has a new volume.
+    The new member is added before the volume is replaced, because the pod starts automatically as soon as it
+    has a new volume.
     """
     snapshot, node, name = request.snapshot, new_node.name, sanitize(row.name)
     new_node = replace(new_node, peer_url=(*member.peer_urls, new_node.peer_url)[0])
