@@ -24,13 +24,13 @@ def plan_add_member(request: Request) -> Plan:
     snapshot = request.snapshot
     members_steps.known_members(snapshot)
     learner = not request.options.get("voter")
-    if learner and (fault := members_steps.no_learners(snapshot)):
-        raise UsageError(fault, "add a voter: --voter")
-    given = str(request.options.get("peer_urls") or "")
-    if given and request.options.get("node"):
+    if learner and (reason := members_steps.no_learners(snapshot)):
+        raise UsageError(reason, "add a voter: --voter")
+    peer_urls = str(request.options.get("peer_urls") or "")
+    if peer_urls and request.options.get("node"):
         raise UsageError("--node cannot be used with --peer-urls", "leave one of them out")
-    if given:
-        return _add_without_node(request, members_steps.split_urls(given, "--peer-urls"), learner)
+    if peer_urls:
+        return _add_without_node(request, members_steps.split_urls(peer_urls, "--peer-urls"), learner)
     if not members_steps.can_grow(request.provider):
         raise UsageError(
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
@@ -99,13 +99,13 @@ def _available_names(request: Request) -> tuple[str, ...]:
 def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
     """Plan adding a member that the operator starts manually, using the flags shown in the review."""
     snapshot = request.snapshot
-    most = members_steps.max_learners(request)
+    max_learners = members_steps.max_learners(request)
     if member_by_urls(snapshot.members, urls) is not None:
         raise GuardRefused(refusal(predict_add(snapshot, learner=learner, peer_urls=urls)))
     name = str(request.options.get("name") or "") or _free_name(snapshot)
     _check_name(snapshot, name)
     flags = joining_flags(snapshot.members, name, urls)
-    then = (
+    instructions = (
         f"then start an etcd there with: {flags}",
         "its data directory must be empty; once it is in sync, promote it"
         if learner
@@ -117,8 +117,8 @@ def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
         request,
         ADD_MEMBER.id,
         f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
-        tuple(members_steps.add_steps(name, urls, learner=learner, by_hand=True, most=most)),
-        (*join_sentences(snapshot, [], learner=learner, voters=0 if learner else 1), *then),
+        tuple(members_steps.add_steps(name, urls, learner=learner, by_hand=True, most=max_learners)),
+        (*join_sentences(snapshot, [], learner=learner, voters=0 if learner else 1), *instructions),
         (),
         dangerous=not learner,
     )
@@ -137,10 +137,10 @@ def join_sentences(
     Args:
         voters: number of additional voters; defaults to one for each new node.
     """
-    now = sum(not m.is_learner for m in snapshot.members)
-    then = now + (len(new_nodes) if voters is None else voters)
+    voters_before = sum(not m.is_learner for m in snapshot.members)
+    voters_after = voters_before + (len(new_nodes) if voters is None else voters)
     consequences = [
-        members_steps.size_sentence(then),
+        members_steps.size_sentence(voters_after),
         *(f"{sanitize(n.name)}: peer URL {n.peer_url}, client URL {n.client_url}" for n in new_nodes),
     ]
     if learner:
@@ -148,9 +148,9 @@ def join_sentences(
             "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
         )
         return tuple(consequences)
-    if fault := members_steps.no_learners(snapshot):
-        consequences.append(f"{fault}: it joins as a voter")
-    if now == 1:
+    if reason := members_steps.no_learners(snapshot):
+        consequences.append(f"{reason}: it joins as a voter")
+    if voters_before == 1:
         consequences.append(
             "warning: the cluster rejects writes until the second voter has started and caught up"
         )

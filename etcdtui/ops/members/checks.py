@@ -27,8 +27,8 @@ LOOPS = 4
 
 def find(args: Args, members: Iterable[Member]) -> Member | None:
     """Return the member that the arguments identify, or None if it is not in the list."""
-    if (wanted := args.get("member")) is not None:
-        return next((m for m in members if m.id == wanted), None)
+    if (member_id := args.get("member")) is not None:
+        return next((m for m in members if m.id == member_id), None)
     return membership.member_by_urls(members, args["peer_urls"])
 
 
@@ -56,9 +56,9 @@ def predict(args: Args, snapshot: ClusterSnapshot) -> Prediction:
         if member is not None and (args.get("member") is not None or not member.started):
             return membership.ALLOWED
         # Plans stored by older versions of etcdtui have no `max_learners`.
-        most = args.get("max_learners", 1)
+        max_learners = args.get("max_learners", 1)
         return membership.predict_add(
-            snapshot, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=most
+            snapshot, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=max_learners
         )
     if change == "remove":
         return membership.ALLOWED if member is None else membership.predict_remove(snapshot, member.id)
@@ -71,8 +71,8 @@ def predict(args: Args, snapshot: ClusterSnapshot) -> Prediction:
 
 def refusal(prediction: Prediction) -> str:
     """Format a predicted refusal as one line with etcd's message, an explanation and the remedy."""
-    way = f" ({prediction.remedy})" if prediction.remedy else ""
-    return f'etcd says "{prediction.message}": {prediction.explanation}{way}'
+    remedy = f" ({prediction.remedy})" if prediction.remedy else ""
+    return f'etcd says "{prediction.message}": {prediction.explanation}{remedy}'
 
 
 @guard("etcd-allows")
@@ -85,13 +85,13 @@ def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
     prediction = predict(args, snapshot)
     if not prediction.refused:
         return Answer(True, f"etcd will {args['change']} {called(args, snapshot)}")
-    if prediction.wait > 0 or (args["change"] == "promote" and _catches_up(args, snapshot)):
+    if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, snapshot)):
         return Answer(True, f"{prediction.explanation}: the plan waits for that")
     # A member that etcdtui cannot reach may still be connected to its peers.
     return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
 
 
-def _catches_up(args: Args, snapshot: ClusterSnapshot) -> bool:
+def _is_catching_up(args: Args, snapshot: ClusterSnapshot) -> bool:
     """Return whether the learner is healthy and can therefore be expected to catch up."""
     member = find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
@@ -141,9 +141,13 @@ def _quorum_after_change(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if after.has_quorum:
         return Answer(True, f"afterwards: {after.sentence()}")
     until = f": the cluster rejects writes until {name} has started" if args["change"] == "add" else ""
-    what = {"add": f"adding {name} as a voter", "promote": f"promoting {name}", "remove": f"removing {name}"}
+    descriptions = {
+        "add": f"adding {name} as a voter",
+        "promote": f"promoting {name}",
+        "remove": f"removing {name}",
+    }
     text = f"{after.healthy} of {after.voters} voters healthy, quorum is {after.quorum}{until}"
-    return Answer(False, f"{what[args['change']]} would leave {text}", True)
+    return Answer(False, f"{descriptions[args['change']]} would leave {text}", True)
 
 
 @guard("voters-as-planned")
@@ -200,8 +204,8 @@ def _listed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
         return CheckResult(False, f"{name} is not in the member list yet")
     if member.is_learner and args["voter"]:
         return CheckResult(False, f"{name} is still a learner")
-    what = "learner" if member.is_learner else "voter"
-    return CheckResult(True, f"{name} is {what} {member.hex_id}: {quorum_status(snapshot).sentence()}")
+    role = "learner" if member.is_learner else "voter"
+    return CheckResult(True, f"{name} is {role} {member.hex_id}: {quorum_status(snapshot).sentence()}")
 
 
 @verification("member-gone")
@@ -238,8 +242,8 @@ def _ended(node: Node | None) -> CheckResult | None:
     if node is None or not node.run_state.cannot_answer:
         return None
     # With TLS, peers reject a joining pod until DNS resolves its address, so expect a few restarts.
-    hopeless = node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= LOOPS
-    return CheckResult(False, describe_node(node), lost=hopeless, stable_for=ENDED_FOR)
+    give_up = node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= LOOPS
+    return CheckResult(False, describe_node(node), lost=give_up, stable_for=ENDED_FOR)
 
 
 @verification("learner-in-sync")
@@ -256,19 +260,24 @@ def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
         return CheckResult(True, f"{name} is a voter already")
     if problem or member is None:
         return problem or CheckResult(False, f"{name} is not a member")
-    has, leads = membership.learner_progress(snapshot, member.id)
-    if leads is None:
+    learner_index, leader_index = membership.learner_progress(snapshot, member.id)
+    if leader_index is None:
         return CheckResult(False, "the leader does not respond: progress of the learner unknown")
-    if has is None:
+    if learner_index is None:
         return CheckResult(
             False, f"{name} does not answer yet: {sanitize(row.reading.reason) if row else 'no endpoint'}"
         )
-    text = f"{name} is at raft index {has} of {leads}"
-    if membership.predict_promote(snapshot, member.id).refused or leads - has > MEMBER_LAG_WARNING:
-        return CheckResult(False, f"{text} ({has * 100 // max(1, leads)} %)")
+    text = f"{name} is at raft index {learner_index} of {leader_index}"
+    if (
+        membership.predict_promote(snapshot, member.id).refused
+        or leader_index - learner_index > MEMBER_LAG_WARNING
+    ):
+        return CheckResult(False, f"{text} ({learner_index * 100 // max(1, leader_index)} %)")
     if row is None or not is_healthy(snapshot, row):
         return CheckResult(False, f"{text} and does not know the leader yet")
-    return CheckResult(True, f"{name} is in sync with the leader (raft index {has} of {leads})")
+    return CheckResult(
+        True, f"{name} is in sync with the leader (raft index {learner_index} of {leader_index})"
+    )
 
 
 @verification("joined")

@@ -43,9 +43,9 @@ LIST_TIMEOUT = 2.0
 CONFIRM_TIMEOUT = 10.0
 """Timeout in seconds for all responding members to apply a removal."""
 PAUSE = 0.1
-SETTLING = 0.5
+RETRY_INTERVAL = 0.5
 """Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
-CONNECTING = 35.0
+PEER_CONNECT_TIMEOUT = 35.0
 """Timeout in seconds for members to connect. Kubernetes DNS can return a pod's old address for 30 s."""
 
 
@@ -63,9 +63,11 @@ def _add(args: Args, context: Context) -> str:
     before = {member.id for member in snapshot.members}
     if args.get("member") is not None and args["member"] not in before:
         raise Refused(f"{called(args, snapshot)} has been removed since it was added", "make a new plan")
-    if (known := find(args, snapshot.members)) is not None and (args.get("member") or not known.started):
-        report_member(args["peer_urls"], known.id)
-        return f"{sanitize(known.label)} is a member already"
+    if (existing := find(args, snapshot.members)) is not None and (
+        args.get("member") or not existing.started
+    ):
+        report_member(args["peer_urls"], existing.id)
+        return f"{sanitize(existing.label)} is a member already"
     row = snapshot.row_of_node(args["node"]) if args["node"] else None
     if row is not None and row.member is not None:
         text = f"another console has added {sanitize(args['node'])} as member {row.member.hex_id}"
@@ -77,7 +79,7 @@ def _add(args: Args, context: Context) -> str:
 
     _send(
         context,
-        _receiver(snapshot),
+        _request_target(snapshot),
         lambda api: report_member(
             args["peer_urls"], api.member_add(args["peer_urls"], CALL_TIMEOUT, learner=args["learner"]).id
         ),
@@ -104,10 +106,12 @@ def _promote(args: Args, context: Context) -> str:
         return f"{name} is a voter already"
 
     def promoted(shot: ClusterSnapshot) -> bool:
-        found = find(args, shot.members)
-        return found is not None and not found.is_learner
+        current = find(args, shot.members)
+        return current is not None and not current.is_learner
 
-    _send(context, _receiver(snapshot), lambda api: api.member_promote(member.id, CALL_TIMEOUT), promoted)
+    _send(
+        context, _request_target(snapshot), lambda api: api.member_promote(member.id, CALL_TIMEOUT), promoted
+    )
     return f"promoted {name}"
 
 
@@ -131,7 +135,7 @@ def _remove(args: Args, context: Context) -> str:
         snapshot = context.fresh(FRESH)
     _send(
         context,
-        _receiver(snapshot, member.id),
+        _request_target(snapshot, member.id),
         lambda api: api.member_remove(member.id, CALL_TIMEOUT),
         lambda shot: not shot.members_error and find(args, shot.members) is None,
         before_retry=lambda: _require_quorum(change, context),
@@ -144,17 +148,17 @@ def _remove(args: Args, context: Context) -> str:
 def _update(args: Args, context: Context) -> str:
     """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
     snapshot = context.fresh(FRESH)
-    wanted = sorted(args["peer_urls"])
+    new_urls = sorted(args["peer_urls"])
 
     def updated(shot: ClusterSnapshot) -> bool:
-        return any(m.id == args["member"] and sorted(m.peer_urls) == wanted for m in shot.members)
+        return any(m.id == args["member"] and sorted(m.peer_urls) == new_urls for m in shot.members)
 
     name, urls = sanitize(snapshot.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
     if updated(snapshot):
         return f"{name} has {urls} already"
     _send(
         context,
-        _receiver(snapshot),
+        _request_target(snapshot),
         lambda api: api.member_update(args["member"], args["peer_urls"], CALL_TIMEOUT),
         updated,
     )
@@ -174,7 +178,7 @@ def _stable_snapshot(args: Args, context: Context) -> ClusterSnapshot:
         time.sleep(PAUSE)
 
 
-def _receiver(snapshot: ClusterSnapshot, exclude: int | None = None) -> int:
+def _request_target(snapshot: ClusterSnapshot, exclude: int | None = None) -> int:
     """Return the ID of the member to send a change to: the leader, or another voter if it is excluded."""
     leader = snapshot.leader_id
     if leader is None:
@@ -207,18 +211,18 @@ def _send(
 
     Raises OutcomeUnknown if the response was lost and the change has not taken effect yet.
     """
-    deadline = time.monotonic() + CONNECTING
+    deadline = time.monotonic() + PEER_CONNECT_TIMEOUT
     try:
         while True:
             try:
                 call(context.writer(member))
                 return
             except Refused as error:
-                again = any(text in error.details for text in retry_on)
-                if not again or time.monotonic() >= deadline:
+                retryable = any(text in error.details for text in retry_on)
+                if not retryable or time.monotonic() >= deadline:
                     raise
                 report_progress(f"etcd refuses it for the moment: {error.message}")
-            time.sleep(SETTLING)
+            time.sleep(RETRY_INTERVAL)
             before_retry()
     except (DeadlineExceeded, Unreachable, Refused) as error:
         if happened(context.fresh(FRESH)):
@@ -273,8 +277,8 @@ def _confirm(args: Args, context: Context) -> str:
         if answered and not listing:
             return f"all {answered} members that answer" if answered > 1 else "the one member that answers"
         if time.monotonic() >= deadline:
-            why = f"{', '.join(listing)} still lists the member" if listing else "no member confirms it"
-            raise Refused(f"the removal was sent, but {why}", "check the cluster again")
+            reason = f"{', '.join(listing)} still lists the member" if listing else "no member confirms it"
+            raise Refused(f"the removal was sent, but {reason}", "check the cluster again")
         time.sleep(PAUSE)
 
 

@@ -22,8 +22,8 @@ def plan_update_peer_urls(request: Request) -> Plan:
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} has {', '.join(urls)} already")
-    known = filter(None, versions_of(request.snapshot).values())
-    if member.is_learner and (version := promotes_by_update(known)):
+    versions = filter(None, versions_of(request.snapshot).values())
+    if member.is_learner and (version := promotes_by_update(versions)):
         raise GuardRefused(
             f"{name} is a learner, and etcd {version} would make it a voter at once, running or not",
             "promote it first, or remove it and add it again with the new URLs",
@@ -36,7 +36,7 @@ def plan_update_peer_urls(request: Request) -> Plan:
         UPDATE_PEER_URLS.id,
         f"change the peer URLs of {name} to {sanitize(', '.join(urls))}",
         tuple(steps),
-        _sentences(row, urls),
+        _consequences(row, urls),
         (row,),
     )
 
@@ -59,7 +59,7 @@ def _update(row: EndpointRow, member: Member, urls: list[str], undo: Step | None
     )
 
 
-def _sentences(row: EndpointRow, urls: list[str]) -> tuple[str, ...]:
+def _consequences(row: EndpointRow, urls: list[str]) -> tuple[str, ...]:
     name = sanitize(row.name)
     consequences = [
         f"{name} must already listen there (--listen-peer-urls). If not, its peers lose it as soon as "

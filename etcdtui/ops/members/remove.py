@@ -34,15 +34,15 @@ def plan_remove_member(request: Request) -> Plan:
     node = row.node
     if isinstance(provider, Orchestrated) and node and (reason := provider.stop_blocked_reason(node.name)):
         raise GuardRefused(f"its node must be removed too: {reason}")
-    rest = _remaining_voters(request.snapshot, row, member)
+    remaining = _remaining_voters(request.snapshot, row, member)
     steps = members_steps.removal_steps(provider, request.snapshot, row, member)
     budget = DisruptionBudget(provider)
     if not member.is_learner:
-        steps = budget.around_removal(rest + 1, steps)
+        steps = budget.around_removal(remaining + 1, steps)
     consequences = (
-        *([] if member.is_learner else [members_steps.size_sentence(rest)]),
+        *([] if member.is_learner else [members_steps.size_sentence(remaining)]),
         *_removal_sentences(provider, request.snapshot, row, member),
-        *budget.remarks(rest),
+        *budget.remarks(remaining),
     )
     title = f"remove {sanitize(row.name)}"
     return make_plan(request, REMOVE_MEMBER.id, title, tuple(steps), consequences, (row,), dangerous=True)
@@ -60,10 +60,10 @@ def plan_membership_only(request: Request) -> Plan:
 
 def _remaining_voters(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> int:
     """Return the number of voters left after the removal. Raises GuardRefused if none would be left."""
-    rest = sum(not m.is_learner and m.id != member.id for m in snapshot.members)
-    if not rest:
+    remaining = sum(not m.is_learner and m.id != member.id for m in snapshot.members)
+    if not remaining:
         raise GuardRefused(f"{sanitize(row.name)} is the last voter and cannot be removed")
-    return rest
+    return remaining
 
 
 def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
@@ -166,8 +166,8 @@ def plan_replace_member(request: Request) -> Plan:
 
 
 def _replacement_sentence(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> str:
-    rest = plural(_remaining_voters(snapshot, row, member), "voter")
-    return f"{sanitize(row.name)} is removed first: quorum is that of {rest} while the new member catches up"
+    remaining = plural(_remaining_voters(snapshot, row, member), "voter")
+    return f"{sanitize(row.name)} is removed first: quorum is that of {remaining} while the new member catches up"
 
 
 def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
@@ -246,8 +246,8 @@ def _replace_with_volume(
     if row.node is not None:
         first = steps[0]
         steps[0] = replace(first, guards=(*first.guards, *nodes.kept_data(provider, row, row.node)))
-    rest = _remaining_voters(snapshot, row, member)
-    around = DisruptionBudget(request.provider).around_addition(rest, steps)
+    remaining = _remaining_voters(snapshot, row, member)
+    around = DisruptionBudget(request.provider).around_addition(remaining, steps)
     with_budget = (*around, compare_step(joined=True))
     consequences = (
         _replacement_sentence(snapshot, row, member),
