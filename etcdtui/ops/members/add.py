@@ -34,7 +34,7 @@ def plan_add_member(request: Request) -> Plan:
     if not members_steps.can_grow(request.provider):
         raise UsageError(
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
-            "start an etcd yourself, and give its peer URL: --peer-urls",
+            "start etcd manually and pass its peer URL with --peer-urls",
         )
     new_node, budget = _new_node(request), DisruptionBudget(request.provider)
     joins = members_steps.join_steps(
@@ -64,8 +64,8 @@ def _new_node(request: Request) -> NewNode:
     provider = request.provider
     if not isinstance(provider, HasAvailableNodes):
         raise UsageError(
-            f"{sanitize(provider.name)}: nodes and members get their names automatically",
-            "leave out --node and --name, or start an etcd yourself and give its --peer-urls",
+            f"{sanitize(provider.name)}: nodes and members are named automatically",
+            "leave out --node and --name, or start etcd manually and pass its --peer-urls",
         )
     if name:
         _check_name(request.snapshot, name)
@@ -106,12 +106,12 @@ def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
     _check_name(snapshot, name)
     flags = joining_flags(snapshot.members, name, urls)
     instructions = (
-        f"then start an etcd there with: {flags}",
+        f"then start etcd on the new host with: {flags}",
         "its data directory must be empty; once it is in sync, promote it"
         if learner
         else "its data directory must be empty",
-        "once it is a healthy member, have it name only itself in --initial-cluster: "
-        "should its data be lost, it then ends instead of voting without what it had acknowledged",
+        "once it is a healthy member, list only this member in its --initial-cluster: "
+        "if it loses its data, it then exits instead of voting without the entries it had acknowledged",
     )
     return make_plan(
         request,
@@ -216,7 +216,7 @@ def plan_promote(request: Request) -> Plan:
     row, member = members_steps.member_row(request.row, "promoting")
     name = sanitize(row.name)
     if not member.is_learner:
-        raise AlreadyDone(f"{name} is a voter already")
+        raise AlreadyDone(f"{name} is already a voter")
     ref = members_steps.member_ref(row, member)
     wait, promote = members_steps.promote_steps(name, ref)
     steps = (
@@ -229,7 +229,7 @@ def plan_promote(request: Request) -> Plan:
     consequences = (
         members_steps.size_sentence(voters),
         f"{name} will vote and serve linearizable reads and writes",
-        "to make it a learner again, it must be removed and added",
+        "to make it a learner again, it must be removed and added again",
     )
     return make_plan(request, PROMOTE.id, f"promote {name}", steps, consequences, (row,))
 

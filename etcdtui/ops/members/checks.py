@@ -86,7 +86,7 @@ def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if not prediction.refused:
         return Answer(True, f"etcd will {args['change']} {called(args, snapshot)}")
     if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, snapshot)):
-        return Answer(True, f"{prediction.explanation}: the plan waits for that")
+        return Answer(True, f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
     return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
 
@@ -173,7 +173,7 @@ def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if now.voters <= 1 or row is None or not row.is_voter:
         return Answer(True, f"quorum does not depend on it: {now.sentence()}")
     after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(snapshot, row), now.known)
-    text = f"if its peers cannot reach {sanitize(row.name)} there: {after.sentence()}"
+    text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
     return Answer(after.has_quorum, text, True)
 
 
@@ -289,7 +289,7 @@ def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     member, row, problem = _find_member(args, snapshot)
     name = called(args, snapshot)
     if problem or member is None or row is None:
-        return problem or CheckResult(False, f"{name} is not there yet")
+        return problem or CheckResult(False, f"{name} has not joined yet")
     if member.is_learner:
         return CheckResult(False, f"{name} is still a learner")
     return check_voter(snapshot, row, name, {*args["apart"], member.id}, args["hold"])

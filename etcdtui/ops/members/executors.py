@@ -62,16 +62,16 @@ def _add(args: Args, context: Context) -> str:
     snapshot = _stable_snapshot(change, context)
     before = {member.id for member in snapshot.members}
     if args.get("member") is not None and args["member"] not in before:
-        raise Refused(f"{called(args, snapshot)} has been removed since it was added", "make a new plan")
+        raise Refused(f"{called(args, snapshot)} has been removed since it was added", "create a new plan")
     if (existing := find(args, snapshot.members)) is not None and (
         args.get("member") or not existing.started
     ):
         report_member(args["peer_urls"], existing.id)
-        return f"{sanitize(existing.label)} is a member already"
+        return f"{sanitize(existing.label)} is already a member"
     row = snapshot.row_of_node(args["node"]) if args["node"] else None
     if row is not None and row.member is not None:
         text = f"another console has added {sanitize(args['node'])} as member {row.member.hex_id}"
-        raise Refused(text, "make a new plan")
+        raise Refused(text, "create a new plan")
 
     def added(shot: ClusterSnapshot) -> Member | None:
         member = find(args, shot.members)
@@ -103,7 +103,7 @@ def _promote(args: Args, context: Context) -> str:
     if member is None:
         raise Refused(f"{name} is not a member", "add it again")
     if not member.is_learner:
-        return f"{name} is a voter already"
+        return f"{name} is already a voter"
 
     def promoted(shot: ClusterSnapshot) -> bool:
         current = find(args, shot.members)
@@ -155,7 +155,7 @@ def _update(args: Args, context: Context) -> str:
 
     name, urls = sanitize(snapshot.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
     if updated(snapshot):
-        return f"{name} has {urls} already"
+        return f"{name} already has {urls}"
     _send(
         context,
         _request_target(snapshot),
@@ -221,7 +221,7 @@ def _send(
                 retryable = any(text in error.details for text in retry_on)
                 if not retryable or time.monotonic() >= deadline:
                     raise
-                report_progress(f"etcd refuses it for the moment: {error.message}")
+                report_progress(f"etcd refused the change, retrying: {error.message}")
             time.sleep(RETRY_INTERVAL)
             before_retry()
     except (DeadlineExceeded, Unreachable, Refused) as error:
@@ -261,7 +261,7 @@ def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Contex
     deadline = time.monotonic() + CALL_TIMEOUT
     while not moved(now := context.fresh(FRESH)):
         if time.monotonic() >= deadline:
-            raise lost or Refused(f"{sanitize(snapshot.label(member))} still leads", "try again")
+            raise lost or Refused(f"{sanitize(snapshot.label(member))} is still the leader", "try again")
         time.sleep(PAUSE)
     return sanitize(now.label(now.leader_id))
 
@@ -275,7 +275,7 @@ def _confirm(args: Args, context: Context) -> str:
     while True:
         answered, listing = _who_lists(args, context)
         if answered and not listing:
-            return f"all {answered} members that answer" if answered > 1 else "the one member that answers"
+            return f"all {answered} responding members" if answered > 1 else "the only responding member"
         if time.monotonic() >= deadline:
             reason = f"{', '.join(listing)} still lists the member" if listing else "no member confirms it"
             raise Refused(f"the removal was sent, but {reason}", "check the cluster again")

@@ -21,11 +21,11 @@ def plan_update_peer_urls(request: Request) -> Plan:
     urls = members_steps.split_urls(str(request.options.get("peer_urls") or ""), "--peer-urls")
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
-        raise AlreadyDone(f"{name} has {', '.join(urls)} already")
+        raise AlreadyDone(f"{name} already has {', '.join(urls)}")
     versions = filter(None, versions_of(request.snapshot).values())
     if member.is_learner and (version := promotes_by_update(versions)):
         raise GuardRefused(
-            f"{name} is a learner, and etcd {version} would make it a voter at once, running or not",
+            f"{name} is a learner, and etcd {version} would immediately make it a voter, even if it is down",
             "promote it first, or remove it and add it again with the new URLs",
         )
     update = _update(row, member, urls, _update(row, member, list(member.peer_urls), None))
@@ -62,9 +62,9 @@ def _update(row: EndpointRow, member: Member, urls: list[str], undo: Step | None
 def _consequences(row: EndpointRow, urls: list[str]) -> tuple[str, ...]:
     name = sanitize(row.name)
     consequences = [
-        f"{name} must already listen there (--listen-peer-urls). If not, its peers lose it as soon as "
-        "their current connections break, although it looks healthy right after the change",
-        "the flags of the node are not changed: adjust --initial-advertise-peer-urls too, which is used when "
+        f"{name} must already listen on these URLs (--listen-peer-urls). If not, it is cut off when "
+        "its current peer connections close, although it looks healthy right after the change",
+        "the node's flags are not changed: update --initial-advertise-peer-urls too, which is used when "
         "it joins a cluster again",
     ]
     if row.node is not None and not set(urls) & set(row.node.peer_urls):
@@ -85,7 +85,7 @@ UPDATE_PEER_URLS = Action(
             name="peer_urls",
             label="Peer URLs",
             kind=Kind.TEXT,
-            help="such as http://10.0.0.4:2380; several are separated by commas",
+            help="comma-separated, for example http://10.0.0.4:2380",
             required=True,
             default=lambda request: (
                 ",".join(request.row.member.peer_urls) if request.row and request.row.member else None

@@ -71,14 +71,14 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
     members_steps.known_members(request.snapshot)
     name = sanitize(node.name)
     if not members_steps.can_grow(request.provider):
-        raise UsageError(f"{name}: no member of this cluster runs there, so there is none to remove")
+        raise UsageError(f"{name}: no member of this cluster runs there, so nothing can be removed")
     ref = {"member": row.member_id, "peer_urls": list(node.peer_urls), "node": node.name}
     return make_plan(
         request,
         REMOVE_MEMBER.id,
         f"decommission {name}",
         (members_steps.decommission_step(request.provider, node.name, ref),),
-        (f"no member of this cluster runs on {name}: the membership stays as it is",),
+        (f"no member of this cluster runs on {name}: the membership does not change",),
         (),
     )
 
@@ -97,7 +97,7 @@ def _removal_sentences(
         )
     consequences.append("the node can rejoin only as a new member with an empty data directory")
     if row.node is None:
-        consequences.append("its node is not managed by this profile: stop its etcd yourself")
+        consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
     elif members_steps.can_grow(provider):
@@ -127,7 +127,9 @@ def plan_replace_member(request: Request) -> Plan:
     node = row.node
     # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
     if is_healthy(snapshot, row) and not (node is not None and nodes.kept_data(provider, row, node)):
-        raise GuardRefused(f"{name} is healthy and need not be replaced", "stop it first if you must")
+        raise GuardRefused(
+            f"{name} is healthy and does not need to be replaced", "to replace it anyway, stop it first"
+        )
     if node is None or not node.client_urls:
         raise UsageError(
             f"{name}: its node is not managed by this profile", "remove it, and add another member"
@@ -167,7 +169,9 @@ def plan_replace_member(request: Request) -> Plan:
 
 def _replacement_sentence(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> str:
     remaining = plural(_remaining_voters(snapshot, row, member), "voter")
-    return f"{sanitize(row.name)} is removed first: quorum is that of {remaining} while the new member catches up"
+    return (
+        f"{sanitize(row.name)} is removed first: the cluster has {remaining} until the new member catches up"
+    )
 
 
 def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:

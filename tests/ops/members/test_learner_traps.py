@@ -32,7 +32,9 @@ def test_later_releases_take_learners() -> None:
 
 @pytest.mark.parametrize("version", ["3.4.45", "3.5.30", "3.6.11"])
 def test_a_learner_keeps_its_peer_urls_where_etcd_would_make_it_a_voter(version: str) -> None:
-    with pytest.raises(GuardRefused, match=r"would make it a voter .* remove it and add it again"):
+    with pytest.raises(
+        GuardRefused, match=r"would immediately make it a voter, .* remove it and add it again"
+    ):
         make("update-peer-urls", world(3, version=version, learner=4), "n4", peer_urls="http://h:2380")
     assert make("update-peer-urls", world(3, version=version), "n3", peer_urls="http://h:2380").steps
 

@@ -133,7 +133,7 @@ def test_a_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
     ):
         with pytest.raises(UsageError, match=re.escape(text)):
             add(Request(world(3), Hosts(), None, given))
-    with pytest.raises(UsageError, match="nodes and members get their names automatically"):
+    with pytest.raises(UsageError, match="nodes and members are named automatically"):
         make("add-member", world(3), node="n51")
 
 
@@ -229,7 +229,7 @@ def test_what_only_waiting_mends_is_waited_for() -> None:
     plan = make("add-member", young)
     verdicts = review(plan, young)
     assert all(v.ok for v in verdicts)
-    assert any("3.0 s are missing: the plan waits for that" in v.reason for v in verdicts)
+    assert any("3.0 s are missing: the plan will wait" in v.reason for v in verdicts)
     check = plan.steps[0].verify
     assert check is not None
     assert (run_check(check, young).done, run_check(check, young).lost) == (False, False)
@@ -273,7 +273,7 @@ def test_the_flags_of_a_member_that_somebody_else_starts() -> None:
     provider = cast(Provider, Bare())
     plan = make("add-member", world(3), provider=provider, peer_urls="http://h9:2380")
     assert verbs(plan) == ["wait", "member.add"]
-    assert "start an etcd there with: --name n4 --initial-advertise-peer-urls http://h9:2380" in said(plan)
+    assert "etcd on the new host with: --name n4 --initial-advertise-peer-urls http://h9:2380" in said(plan)
 
 
 def test_a_learner_is_in_sync_close_to_the_leader_and_lost_when_its_node_ends() -> None:
@@ -300,7 +300,7 @@ def test_promoting_needs_a_learner_that_answers() -> None:
     down = World(seats, "3.5.1", 1).snapshot()
     refused = [v.reason for v in review(make("promote", down, "n9"), down) if not v.ok]
     assert any("can only promote a learner member which is in sync with leader" in r for r in refused)
-    with pytest.raises(UsageError, match="n2 is a voter already"):
+    with pytest.raises(UsageError, match="n2 is already a voter"):
         make("promote", world(3), "n2")
 
 
@@ -365,7 +365,7 @@ def test_a_failed_member_is_removed_before_another_joins_in_its_place() -> None:
     assert plan.steps[4].args["peer_urls"] == ["http://10.0.0.3:2380"]
     # The others name it the leader until they have another: there is nobody to ask to hand over.
     assert verbs(make("replace-member", world(3, 3, leader=3), "n3")) == verbs(plan)
-    with pytest.raises(GuardRefused, match="n2 is healthy and need not be replaced"):
+    with pytest.raises(GuardRefused, match="n2 is healthy and does not need to be replaced"):
         make("replace-member", world(3, 3), "n2")
 
 
@@ -423,13 +423,15 @@ def test_peer_urls_are_changed_and_can_be_changed_back() -> None:
     assert update.undo.args == {"member": 2, "peer_urls": ["http://10.0.0.2:2380"]}
     assert "peer URLs in the configuration of n2: http://10.0.0.2:2380" in said(plan)
     refused = [v.reason for v in review(plan, world(3, 3)) if not v.ok]
-    assert refused == ["if its peers cannot reach n2 there: 1 of 3 voters healthy, quorum 2: quorum lost"]
+    assert refused == [
+        "if its peers cannot reach n2 at these URLs: 1 of 3 voters healthy, quorum 2: quorum lost"
+    ]
     taken = make("update-peer-urls", world(3), "n2", peer_urls="http://10.0.0.3:2380")
     refused = [v.reason for v in review(taken, world(3)) if not v.ok]
     assert refused == [
         'etcd says "etcdserver: Peer URLs already exists": member n3 has that peer URL (use another peer URL)'
     ]
-    with pytest.raises(UsageError, match=r"n2 has http://10\.0\.0\.2:2380 already"):
+    with pytest.raises(UsageError, match=r"n2 already has http://10\.0\.0\.2:2380"):
         make("update-peer-urls", world(3), "n2", peer_urls="http://10.0.0.2:2380/")
 
 

@@ -225,9 +225,9 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "it was added and removed since": (
         "member.add", new(3, 9), lambda c: None, [], Refused("n3 has been removed since it was added"), 0,
     ),
-    "it was added already": ("member.add", new(3, 3), lambda c: None, [], "n3 is a member already", 0),
+    "it was added already": ("member.add", new(3, 3), lambda c: None, [], "n3 is already a member", 0),
     "it was added and has not started": (
-        "member.add", new(3), lambda c: setattr(c.seat(3), "started", False), [], "3 is a member already", 0,
+        "member.add", new(3), lambda c: setattr(c.seat(3), "started", False), [], "3 is already a member", 0,
     ),
     "another one is there": (
         "member.add", new(3), lambda c: None, [], Refused("another console has added n3 as member 3"), 0,
@@ -235,7 +235,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "it is gone before it may vote": (
         "member.promote", new(51), lambda c: None, [], Refused("n51 is not a member"), 0,
     ),
-    "it votes already": ("member.promote", new(3, 3), lambda c: None, [], "n3 is a voter already", 0),
+    "it votes already": ("member.promote", new(3, 3), lambda c: None, [], "n3 is already a voter", 0),
     "its peer URL is changed": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]}, lambda c: None,
         ["n1: n3 is at http://b"], "n3 has the peer URLs http://b", 0,
@@ -249,7 +249,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         [], OutcomeUnknown("no answer in 8 s"), 0,
     ),
     "it has that peer URL": (
-        "member.update", {"member": 3, "peer_urls": [peer(3)]}, lambda c: None, [], "n3 has http", 0,
+        "member.update", {"member": 3, "peer_urls": [peer(3)]}, lambda c: None, [], "n3 already has http", 0,
     ),
     "a node has no member": (
         "node.prepare", {"node": "n51", "peer_url": peer(51), "client_url": client(51)}, lambda c: None,
@@ -260,18 +260,18 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         [], Refused("no leader: the membership cannot change"), 0,
     ),
     "all confirm that it is gone": (
-        "member.remove", new(3, 3), lambda c: None, REMOVE[:1], "all 2 members that answer", 0,
+        "member.remove", new(3, 3), lambda c: None, REMOVE[:1], "all 2 responding members", 0,
     ),
     "one confirms it": (
         "member.remove", new(3, 3), lambda c: c.on("member.remove done", lambda: silent(c, 2)),
-        REMOVE[:1], "the one member that answers", 0,
+        REMOVE[:1], "the only responding member", 0,
     ),
     "nobody can lead instead": (
         "member.remove", new(1, 1), lambda c: silent(c, 2, 3), [], Refused("n1 is the leader"), 0,
     ),
     "the leader goes on to lead": (
         "member.remove", new(1, 1), lambda c: changing(c, "fresh", lambda c: setattr(c.world, "leader", 1)),
-        ["n1: move leadership to n2"], Refused("n1 still leads"), 8,
+        ["n1: move leadership to n2"], Refused("n1 is still the leader"), 8,
     ),
     "it cannot be reached to hand over": (
         "member.remove", new(1, 1), lambda c: c.fail("move_leader", LOST), [],
