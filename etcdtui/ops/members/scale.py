@@ -1,7 +1,7 @@
-"""Scale a cluster to a number of voters.
+"""Scale a cluster to a given number of voters.
 
-The nodes of a StatefulSet are numbered, and only the last one can be removed (``_by_ordinal``). Elsewhere any
-node can be.
+StatefulSet pods are numbered and only the last one can be removed; see the ``*_by_ordinal`` functions. With
+other providers, any node can be removed.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 
 def _counted(snapshot: ClusterSnapshot, steps: Iterable[Step]) -> tuple[Step, ...]:
-    """Return the steps with a guard before each change: the cluster must have as many voters as planned."""
+    """Add a guard to each membership change that checks that the voter count still matches the plan."""
     voters, votes = len(snapshot.voters), {row.member_id for row in snapshot.voters}
     out = []
     for step in steps:
@@ -43,7 +43,7 @@ def _counted(snapshot: ClusterSnapshot, steps: Iterable[Step]) -> tuple[Step, ..
 
 
 def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> Plan:
-    """Plan to add or remove the last nodes, and to remove members without a node."""
+    """Plan to add or remove the nodes with the highest ordinals, and to remove members that have no node."""
     order = provider.removal_order()
     without_node = [row for row in request.snapshot.rows if row.member is not None and row.node is None]
     elsewhere = [row for row in without_node if is_healthy(request.snapshot, row)]
@@ -63,7 +63,7 @@ def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> 
 
 
 def _adjust_budget(request: Request, wanted: int) -> Plan:
-    """Plan only to adjust the PodDisruptionBudget: no node is added or removed."""
+    """Plan a change of the PodDisruptionBudget only, without adding or removing nodes."""
     steps = tuple(DisruptionBudget(request.provider).sized_for(wanted))
     if not steps:
         raise AlreadyDone(f"{sanitize(request.snapshot.name)} has {plural(wanted, 'node')} already")
@@ -148,17 +148,19 @@ def _shrink_by_ordinal(
 
 
 def _unhealthy_ids(snapshot: ClusterSnapshot, among: set[int]) -> list[int]:
-    """Return which of these members are not healthy, by ID."""
+    """Return the IDs in `among` that belong to unhealthy members."""
     rows = (row for row in snapshot.rows if row.member is not None and row.member.id in among)
     return sorted(row.member_id or 0 for row in rows if not is_healthy(snapshot, row))
 
 
 MOST = 9
-"""More voters make writes slower and hardly tolerate more failures; etcd recommends at most seven."""
+"""Upper limit for scaling. More voters slow down writes for little gain in fault tolerance; etcd recommends
+at most seven.
+"""
 
 
 def plan_scale(request: Request) -> Plan:
-    """Plan to add or remove voters one at a time, each once the cluster is healthy."""
+    """Plan to add or remove voters one at a time, waiting for a healthy cluster before each change."""
     snapshot = request.snapshot
     members_steps.known_members(snapshot)
     if isinstance(request.provider, Orchestrated):
@@ -236,14 +238,14 @@ def _shrink(request: Request, wanted: int, count: int) -> Plan:
 
 
 def _require_healthy(snapshot: ClusterSnapshot, exclude: set[int]) -> None:
-    """Check that all members but these are healthy. Raises GuardRefused."""
+    """Raise GuardRefused if any member outside `exclude` is unhealthy."""
     if unhealthy := unhealthy_members(snapshot, exclude):
         text = f"not all members are healthy: {', '.join(unhealthy)}"
         raise GuardRefused(text, "start, replace or remove them first")
 
 
 def _reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
-    """Return why this member is selected for removal."""
+    """Return the member's name with the reason why it was selected for removal."""
     if not is_healthy(snapshot, row):
         return f"{row.name} ({row.state})"
     return f"{row.name} ({'leads' if row.member_id == snapshot.leader_id else 'newest'})"

@@ -1,9 +1,10 @@
-"""Pods whose scripts add and remove their own members; the PodDisruptionBudget while scaling.
+"""Scaling of pods whose scripts add and remove their own members, and of the PodDisruptionBudget.
 
-A drain counts available pods, whether they vote or not. While a cluster goes from n voters to n + 1, or
-back, there may be one more pod than voters: then quorum(n) + 1 pods must stay available. That is set before
-the pod is added, or before its member is removed, so that a drain never breaks the quorum. Meanwhile it may
-take one pod less than usual. Afterwards, the quorum of the new size must stay available.
+A node drain counts available pods, whether or not they vote. While a cluster changes between n and n + 1
+voters, there may be one more pod than voters, so quorum(n) + 1 pods must stay available. The budget is raised
+to that value before the pod is added or its member is removed, so a drain cannot break the quorum. During
+that time a drain may evict one pod fewer than usual. Afterwards the budget is set to the quorum of the new
+size.
 """
 
 from __future__ import annotations
@@ -34,18 +35,20 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
 JOIN_TIMEOUT = 300.0
-"""Seconds until a new pod must have joined: its script may fail and be restarted a few times."""
+"""Timeout in seconds for a new pod to join. Its script may fail and restart a few times."""
 REGISTRATION_TIMEOUT = 60.0
-"""Seconds until a new pod must exist, in whatever state."""
+"""Timeout in seconds for a new pod to exist, in any state."""
 LEAVE_TIMEOUT = 300.0
-"""Seconds until a pod must be gone: its script may use all of its grace period, and a busy kubelet more."""
+"""Timeout in seconds for a pod to terminate. Its script may use the whole grace period, and a busy kubelet
+adds more delay.
+"""
 
 
 # -- steps ---------------------------------------------------------------------------------
 
 
 def discard_step(provider: Orchestrated, node: Node) -> Step:
-    """Return the step that deletes the data of a node which an earlier step of the same plan removes."""
+    """Return the step that deletes a node's data after an earlier step of the plan has removed the node."""
     return Step(
         verb="node.discard",
         args={"node": node.name},
@@ -76,7 +79,8 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
                 "node-run-state", {"node": new_node.name, "states": ["running", "starting", "failed"]}
             ),
             verify_timeout=REGISTRATION_TIMEOUT,
-            # Undoing runs in reverse: the node is removed first, as its script would add the member again.
+            # Undo runs in reverse order, so the node is removed before the member. Otherwise the pod's script
+            # would add the member again.
             undo=unadd_step([new_node.peer_url], new_node.name),
         ),
         replace(
@@ -94,12 +98,12 @@ def removal_steps(
     size: int,
     exclude: Sequence[int],
 ) -> list[Step]:
-    """Return the steps that move the leadership, remove a node, and remove its member if it remains.
+    """Return the steps that transfer leadership, remove a node, and remove its member if still listed.
 
     Args:
-        row: of its member, if it has one.
+        row: the row of the node's member, if it has one.
         size: number of nodes afterwards.
-        exclude: IDs of members that need not be healthy.
+        exclude: IDs of members that do not have to be healthy.
     """
     member = row.member if row is not None else None
     urls = list(member.peer_urls if member is not None else node.peer_urls)
@@ -147,7 +151,7 @@ def _size_step(provider: Provider, size: int, node: str, guards: tuple[Check, ..
 
 @executor("nodes.size")
 def _set_size(args: Args, context: Context) -> str:
-    """Set the number of nodes. Args: ``size``; ``node``, the one added or removed."""
+    """Set the number of nodes. Args: ``size``, ``node`` (the node that is added or removed)."""
     return orchestrated(context.provider).set_size(args["size"])
 
 
@@ -159,10 +163,10 @@ def _discard(args: Args, context: Context) -> str:
 
 @executor("node.empty")
 def _empty(args: Args, context: Context) -> str:
-    """Replace the volumes of a node. Args: ``node``, ``marks`` (their UIDs), ``peer_urls``.
+    """Replace the volumes of a node. Args: ``node``, ``marks`` (the volume UIDs), ``peer_urls``.
 
-    If its pod keeps restarting, it may have joined as the new member already. Then the volumes hold the data
-    of that member, which must not be deleted.
+    A pod that keeps restarting may already have joined as the new member. Its volumes then hold that member's
+    data and must not be deleted.
     """
     provider = orchestrated(context.provider)
     member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH).members)
@@ -205,11 +209,11 @@ def _is_steady(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification("joined-by-itself")
 def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that a node has added its member, which is a healthy voter like all others for some seconds.
+    """Check that a node has added its own member and that all voters stay healthy for ``hold`` seconds.
 
-    The script may fail and be restarted; waiting is only hopeless after several restarts.
+    The pod's script may fail and restart, so the check gives up only after several restarts.
 
-    Args: the member, ``node``, ``hold``.
+    Args: the member reference, ``node``, ``hold``.
     """
     node = snapshot.node(args["node"])
     member, name = find(args, snapshot.members), called(args, snapshot)
@@ -227,32 +231,35 @@ KEEP = "nodes.keep"
 
 @dataclass
 class DisruptionBudget:
-    """Makes the steps that keep the PodDisruptionBudget right; none where etcdtui does not manage it."""
+    """Builds the steps that update the PodDisruptionBudget, if etcdtui manages it."""
 
     provider: Provider
     now: int | None = field(init=False)
-    """How many pods must stay available after the steps so far; None where etcdtui does not manage it."""
+    """``minAvailable`` after the steps planned so far. None if etcdtui does not manage the budget."""
 
     def __post_init__(self) -> None:
         self.now = self.provider.min_available() if isinstance(self.provider, Orchestrated) else None
 
     def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
-        """Return the steps that add a voter to that many, with those that set the budget before and after."""
+        """Wrap the steps that add one voter with budget updates. `voters` is the count before the change."""
         before = self._to(quorum_of(voters) + 1)
         return [*before, *steps, *self._to(quorum_of(voters + 1))]
 
     def around_removal(self, voters: int, steps: Sequence[Step]) -> list[Step]:
-        """Return the steps that remove one of that many voters, with those that set the budget."""
+        """Wrap the steps that remove one voter with budget updates.
+
+        `voters` is the count before the change.
+        """
         before = self._to(quorum_of(voters - 1) + 1)
-        # Undoing does not bring the member back, so that the old budget would be wrong.
+        # The last step has no undo. Undo cannot bring the member back, so the old budget would be wrong.
         return [*before, *steps, *self._to(quorum_of(voters - 1), back=False)]
 
     def sized_for(self, voters: int) -> list[Step]:
-        """Return the step that sets the budget for that many voters; none if it is right already."""
+        """Return the step that sets the budget for this voter count, or no step if it is already correct."""
         return self._to(quorum_of(voters))
 
     def remarks(self, voters: int) -> tuple[str, ...]:
-        """Return what is wrong, for that many voters, with a budget that etcdtui does not manage."""
+        """Return warnings about budgets that etcdtui does not manage and that do not fit this voter count."""
         return self.provider.budget_remarks(voters) if isinstance(self.provider, Orchestrated) else ()
 
     def _to(self, nodes: int, *, back: bool = True) -> list[Step]:
@@ -270,5 +277,5 @@ def _budget_step(provider: Orchestrated, nodes: int, undo: Step | None = None) -
 
 @executor(KEEP)
 def _set_min_available(args: Args, context: Context) -> str:
-    """Set the disruption budget. Args: ``keep``."""
+    """Set ``minAvailable`` of the PodDisruptionBudget. Args: ``keep``."""
     return orchestrated(context.provider).set_min_available(args["keep"])

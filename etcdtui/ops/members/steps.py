@@ -26,12 +26,12 @@ from etcdtui.providers.capabilities import DataRequiring, Growable, NewNode, Upg
 from etcdtui.providers.orchestrated import Orchestrated
 
 STABLE_FOR = 6.0
-"""Seconds a new member must be healthy without a break: etcd counts it as connected after 5."""
+"""Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""
 WAIT_TIMEOUT = 30.0
 CHANGE_TIMEOUT = 15.0
 START_TIMEOUT = 30.0
 SYNC_TIMEOUT = 900.0
-"""Seconds a learner may take to catch up: a database of several GB over a slow line."""
+"""Timeout in seconds for a learner to catch up. Allows for a database of several GB on a slow network."""
 JOIN_TIMEOUT = 120.0
 
 
@@ -55,7 +55,7 @@ def known_members(snapshot: ClusterSnapshot) -> None:
 
 
 def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member]:
-    """Return the row and member that an action applies to. Raises UsageError when there is none."""
+    """Return the row and member that an action targets. Raises UsageError if no member is selected."""
     if row is None:
         raise UsageError(f"{doing} needs a member", "select or name one")
     if row.member is None:
@@ -64,7 +64,7 @@ def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member
 
 
 def no_learners(snapshot: ClusterSnapshot) -> str:
-    """Return why new members join as voters at once; empty if they join as learners."""
+    """Return the reason why new members must join directly as voters, or "" if they can join as learners."""
     return learner_fault(found for s in snapshot.answers if (found := parse_version(s.version)))
 
 
@@ -74,7 +74,7 @@ def learners(snapshot: ClusterSnapshot) -> bool:
 
 
 def max_learners(request: Request) -> int | None:
-    """Return how many learners etcd allows at a time; None if the settings of its nodes are not known."""
+    """Return the maximum number of learners that etcd allows, or None if the node settings are unknown."""
     provider, snapshot = request.provider, request.snapshot
     if not any(member.is_learner for member in snapshot.members):
         return 1
@@ -97,13 +97,13 @@ def split_urls(text: str, flag: str) -> list[str]:
 
 
 def member_ref(row: EndpointRow, member: Member) -> dict[str, Any]:
-    """Return the arguments by which checks and executors find an existing member."""
+    """Return the step arguments that identify an existing member."""
     node = row.node.name if row.node is not None else None
     return {"member": member.id, "peer_urls": list(member.peer_urls), "node": node}
 
 
 def size_sentence(voters: int) -> str:
-    """Return quorum and failure tolerance of that many voters, with a warning for an even number."""
+    """Describe the quorum and failure tolerance for a voter count, with a warning if it is even."""
     quorum = quorum_of(voters)
     text = f"{plural(voters, 'voter')}: quorum {quorum}, failure tolerance {voters - quorum}"
     if voters % 2 == 0:
@@ -115,7 +115,7 @@ def size_sentence(voters: int) -> str:
 
 
 def unadd_step(peer_urls: Sequence[str], name: str) -> Step:
-    """Return the step that undoes an addition; it finds the member by its peer URLs until its ID is known."""
+    """Return the step that undoes a member add. It uses the peer URLs because the ID is not known yet."""
     args = {"member": None, "peer_urls": list(peer_urls), "node": name}
     change = {**args, "change": "remove"}
     return Step(
@@ -138,13 +138,13 @@ def add_steps(
     by_hand: bool = False,
     most: int | None = 1,
 ) -> list[Step]:
-    """Return the steps that wait until etcd allows another member, and add it, without its node.
+    """Return the steps that wait until etcd accepts another member and then add it. No node is started.
 
     Args:
-        name: of its node, or else its own.
-        exclude: IDs of members that need not be healthy.
-        by_hand: whether the operator starts its etcd, so that the plan has no node for it.
-        most: learners that etcd allows at a time, see `max_learners`.
+        name: the node name, or the member name if there is no node.
+        exclude: IDs of members that do not have to be healthy.
+        by_hand: True if the operator starts etcd manually, so the plan has no node for the member.
+        most: maximum number of learners that etcd allows; see `max_learners`.
     """
     args = {"member": None, "peer_urls": list(peer_urls), "learner": learner, "node": name}
     change = {**args, "change": "add", "max_learners": most}
@@ -171,7 +171,7 @@ def add_steps(
 
 
 def discard_steps(provider: Provider, node: str, peer_urls: Sequence[str]) -> list[Step]:
-    """Return the step that deletes the data of an earlier node with that name; none if it has left none."""
+    """Return the step that deletes data left by a previous node of the same name, if there is any."""
     call = provider.describe_discard(node) if isinstance(provider, Orchestrated) else ""
     if not call:
         return []
@@ -191,8 +191,8 @@ def join_steps(
 ) -> list[Step]:
     """Return the steps that add a member, prepare and start its node, and wait until it is a healthy voter.
 
-    From then on the node starts only with its data. Data of an earlier node with that name is deleted first.
-    Undoing removes the member, then decommissions its node.
+    Data left by a previous node of the same name is deleted first. After joining, the node is configured not
+    to start with an empty data directory. Undo removes the member, then decommissions its node.
     """
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
     out = unadd_step([new_node.peer_url], new_node.name)
@@ -217,7 +217,7 @@ def join_steps(
 
 
 def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> list[Step]:
-    """Return the step after which a member that has joined does not start without its data."""
+    """Return the step that prevents a joined member from starting with an empty data directory."""
     if not isinstance(provider, DataRequiring):
         return []
     call = _exact(lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone")
@@ -228,7 +228,7 @@ def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> li
 
 
 def prepare_step(provider: Provider, new_node: NewNode, undo: Step | None) -> Step:
-    """Return the step that writes the settings with which a node joins."""
+    """Return the step that writes the settings a node needs to join the cluster."""
     return Step(
         verb="node.prepare",
         args={
@@ -271,7 +271,7 @@ def joined_step(name: str, ref: dict[str, Any], exclude: Sequence[int] = ()) -> 
 
 
 def decommission_step(provider: Provider, node: str, ref: dict[str, Any]) -> Step:
-    """Return the step that decommissions a node without a voter; its data is archived, or its volume kept."""
+    """Return the step that decommissions a node that is not a voter. Its data is archived or its PVC kept."""
     data = "keep" if isinstance(provider, Orchestrated) else "archive"
     return Step(
         verb=DECOMMISSION,
@@ -285,7 +285,7 @@ def decommission_step(provider: Provider, node: str, ref: dict[str, Any]) -> Ste
 
 
 def _exact(describe: Callable[[], str], otherwise: str) -> str:
-    """Return the exact command, or what it will do: it is unknown until the node has been prepared."""
+    """Return the exact command, or `otherwise` if the command is unknown until the node is prepared."""
     try:
         return describe()
     except ProviderError:
@@ -295,10 +295,10 @@ def _exact(describe: Callable[[], str], otherwise: str) -> str:
 def remove_steps(
     snapshot: ClusterSnapshot, row: EndpointRow, member: Member, exclude: Sequence[int] = ()
 ) -> list[Step]:
-    """Return the steps that move leadership away, wait until etcd allows it, and remove a member.
+    """Return the steps that transfer leadership, wait until etcd allows the removal, and remove a member.
 
     Args:
-        exclude: IDs of other members that need not be healthy, as they will be removed too.
+        exclude: IDs of other members that do not have to be healthy because they are also being removed.
     """
     ref, name = member_ref(row, member), sanitize(row.name)
     change = {**ref, "change": "remove"}
@@ -306,7 +306,7 @@ def remove_steps(
     guards += check_removal(snapshot, row)
     votes = not member.is_learner and is_healthy(snapshot, row)
     if votes:
-        # A member that does not vote can be removed even if others are unhealthy: that never costs quorum.
+        # Only needed for a healthy voter. Removing a learner or an unhealthy member cannot cost the quorum.
         guards += (Check("others-well", {"apart": sorted({*exclude, member.id})}),)
     remove = Step(
         verb="member.remove",
@@ -322,7 +322,7 @@ def remove_steps(
         wait = f"check that {name} can be removed"
         steps.insert(0, wait_step(wait, Check("etcd-allows", change), WAIT_TIMEOUT, guards))
     target = transferee(snapshot)
-    # If the leader has just failed, the others still report it, but it cannot transfer leadership any more.
+    # A leader that has just failed is still reported by the other members, but cannot transfer leadership.
     if member.id == snapshot.leader_id and row.reading.answered and target is not None:
         move = rolling_steps.move_step(row, target)
         steps.insert(0, replace(move, guards=(*guards, *move.guards)))
@@ -332,10 +332,10 @@ def remove_steps(
 def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
     """Return the step that stops the node of a removed member, which must not start again.
 
-    There is none if the state of the node is unknown.
+    Returns no step if the node's state is unknown.
     """
     if isinstance(provider, Orchestrated):
-        # Decommissioning a node stops it; stopping alone may be refused, as its data would be lost.
+        # Decommissioning also stops the node. A plain stop may be refused because it would lose data.
         return []
     if not isinstance(provider, StartStop) or row.node is None or row.node.run_state is RunState.UNKNOWN:
         return []
@@ -358,9 +358,10 @@ def removal_steps(
 
 
 def select_for_removal(snapshot: ClusterSnapshot, count: int) -> list[tuple[EndpointRow, Member]]:
-    """Select voters to remove: unhealthy ones first, then the newest, the leader last.
+    """Select the voters to remove: unhealthy members first, then the newest, and the leader last.
 
-    Providers list their nodes by age; the age of a member without a node is guessed from its name.
+    Providers list their nodes from oldest to newest. The age of a member without a node is guessed from its
+    name.
     """
     order = {node.name: number for number, node in enumerate(snapshot.nodes)}
 

@@ -1,1 +1,1 @@
-"""One StatefulSet that runs etcd."""
+"""Operations on a single StatefulSet that runs etcd."""

@@ -1,4 +1,4 @@
-"""PodDisruptionBudgets: which of them count for the pods, how many pods they keep, and changes to ours."""
+"""Evaluates the PodDisruptionBudgets that cover the etcd pods, and updates the one etcdtui manages."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ Json = Mapping[str, Any]
 
 
 class Budgets:
-    """Reads the PodDisruptionBudgets, and keeps etcdtui's own at the quorum."""
+    """Reads PodDisruptionBudgets and keeps ``minAvailable`` of etcdtui's own budget equal to the quorum."""
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
     def min_available(self) -> int | None:
-        """Return ``minAvailable`` of our PodDisruptionBudget; None without one, or without permission."""
+        """Return ``minAvailable`` of etcdtui's budget. None if there is none or patching it is forbidden."""
         self._client.refresh_all()
         budget = self._own_budget()
         if budget is None or not self._may_patch_budget():
@@ -32,15 +32,15 @@ class Budgets:
         return int(budget["spec"]["minAvailable"])
 
     def describe_min_available(self, nodes: int) -> str:
-        """Return the patch of the budget."""
+        """Describe the PATCH request that sets ``minAvailable``."""
         budget = self._own_budget()
         name = budget["metadata"]["name"] if budget is not None else self._client.state().etcd.name
         return short_call("PATCH", self._budget_path(name), json.dumps(_budget_patch(nodes)))
 
     def set_min_available(self, nodes: int) -> str:
-        """Set ``minAvailable`` of our PodDisruptionBudget, unless it has that value already.
+        """Set ``minAvailable`` of etcdtui's budget, unless it already has that value.
 
-        Raises ProviderError: PodDisruptionBudgets cannot be listed, or the API server refuses the change.
+        Raises ProviderError if PodDisruptionBudgets cannot be listed or the API server rejects the change.
         """
         if self._client.refresh_all().budgets is None:
             raise ProviderError(
@@ -61,7 +61,7 @@ class Budgets:
         return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
 
     def budget_remarks(self, nodes: int) -> tuple[str, ...]:
-        """Return warnings about budgets that do not fit so many nodes and that etcdtui cannot change."""
+        """Return warnings about budgets that do not fit this node count and that etcdtui cannot change."""
         state, quorum, remarks = self._client.state(), quorum_of(nodes), []
         for budget in state.budgets or ():
             ours, spec = is_ours(budget), budget.get("spec") or {}
@@ -90,7 +90,7 @@ class Budgets:
         return next((b for b in self._client.state().budgets or () if is_ours(b)), None)
 
     def _may_patch_budget(self) -> bool:
-        """Return whether we may change a budget; True if that cannot be checked."""
+        """Return whether the user may patch a budget. Returns True if the permission cannot be checked."""
         reader = self._client.reader()
         try:
             return permissions.is_granted(reader.api, permissions.PATCH_BUDGET, reader.namespace)
@@ -107,11 +107,11 @@ def others_in(budget: Json, replicas: int) -> int:
 
 
 def kept_by(budget: Json, size: int, replicas: int) -> int:
-    """Return how many pods of the StatefulSet a disruption budget keeps at least, whatever it evicts.
+    """Return the minimum number of StatefulSet pods that a disruption budget keeps available.
 
     Args:
-        size: the number of pods in question; Kubernetes rounds percentages up.
-        replicas: their present number.
+        size: the StatefulSet size to evaluate. Kubernetes rounds percentages up.
+        replicas: the current StatefulSet size.
     """
     spec, others = budget.get("spec") or {}, others_in(budget, replicas)
     total = size + others
@@ -123,12 +123,12 @@ def kept_by(budget: Json, size: int, replicas: int) -> int:
 
     if "maxUnavailable" in spec:
         return max(0, size - number(spec["maxUnavailable"]))
-    # Those that it evicts may all be pods of the StatefulSet.
+    # In the worst case, every evicted pod belongs to the StatefulSet.
     return max(0, number(spec.get("minAvailable", 1)) - others)
 
 
 def is_ours(budget: Json) -> bool:
-    """Return whether a budget is like those of `etcdtui render`: with our label, and a number of pods."""
+    """Return whether etcdtui manages a budget: it has our label and an integer ``minAvailable``."""
     labels, spec = budget["metadata"].get("labels") or {}, budget.get("spec") or {}
     return labels.get(MANAGED_BY) == MANAGER and isinstance(spec.get("minAvailable"), int)
 

@@ -22,9 +22,9 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 
 NOTE = "as-it-started"
-"""Name of a file in the archive: the pod's configuration file as it was; empty if pods have none."""
+"""File in the archive that holds a copy of the pod's configuration file. Empty if the pod has none."""
 OTHER, NOTHING = 21, 22
-"""Exit codes of the scripts: other data exists there; there is no data."""
+"""Exit codes of the scripts below: the target already holds other data; there is no data."""
 _STATE = "initial-cluster-state"
 _SYNC = """
 # Writes a move to the disk, if possible on this file system alone: others may have much to write, or hang.
@@ -66,10 +66,11 @@ synced "$archive"
 _DELETE_NOTE = f'rm -f -- "$1/{NOTE}"; rmdir -- "$1" 2>/dev/null || :'
 FILE = f"{SCRATCH}/snapshot.db"
 APPLIED = f"{SCRATCH}/applied"
-"""A copy of a member's data whose log is applied."""
+"""Scratch copy of a member's data directory, in which the WAL is replayed."""
 _COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"'
-TOKEN = "etcdtui-token"  # noqa: S105  # the name of a file
-"""Name of a file beside restored data: its cluster token proves that the restore was completed."""
+TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
+"""Marker file in a restored data directory. It holds the cluster token and proves that the restore finished.
+"""
 _BLOCK = 1 << 16
 _PROGRAMS = (
     "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
@@ -99,7 +100,7 @@ synced "$data"
 
 
 class DataDir:
-    """The data directories of stopped pods: archived, restored and read in a helper pod."""
+    """Archives, restores and reads the data directories of stopped pods through a helper pod."""
 
     def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle, scaling: Scaling) -> None:
         self._client = client
@@ -108,15 +109,15 @@ class DataDir:
         self._pods = HelperPods(client)
 
     def describe_archive(self, node: str, archive_id: str) -> str:
-        """Return the helper pod, and what is run in it."""
+        """Describe the helper pod and the command that archives the data."""
         place = self._pods.place(node)
         moved = f"mv {place.data_dir}/member {place.beside(f'shelf-{archive_id}')}/"
         return f"{self._pods.describe(node)}; {moved}"
 
     def archive(self, node: str, archive_id: str) -> str:
-        """Archive a stopped node's data on the same PVC, and return its path.
+        """Archive a stopped node's data on the same PVC and return a message with the archive path.
 
-        Raises NodeError: the node runs, or the archive holds other data.
+        Raises NodeError if the node is running or the archive already holds other data.
         """
         helper = self._pods.create(node)
         data, archive = helper.place.data_dir, helper.place.beside(f"shelf-{archive_id}")
@@ -128,21 +129,21 @@ class DataDir:
             note = (text or "").encode()
             self._pods.put(helper, [note] if note else [], len(note), f"{archive}/{NOTE}")
         if text is not None:
-            # Before the data is moved: an empty node must not bootstrap a cluster.
+            # Do this before moving the data, so that the empty node cannot bootstrap a new cluster.
             self.rewrite(node, text, {_STATE: "existing"})
         fence = "fence" if text is None else ""
         moved = self._pods.script(helper, _ARCHIVE, data, archive, fence, allow=(NOTHING,))
         return f"{node}: holds no data" if moved.code == NOTHING else f"{node}: data archived in {archive}"
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
-        """Return what is run in the pod."""
+        """Describe the command that moves the archived data back."""
         place, pod = self._pods.place(node), self._pods.describe(node)
         return f"in {pod}: mv {place.beside(f'shelf-{archive_id}')}/member {place.data_dir}/"
 
     def unarchive(self, node: str, archive_id: str) -> str:
-        """Move archived data and the node's file back, and return what was done.
+        """Move the archived data back, restore the node's configuration file, and return a result message.
 
-        Raises NodeError: the node runs, or holds other data.
+        Raises NodeError if the node is running or already holds other data.
         """
         helper = self._pods.create(node)
         data, archive = helper.place.data_dir, helper.place.beside(f"shelf-{archive_id}")
@@ -154,16 +155,19 @@ class DataDir:
             raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
         if note.out.strip():
             self._client.refresh_all()
-            # A node that had no data before must not bootstrap a cluster now either.
+            # A node that had no data to archive must still be prevented from bootstrapping a new cluster.
             lost = back.code == NOTHING
             self.write_file_of(node, changed_file(node, note.out, {_STATE: "existing"}) if lost else note.out)
         self._pods.script(helper, _DELETE_NOTE, archive)
         return f"{node}: held no data" if back.code == NOTHING else f"{node}: data restored to {data}"
 
-    # -- the pod's file -----------------------------------------------------------------
+    # -- the pod's configuration file ---------------------------------------------------
 
     def file_of(self, node: str) -> str | None:
-        """Return a pod's own file in the ConfigMap; None if pods have none. Raises ProviderError."""
+        """Return a pod's configuration file from the ConfigMap, or None if there are no per-pod files.
+
+        Raises ProviderError if the file cannot be read.
+        """
         state = self._client.refresh_all()
         etcd = state.etcd
         if not etcd.own_file:
@@ -174,12 +178,12 @@ class DataDir:
         return text
 
     def rewrite(self, node: str, text: str, changes: dict[str, str]) -> None:
-        """Change settings in a pod's file, unless it has them already. Raises ProviderError."""
+        """Change settings in a pod's configuration file, if they differ. Raises ProviderError on failure."""
         if (new := changed_file(node, text, changes)) != text:
             self.write_file_of(node, new)
 
     def write_file_of(self, node: str, text: str) -> None:
-        """Write a pod's file. Raises ProviderError."""
+        """Write a pod's configuration file to the ConfigMap. Raises ProviderError on failure."""
         state = self._client.state()
         key = state.etcd.config_file.format(pod=node)
         if state.config.get(key) != text:
@@ -203,7 +207,7 @@ class DataDir:
         return f"{call}, with empty directories; etcdutl version"
 
     def restore_findings(self) -> tuple[Finding, ...]:
-        """Return a finding that says whether snapshots can be restored, without trying."""
+        """Return a finding on whether snapshots can be restored. Does not start a helper pod."""
         try:
             self.describe_dry_run()
         except ProviderError as error:
@@ -211,9 +215,9 @@ class DataDir:
         return (Finding("restore", Severity.OK, "snapshots can probably be restored"),)
 
     def dry_run(self) -> str:
-        """Start a helper pod without a PVC, check that it has the needed programs, and delete it.
+        """Start a helper pod without a PVC, check that it has the required commands, and delete it.
 
-        Raises ProviderError: it cannot be created, does not start, or lacks a program; the message names it.
+        Raises ProviderError if the pod cannot be created, does not start, or lacks a command.
         """
         helper = self._pods.create_trial()
         try:
@@ -224,9 +228,9 @@ class DataDir:
         return f"a helper pod starts, with {tool[1]}"
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the free space of a running pod's volume; see `HasDisks`.
+        """Return the free space on a running pod's volume; see `HasDisks`.
 
-        The kubelet tells it, or else a shell in the pod; without permission or shell it is unknown.
+        Queries the kubelet first, then a shell in the pod. Returns no disks if neither is available.
         """
         data, pod = self._pods.place(node).data_dir, self._client.state().pods.get(node)
         if pod is None:
@@ -264,7 +268,7 @@ class DataDir:
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Return what is run in the pod."""
+        """Describe the upload and the restore command."""
         flags = [*restore_flags(node, initial_cluster, token), "--data-dir", self._pods.place(node).data_dir]
         command = f"etcdutl snapshot restore {FILE} {shlex.join(flags)}"
         return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}"
@@ -272,12 +276,12 @@ class DataDir:
     def restore_node(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> str:
-        """Upload a snapshot, restore it beside the data directory, move it in, and return what was done.
+        """Upload a snapshot, restore it next to the data directory, and move it into place.
 
-        If the pod has a file in the ConfigMap, the file gets the new token and members. A repeated call with
-        the same token leaves the data unchanged.
+        If the pod has a configuration file in the ConfigMap, its token and initial cluster are updated.
+        Repeating the call with the same token leaves the data unchanged. Returns a result message.
 
-        Raises NodeError: the node runs, holds the data of a member, or the restore fails.
+        Raises NodeError if the node is running or holds member data, or if the restore fails.
         """
         helper = self._pods.create(node, initial_cluster[node])
         data, part = helper.place.data_dir, helper.place.beside("etcdtui-part")
@@ -289,7 +293,7 @@ class DataDir:
             return f"{node}: already restored"
         text = self.file_of(node)
         if text is not None:
-            # It names no other member: without its data, the node must not start.
+            # List only this member, so that the node cannot start if it loses its data.
             own = initial_cluster_flag({node: initial_cluster[node]})
             changes = {"name": node, "initial-cluster": own, "initial-cluster-token": token}
             self.rewrite(node, text, {**changes, "initial-cluster-state": "existing"})
@@ -308,7 +312,7 @@ class DataDir:
         return f"{node}: restored from {snapshot} with {version}"
 
     def _upload(self, helper: Helper, path: Path) -> None:
-        """Upload the file unless it is there with the same SHA-256. Raises ProviderError."""
+        """Upload the snapshot unless the pod has a copy with the same SHA-256. Raises ProviderError."""
         try:
             size, wanted = path.stat().st_size, _digest_of(path)
             if self._digest(helper, FILE) != wanted:
@@ -327,7 +331,7 @@ class DataDir:
         return self._pods.script(helper, text, path).out.partition(" ")[0].lstrip("\\")
 
     def _tool(self, helper: Helper) -> tuple[str, str]:
-        """Return ``etcdutl`` or else ``etcdctl``, and a text with its version. Raises ProviderError."""
+        """Return the tool to use (``etcdutl``, else ``etcdctl``) and its version. Raises ProviderError."""
         for tool in ("etcdutl", "etcdctl"):
             try:
                 output = self._pods.run(helper, [tool, "version"], etcd=True).out
@@ -345,7 +349,7 @@ class DataDir:
     # -- data of a stopped node ---------------------------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
-        """Return what a stopped pod's volume holds, read in a helper pod; see `DataInspectable`."""
+        """Inspect the data on a stopped pod's volume through a helper pod; see `DataInspectable`."""
         place = self._pods.place(node)
         pvcs = self._client.state().etcd.pvc_names(node)
         if not set(pvcs) <= self._client.pvc_uids().keys():
@@ -361,7 +365,7 @@ class DataDir:
         return inspect(helper.node, ShellFiles(helper.place.data_dir, read))
 
     def describe_read_database(self, node: str) -> str:
-        """Return what is run in the pod."""
+        """Describe the commands that read the database."""
         data = self._pods.place(node).data_dir
         return f"in {self._pods.describe(node)}: apply the log of a copy of {data}; cat member/snap/db"
 
@@ -370,7 +374,7 @@ class DataDir:
         helper = self._pods.create(node)
         path = f"{helper.place.data_dir}/member/snap/db"
         if self._inspect(helper).replayed:
-            # After a SIGKILL the log has committed writes that the database lacks.
+            # After a SIGKILL, the WAL can contain committed writes that are not in the database yet.
             self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
             self._pods.apply_log(helper, APPLIED)
             path = f"{APPLIED}/member/snap/db"

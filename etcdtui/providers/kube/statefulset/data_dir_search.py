@@ -1,4 +1,4 @@
-"""Finds the data directory of pods whose template does not name it, as where a start script sets it."""
+"""Finds the etcd data directory when the pod template omits it, e.g. because a start script sets it."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ Json = Mapping[str, Any]
 _OPEN_FILES = ("sh", "-c", "ls -l /proc/[0-9]*/fd 2>/dev/null")
 _DATABASE, _LOG = "/member/snap/db", "/member/wal"
 _LOG_HEAD = 1 << 16
-"""Bytes at the beginning of etcd's output, where it names its directories."""
+"""Number of bytes to read from the start of the etcd log, where etcd prints its directories."""
 _TIMEOUT = 10.0
 
 
 class Dirs(NamedTuple):
-    """Where an etcd keeps its data."""
+    """The storage directories of an etcd process."""
 
     data: str
     own_wal: bool
@@ -34,11 +34,11 @@ class Dirs(NamedTuple):
 
 
 def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
-    """Return the state, with the data directory if the template, a pod or a ConfigMap tells it.
+    """Return the state with the data directory filled in from the template, a pod or a ConfigMap.
 
     Raises:
-        NotOffered: the write-ahead log is in another directory, or each pod has a different one.
-        ProviderError: the state cannot be read.
+        NotOffered: if the WAL is in a separate directory, or the pods use different data directories.
+        ProviderError: if the state cannot be read.
     """
     state = client.state()
     if data_dir_of(state.etcd, state.config, state.etcd.pod(state.etcd.start)):
@@ -60,7 +60,7 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
 
 
 def _ask(client: KubeProviderBase, pod: str) -> Dirs | None:
-    """Return what a pod tells: the open files of its etcd, or else the beginning of its log."""
+    """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
     found = None
     with contextlib.suppress(ProviderError):
         found = of_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
@@ -70,12 +70,15 @@ def _ask(client: KubeProviderBase, pod: str) -> Dirs | None:
         with contextlib.suppress(ProviderError):
             lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
             found = of_log(b"\n".join(lines).decode(errors="replace"))
-    # The others have theirs by their own names.
+    # Replace the pod name with a placeholder, so that the path also applies to the other pods.
     return found and found._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, found.data))
 
 
 def of_open_files(listing: str) -> Dirs | None:
-    """Return the directories of the only etcd whose files ``ls -l`` lists; None without one."""
+    """Parse the directories from an ``ls -l`` of open files.
+
+    None unless exactly one etcd database is open.
+    """
     files = re.findall(r" -> (/.*)$", listing, re.MULTILINE)
     databases = {file.removesuffix(_DATABASE) for file in files if file.endswith(_DATABASE)}
     if len(databases) != 1:
@@ -86,14 +89,14 @@ def of_open_files(listing: str) -> Dirs | None:
 
 
 def of_log(text: str) -> Dirs | None:
-    """Return the directories that etcd names when it starts; None if it does not, or not in full."""
+    """Parse the directories from etcd's startup log. None if it has no absolute data directory."""
     data = re.search(r'"data-dir":"(/[^"]+)"|: data dir = (/.*)', text)
     wal = re.search(r'"wal-dir":"[^"]|: dedicated WAL dir = ', text)
     return Dirs((data[1] or data[2]).rstrip(), wal is not None) if data else None
 
 
 def _written(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
-    """Yield the directories in the scripts, files and variables of ConfigMaps."""
+    """Yield the directories set in ConfigMaps, whether in scripts, files or environment variables."""
     reader, container = client.reader(), resolved(data)
 
     def read(config_map: str) -> Mapping[str, str]:
