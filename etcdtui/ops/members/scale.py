@@ -26,7 +26,7 @@ from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 
-def _counted(snapshot: ClusterSnapshot, steps: Iterable[Step]) -> tuple[Step, ...]:
+def _with_voter_count_guards(snapshot: ClusterSnapshot, steps: Iterable[Step]) -> tuple[Step, ...]:
     """Add a guard to each membership change that checks that the voter count still matches the plan."""
     voters, votes = len(snapshot.voters), {row.member_id for row in snapshot.voters}
     out = []
@@ -49,12 +49,12 @@ def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> 
     elsewhere = [row for row in without_node if is_healthy(request.snapshot, row)]
     if elsewhere:
         raise GuardRefused(
-            f"{_names(row.name for row in elsewhere)} is healthy and runs on no node of this profile",
+            f"{_join_names(row.name for row in elsewhere)} is healthy and runs on no node of this profile",
             "change the membership with add-member and remove-member",
         )
     if wanted > len(order):
         if without_node:
-            names = _names(row.name for row in without_node)
+            names = _join_names(row.name for row in without_node)
             raise GuardRefused(f"{names} has no node", f"scale to {len(order)} first, which removes it")
         return _grow_by_ordinal(request, provider, wanted, len(order))
     if wanted == len(order) and not without_node:
@@ -77,13 +77,13 @@ def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now:
     scripted = numbered.manages_members()
     new_nodes = numbered.next_nodes(more) if scripted else growable(provider).propose_nodes(more)
     learner = not scripted and members_steps.learners(snapshot)
-    most = members_steps.max_learners(request)
+    max_learners = members_steps.max_learners(request)
     steps, budget = list[Step](), DisruptionBudget(provider)
     for number, new_node in enumerate(new_nodes, now + 1):
         if scripted:
             joins = scripted_pods.join_steps(provider, new_node, number)
         else:
-            joins = members_steps.join_steps(provider, new_node, learner=learner, most=most)
+            joins = members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
         steps += budget.around_addition(number - 1, joins)
     consequences = [members_steps.size_sentence(wanted)]
     if scripted:
@@ -93,8 +93,8 @@ def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now:
     consequences.append("members are added one at a time, each once the previous one is a healthy voter")
     consequences += [*budget.remarks(wanted), *filter(None, (numbered.resize_remark(wanted),))]
     steps += [*resized_steps(provider, wanted), compare_step(joined=True)]
-    title = f"grow to {plural(wanted, 'voter')}: add {_names(new_node.name for new_node in new_nodes)}"
-    counted = _counted(snapshot, steps)
+    title = f"grow to {plural(wanted, 'voter')}: add {_join_names(new_node.name for new_node in new_nodes)}"
+    counted = _with_voter_count_guards(snapshot, steps)
     return make_plan(request, SCALE.id, title, counted, tuple(consequences), (), dangerous=not learner)
 
 
@@ -112,22 +112,22 @@ def _shrink_by_ordinal(
     _require_healthy(snapshot, removed)
     exclude = _unhealthy_ids(snapshot, removed)
     steps: list[Step] = []
-    for lone in without_node:
-        if lone.member is not None:
-            steps += members_steps.remove_steps(snapshot, lone, lone.member, exclude)
+    for orphan in without_node:
+        if orphan.member is not None:
+            steps += members_steps.remove_steps(snapshot, orphan, orphan.member, exclude)
     size = len(numbered.removal_order())
     budget = DisruptionBudget(provider)
     for name in going:
         size -= 1
         row, node = rows.get(name), nodes[name]
         if numbered.registers_itself(name):
-            gone = scripted_pods.removal_steps(provider, snapshot, row, node, size, exclude)
+            removal = scripted_pods.removal_steps(provider, snapshot, row, node, size, exclude)
         elif row is not None and row.member is not None:
-            gone = members_steps.removal_steps(provider, snapshot, row, row.member, exclude)
+            removal = members_steps.removal_steps(provider, snapshot, row, row.member, exclude)
         else:
             ref = {"member": None, "peer_urls": list(node.peer_urls), "node": name}
-            gone = [members_steps.decommission_step(provider, name, ref)]
-        steps += budget.around_removal(size + 1, gone)
+            removal = [members_steps.decommission_step(provider, name, ref)]
+        steps += budget.around_removal(size + 1, removal)
         if request.options.get("delete_data"):
             steps.append(scripted_pods.discard_step(numbered, node))
     steps += [*budget.sized_for(wanted), *(resized_steps(provider, wanted) if going else ())]
@@ -142,9 +142,11 @@ def _shrink_by_ordinal(
         *budget.remarks(wanted),
         *filter(None, (numbered.resize_remark(wanted),)),
     )
-    names = _names((*(row.name for row in without_node), *going))
+    names = _join_names((*(row.name for row in without_node), *going))
     title = f"shrink to {plural(wanted, 'voter')}: remove {names}"
-    return make_plan(request, SCALE.id, title, _counted(snapshot, steps), consequences, (), dangerous=True)
+    return make_plan(
+        request, SCALE.id, title, _with_voter_count_guards(snapshot, steps), consequences, (), dangerous=True
+    )
 
 
 def _unhealthy_ids(snapshot: ClusterSnapshot, among: set[int]) -> list[int]:
@@ -153,7 +155,7 @@ def _unhealthy_ids(snapshot: ClusterSnapshot, among: set[int]) -> list[int]:
     return sorted(row.member_id or 0 for row in rows if not is_healthy(snapshot, row))
 
 
-MOST = 9
+MAX_VOTERS = 9
 """Upper limit for scaling. More voters slow down writes for little gain in fault tolerance; etcd recommends
 at most seven.
 """
@@ -164,22 +166,22 @@ def plan_scale(request: Request) -> Plan:
     snapshot = request.snapshot
     members_steps.known_members(snapshot)
     if isinstance(request.provider, Orchestrated):
-        return _scale_by_ordinal(request, request.provider, _wanted(request))
+        return _scale_by_ordinal(request, request.provider, _requested_voters(request))
     if request.options.get("delete_data"):
         raise UsageError("--delete-data: the data of removed nodes is archived here", "leave it out")
-    wanted, now = _wanted(request), len(snapshot.voters)
+    wanted, now = _requested_voters(request), len(snapshot.voters)
     if wanted == now:
         raise AlreadyDone(f"{sanitize(snapshot.name)} has {plural(now, 'voter')} already")
     return _grow(request, wanted, wanted - now) if wanted > now else _shrink(request, wanted, now - wanted)
 
 
-def _wanted(request: Request) -> int:
+def _requested_voters(request: Request) -> int:
     try:
         wanted = int(request.options.get("voters") or 0)
     except (TypeError, ValueError):
         wanted = 0
-    if not 1 <= wanted <= MOST:
-        raise UsageError(f"--voters: expected a number from 1 to {MOST}", "1, 3, 5 or 7")
+    if not 1 <= wanted <= MAX_VOTERS:
+        raise UsageError(f"--voters: expected a number from 1 to {MAX_VOTERS}", "1, 3, 5 or 7")
     return wanted
 
 
@@ -189,21 +191,21 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
     try:
         new_nodes = list(growable(provider).propose_nodes(count))
     except ProviderError as error:
-        former = _names(r.node.name for r in snapshot.rows if r.member is None and r.node is not None)
+        former = _join_names(r.node.name for r in snapshot.rows if r.member is None and r.node is not None)
         if not former:
             raise
         hint = "replace each with R (`etcdtui replace-member`): it is archived and joins again"
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
-    learner, most = members_steps.learners(snapshot), members_steps.max_learners(request)
+    learner, max_learners = members_steps.learners(snapshot), members_steps.max_learners(request)
     steps: list[Step] = []
     for new_node in new_nodes:
-        steps += members_steps.join_steps(provider, new_node, learner=learner, most=most)
+        steps += members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
     steps.append(compare_step(joined=True))
     return make_plan(
         request,
         SCALE.id,
-        f"grow to {plural(wanted, 'voter')}: add {_names(new_node.name for new_node in new_nodes)}",
-        _counted(snapshot, steps),
+        f"grow to {plural(wanted, 'voter')}: add {_join_names(new_node.name for new_node in new_nodes)}",
+        _with_voter_count_guards(snapshot, steps),
         (
             *join_sentences(snapshot, new_nodes, learner=learner),
             "members are added one at a time, each once the previous one is a healthy voter",
@@ -225,11 +227,11 @@ def _shrink(request: Request, wanted: int, count: int) -> Plan:
     return make_plan(
         request,
         SCALE.id,
-        f"shrink to {plural(wanted, 'voter')}: remove {_names(row.name for row, _ in going)}",
-        _counted(snapshot, steps),
+        f"shrink to {plural(wanted, 'voter')}: remove {_join_names(row.name for row, _ in going)}",
+        _with_voter_count_guards(snapshot, steps),
         (
             members_steps.size_sentence(wanted),
-            f"removed: {_names(_reason(snapshot, row) for row, _ in going)}",
+            f"removed: {_join_names(_reason(snapshot, row) for row, _ in going)}",
             "each member is removed, its node stopped and decommissioned, and its data archived",
         ),
         tuple(row for row, _ in going),
@@ -251,7 +253,7 @@ def _reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
     return f"{row.name} ({'leads' if row.member_id == snapshot.leader_id else 'newest'})"
 
 
-def _names(names: Iterable[str]) -> str:
+def _join_names(names: Iterable[str]) -> str:
     return ", ".join(sanitize(name) for name in names)
 
 

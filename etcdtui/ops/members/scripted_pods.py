@@ -68,7 +68,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
     name, joined = sanitize(new_node.name), Check("joined-by-itself", {**ref, "hold": STABLE_FOR})
     return [
         *discard_steps(provider, new_node.name, [new_node.peer_url]),
-        _steady(f"wait until the cluster is healthy before {name} adds itself", []),
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} adds itself", []),
         Step(
             verb="nodes.size",
             args={"size": size, "node": new_node.name},
@@ -116,7 +116,7 @@ def removal_steps(
     quorum = Check("quorum-after-change", {**ref, "change": "remove"})
     return [
         *steps,
-        _steady(f"wait until the cluster is healthy before {name} is removed", others),
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} is removed", others),
         _size_step(provider, size, node.name, (Check("others-well", {"apart": others}), quorum)),
         Step(
             verb="member.remove",
@@ -130,7 +130,7 @@ def removal_steps(
     ]
 
 
-def _steady(title: str, exclude: Sequence[int]) -> Step:
+def _wait_healthy_step(title: str, exclude: Sequence[int]) -> Step:
     return wait_step(title, Check("steady", {"apart": list(exclude), "hold": STABLE_FOR}), WAIT_TIMEOUT * 2)
 
 
@@ -242,27 +242,27 @@ class DisruptionBudget:
 
     def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
         """Wrap the steps that add one voter with budget updates. `voters` is the count before the change."""
-        before = self._to(quorum_of(voters) + 1)
-        return [*before, *steps, *self._to(quorum_of(voters + 1))]
+        before = self._set_to(quorum_of(voters) + 1)
+        return [*before, *steps, *self._set_to(quorum_of(voters + 1))]
 
     def around_removal(self, voters: int, steps: Sequence[Step]) -> list[Step]:
         """Wrap the steps that remove one voter with budget updates.
 
         `voters` is the count before the change.
         """
-        before = self._to(quorum_of(voters - 1) + 1)
+        before = self._set_to(quorum_of(voters - 1) + 1)
         # The last step has no undo. Undo cannot bring the member back, so the old budget would be wrong.
-        return [*before, *steps, *self._to(quorum_of(voters - 1), back=False)]
+        return [*before, *steps, *self._set_to(quorum_of(voters - 1), back=False)]
 
     def sized_for(self, voters: int) -> list[Step]:
         """Return the step that sets the budget for this voter count, or no step if it is already correct."""
-        return self._to(quorum_of(voters))
+        return self._set_to(quorum_of(voters))
 
     def remarks(self, voters: int) -> tuple[str, ...]:
         """Return warnings about budgets that etcdtui does not manage and that do not fit this voter count."""
         return self.provider.budget_remarks(voters) if isinstance(self.provider, Orchestrated) else ()
 
-    def _to(self, nodes: int, *, back: bool = True) -> list[Step]:
+    def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
         if self.now in (None, nodes) or not isinstance(self.provider, Orchestrated):
             return []
         undo = _budget_step(self.provider, self.now) if back and self.now is not None else None

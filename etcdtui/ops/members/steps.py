@@ -65,7 +65,7 @@ def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member
 
 def no_learners(snapshot: ClusterSnapshot) -> str:
     """Return the reason why new members must join directly as voters, or "" if they can join as learners."""
-    return learner_fault(found for s in snapshot.answers if (found := parse_version(s.version)))
+    return learner_fault(version for s in snapshot.answers if (version := parse_version(s.version)))
 
 
 def learners(snapshot: ClusterSnapshot) -> bool:
@@ -197,7 +197,7 @@ def join_steps(
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
     out = unadd_step([new_node.peer_url], new_node.name)
     running = Check("node-run-state", {"node": new_node.name, "states": ["running", "starting"]})
-    call = _exact(
+    call = _describe_or(
         lambda: startable(provider).describe_start(new_node.name),
         f"start etcd on {new_node.name} as it was prepared",
     )
@@ -220,7 +220,9 @@ def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> li
     """Return the step that prevents a joined member from starting with an empty data directory."""
     if not isinstance(provider, DataRequiring):
         return []
-    call = _exact(lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone")
+    call = _describe_or(
+        lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone"
+    )
     if not call:
         return []
     title = f"let {sanitize(node)} start only with its data"
@@ -277,14 +279,14 @@ def decommission_step(provider: Provider, node: str, ref: dict[str, Any]) -> Ste
         verb=DECOMMISSION,
         args=ref,
         title=f"decommission {sanitize(node)} and {data} its data",
-        call=_exact(lambda: growable(provider).describe_decommission(node), f"decommission {node}"),
+        call=_describe_or(lambda: growable(provider).describe_decommission(node), f"decommission {node}"),
         guards=(Check("holds-no-vote", ref),),
         verify=Check("node-retired", ref),
         verify_timeout=CHANGE_TIMEOUT,
     )
 
 
-def _exact(describe: Callable[[], str], otherwise: str) -> str:
+def _describe_or(describe: Callable[[], str], otherwise: str) -> str:
     """Return the exact command, or `otherwise` if the command is unknown until the node is prepared."""
     try:
         return describe()

@@ -71,12 +71,12 @@ _COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/
 TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
 """Marker file in a restored data directory. It holds the cluster token and proves that the restore finished.
 """
-_BLOCK = 1 << 16
-_PROGRAMS = (
+_BLOCK_SIZE = 1 << 16
+_REQUIRED_COMMANDS = (
     "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
     "wc",
 )  # fmt: skip
-_REQUIRE_PROGRAMS = (
+_CHECK_COMMANDS = (
     'for each in "$@"; do command -v "$each" >/dev/null || { echo "there is no $each" >&2; exit 1; }; done'
 )
 _CHECK_TARGET = f"""
@@ -121,11 +121,11 @@ class DataDir:
         """
         helper = self._pods.create(node)
         data, archive = helper.place.data_dir, helper.place.beside(f"shelf-{archive_id}")
-        looked = self._pods.script(helper, _PREPARE_ARCHIVE, data, archive, allow=(OTHER,))
-        if looked.code == OTHER:
+        prepared = self._pods.script(helper, _PREPARE_ARCHIVE, data, archive, allow=(OTHER,))
+        if prepared.code == OTHER:
             raise NodeError(f"{node}: {archive} holds data already, and {data} holds other data")
         text = self.file_of(node)
-        if "noted" not in looked.out:
+        if "noted" not in prepared.out:
             note = (text or "").encode()
             self._pods.put(helper, [note] if note else [], len(note), f"{archive}/{NOTE}")
         if text is not None:
@@ -221,7 +221,7 @@ class DataDir:
         """
         helper = self._pods.create_trial()
         try:
-            self._pods.script(helper, _REQUIRE_PROGRAMS, *_PROGRAMS)
+            self._pods.script(helper, _CHECK_COMMANDS, *_REQUIRED_COMMANDS)
             tool = self._tool(helper)
         finally:
             self._client.delete_helpers(helper.pod, wait=False)
@@ -250,15 +250,15 @@ class DataDir:
         """Return the free bytes of a pod's PVC; None if they are unknown."""
         reader, pvcs = self._client.reader(), self._client.state().etcd.pvc_names(node)
         try:
-            found = reader.api.get(f"/api/v1/nodes/{machine}/proxy/stats/summary").get("pods") or ()
+            pods = reader.api.get(f"/api/v1/nodes/{machine}/proxy/stats/summary").get("pods") or ()
         except ApiError:
             return None
-        volumes = (volume for pod in found for volume in pod.get("volume") or ())
-        wanted = {(reader.namespace, pvc) for pvc in pvcs}
+        volumes = (volume for pod in pods for volume in pod.get("volume") or ())
+        pvc_refs = {(reader.namespace, pvc) for pvc in pvcs}
         free = [
             volume["availableBytes"]
             for volume in volumes
-            if ((ref := volume.get("pvcRef") or {}).get("namespace"), ref.get("name")) in wanted
+            if ((ref := volume.get("pvcRef") or {}).get("namespace"), ref.get("name")) in pvc_refs
             and "availableBytes" in volume
         ]
         return min(free, default=None)
@@ -285,9 +285,9 @@ class DataDir:
         """
         helper = self._pods.create(node, initial_cluster[node])
         data, part = helper.place.data_dir, helper.place.beside("etcdtui-part")
-        looked = self._pods.script(helper, _CHECK_TARGET, data, part, allow=(OTHER,))
-        if looked.code == OTHER:
-            if looked.out.strip() != token:
+        target = self._pods.script(helper, _CHECK_TARGET, data, part, allow=(OTHER,))
+        if target.code == OTHER:
+            if target.out.strip() != token:
                 raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
             self._client.delete_helpers(helper.pod, wait=False)
             return f"{node}: already restored"
@@ -314,15 +314,15 @@ class DataDir:
     def _upload(self, helper: Helper, path: Path) -> None:
         """Upload the snapshot unless the pod has a copy with the same SHA-256. Raises ProviderError."""
         try:
-            size, wanted = path.stat().st_size, _digest_of(path)
-            if self._digest(helper, FILE) != wanted:
+            size, expected = path.stat().st_size, _digest_of(path)
+            if self._digest(helper, FILE) != expected:
                 self._client.events.report(
                     Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
                 )
                 self._pods.put(helper, _blocks(path), size, FILE)
         except OSError as error:
             raise ProviderError(f"{path}: {error.strerror}") from None
-        if self._digest(helper, FILE) != wanted:
+        if self._digest(helper, FILE) != expected:
             raise NodeError(f"{helper.node}: {path.name} arrived damaged", "try again")
 
     def _digest(self, helper: Helper, path: str) -> str:
@@ -343,8 +343,8 @@ class DataDir:
         raise NodeError(f"{helper.node}: neither etcdutl nor etcdctl in {image}")
 
     def _knows(self, helper: Helper, tool: str, flag: str) -> bool:
-        ran = self._pods.run(helper, [tool, "snapshot", "restore", "--help"], etcd=True, timeout=SHORT)
-        return flag in ran.out + ran.err
+        result = self._pods.run(helper, [tool, "snapshot", "restore", "--help"], etcd=True, timeout=SHORT)
+        return flag in result.out + result.err
 
     # -- data of a stopped node ---------------------------------------------------------
 
@@ -395,7 +395,7 @@ class DataDir:
 
 def _blocks(path: Path) -> Iterator[bytes]:
     with path.open("rb") as stream:
-        while block := stream.read(_BLOCK):
+        while block := stream.read(_BLOCK_SIZE):
             yield block
 
 

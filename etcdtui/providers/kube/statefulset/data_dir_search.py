@@ -20,7 +20,7 @@ from etcdtui.providers.kube.statefulset.volumes import data_dir_of
 Json = Mapping[str, Any]
 _OPEN_FILES = ("sh", "-c", "ls -l /proc/[0-9]*/fd 2>/dev/null")
 _DATABASE, _LOG = "/member/snap/db", "/member/wal"
-_LOG_HEAD = 1 << 16
+_LOG_HEAD_BYTES = 1 << 16
 """Number of bytes to read from the start of the etcd log, where etcd prints its directories."""
 _TIMEOUT = 10.0
 
@@ -44,34 +44,37 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
     if data_dir_of(state.etcd, state.config, state.etcd.pod(state.etcd.start)):
         return state
     reader = client.reader()
-    found = {dirs for pod in state.pods if (dirs := _ask(client, pod)) is not None}
-    if not found:
-        found = set(_written(client, reader.api.get(reader.set_path)))
-    if any(dirs.own_wal for dirs in found):
+    candidates = {dirs for pod in state.pods if (dirs := _dirs_from_pod(client, pod)) is not None}
+    if not candidates:
+        candidates = set(_dirs_from_config_maps(client, reader.api.get(reader.set_path)))
+    if any(dirs.own_wal for dirs in candidates):
         text = f"{state.etcd.name}: its write-ahead log is in another directory (wal-dir)"
         raise NotOffered(text, "move both manually")
-    if len(found) > 1:
-        several = ", ".join(sorted(sanitize(dirs.data, 80) for dirs in found))
+    if len(candidates) > 1:
+        several = ", ".join(sorted(sanitize(dirs.data, 80) for dirs in candidates))
         raise NotOffered(f"{state.etcd.name}: its pods have different data directories: {several}")
-    if not found:
+    if not candidates:
         return state
-    reader.told_dir = found.pop().data
+    reader.told_dir = candidates.pop().data
     return client.refresh_all()
 
 
-def _ask(client: KubeProviderBase, pod: str) -> Dirs | None:
+def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
-    found = None
+    dirs = None
     with contextlib.suppress(ProviderError):
-        found = of_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
-    if found is None:
+        dirs = of_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
+    if dirs is None:
         reader = client.reader()
-        query: dict[str, str | int] = {"container": client.state().etcd.container, "limitBytes": _LOG_HEAD}
+        query: dict[str, str | int] = {
+            "container": client.state().etcd.container,
+            "limitBytes": _LOG_HEAD_BYTES,
+        }
         with contextlib.suppress(ProviderError):
             lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
-            found = of_log(b"\n".join(lines).decode(errors="replace"))
+            dirs = of_log(b"\n".join(lines).decode(errors="replace"))
     # Replace the pod name with a placeholder, so that the path also applies to the other pods.
-    return found and found._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, found.data))
+    return dirs and dirs._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, dirs.data))
 
 
 def of_open_files(listing: str) -> Dirs | None:
@@ -95,7 +98,7 @@ def of_log(text: str) -> Dirs | None:
     return Dirs((data[1] or data[2]).rstrip(), wal is not None) if data else None
 
 
-def _written(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
+def _dirs_from_config_maps(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
     """Yield the directories set in ConfigMaps, whether in scripts, files or environment variables."""
     reader, container = client.reader(), resolved(data)
 
@@ -103,9 +106,9 @@ def _written(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
         return (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
 
     texts = [text for name in config_maps_of(data) for text in read(name).values()]
-    for each in container.get("envFrom") or ():
-        if name := (each.get("configMapRef") or {}).get("name"):
-            texts += [f"{each.get('prefix') or ''}{key}={value}" for key, value in read(name).items()]
+    for source in container.get("envFrom") or ():
+        if name := (source.get("configMapRef") or {}).get("name"):
+            texts += [f"{source.get('prefix') or ''}{key}={value}" for key, value in read(name).items()]
     wal = any(setting_pattern("wal-dir").search(text) for text in texts)
     for text in texts:
         for match in setting_pattern("data-dir").finditer(text):

@@ -17,14 +17,14 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState, timestamp
 
 EVENT_INTERVAL = 2.0
 """Minimum interval between two event polls, in seconds."""
-EVENT_PAUSE = 10
+EVENT_PAUSE_FACTOR = 10
 """Minimum pause between two polls, as a multiple of the duration of the last poll."""
 PAGE, MAX_PAGES = 500, 10
 """Events per page, and maximum number of pages per poll."""
 MAX_EVENTS = 30
 """Maximum number of events shown per poll. A namespace with a crash loop can have hundreds."""
 
-_UNBOUND = ("ProvisioningFailed", "FailedBinding")
+_UNBOUND_REASONS = ("ProvisioningFailed", "FailedBinding")
 """Event reasons that explain why a PVC is not bound."""
 _CREATED = re.compile(r"create Pod (\S+) ")
 """Matches the event message that the StatefulSet controller emits after it creates a pod."""
@@ -48,12 +48,12 @@ class KubernetesEvents:
         """Return the reason why a pod could not be created (e.g. an exceeded quota), or an empty string."""
         with self._lock:
             since = self._created.get(pod, 0.0)
-            found = [
+            failures = [
                 event
                 for event in self._not_created.values()
                 if f"Pod {pod} " in event[1] and event[0] > since
             ]
-        return max(found)[1].rpartition("failed error: ")[2] if found else ""
+        return max(failures)[1].rpartition("failed error: ")[2] if failures else ""
 
     def unbound_reason(self, pvc: str) -> str:
         """Return the latest reason why a PVC is not bound, or an empty string."""
@@ -79,7 +79,7 @@ class KubernetesEvents:
             if (began := time.monotonic()) >= self._next:
                 self._read(reader)
                 ended = time.monotonic()
-                self._next = ended + max(EVENT_INTERVAL, EVENT_PAUSE * (ended - began))
+                self._next = ended + max(EVENT_INTERVAL, EVENT_PAUSE_FACTOR * (ended - began))
         finally:
             self._reading.release()
 
@@ -88,10 +88,10 @@ class KubernetesEvents:
             items = list(_all(reader.api, f"{reader.core}/events"))
         except ProviderError:
             return
-        found = [e for item in items if (e := self.take_in(item, reader)) is not None]
-        found.sort(key=lambda e: e.wall_time)
+        events = [e for item in items if (e := self.take_in(item, reader)) is not None]
+        events.sort(key=lambda e: e.wall_time)
         with self._lock:
-            self._events += found[-MAX_EVENTS:]
+            self._events += events[-MAX_EVENTS:]
 
     def take_in(self, item: Mapping[str, Any], of: StatefulSetReader | StatefulSetState) -> Event | None:
         """Convert a Kubernetes event. Returns None if it is a duplicate, unrelated or predates startup."""
@@ -100,14 +100,14 @@ class KubernetesEvents:
         if not of.owns(str(about.get("kind", "")), subject):
             return None
         uid, count = item["metadata"].get("uid", ""), item.get("count") or 1
-        at = _when(item)
+        at = _event_time(item)
         reason, message = item.get("reason", ""), " ".join(str(item.get("message", "")).split())
         with self._lock:
             if reason == "SuccessfulCreate" and (created := _CREATED.match(message)):
                 self._created[created[1]] = max(at, self._created.get(created[1], 0.0))
             elif reason == "FailedCreate":
                 self._not_created[uid] = (at, sanitize(message, 300))
-            elif reason in _UNBOUND:
+            elif reason in _UNBOUND_REASONS:
                 self._unbound[subject] = sanitize(message, 300)
         if at < self._since - 1 or self._seen.get(uid, 0) >= count:
             return None
@@ -120,13 +120,13 @@ def _all(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
     """Yield the events of a namespace page by page, not sorted by time. Raises ApiError."""
     query: dict[str, str | int] = {"limit": PAGE}
     for _ in range(MAX_PAGES):
-        found = api.get(path, query)
-        yield from found["items"]
-        query["continue"] = (found.get("metadata") or {}).get("continue") or ""
+        page = api.get(path, query)
+        yield from page["items"]
+        query["continue"] = (page.get("metadata") or {}).get("continue") or ""
         if not query["continue"]:
             return
 
 
-def _when(item: Mapping[str, Any]) -> float:
+def _event_time(item: Mapping[str, Any]) -> float:
     text = item.get("lastTimestamp") or item.get("eventTime") or item["metadata"].get("creationTimestamp")
     return timestamp_of(text) or 0.0
