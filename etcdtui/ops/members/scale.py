@@ -49,7 +49,7 @@ def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> 
     elsewhere = [row for row in without_node if is_healthy(request.snapshot, row)]
     if elsewhere:
         raise GuardRefused(
-            f"{_join_names(row.name for row in elsewhere)} is healthy and runs on no node of this profile",
+            f"{_join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
             "change the membership with add-member and remove-member",
         )
     if wanted > len(order):
@@ -168,7 +168,7 @@ def plan_scale(request: Request) -> Plan:
     if isinstance(request.provider, Orchestrated):
         return _scale_by_ordinal(request, request.provider, _requested_voters(request))
     if request.options.get("delete_data"):
-        raise UsageError("--delete-data: the data of removed nodes is archived here", "leave it out")
+        raise UsageError("--delete-data: this provider archives the data of removed nodes", "omit the flag")
     wanted, now = _requested_voters(request), len(snapshot.voters)
     if wanted == now:
         raise AlreadyDone(f"{sanitize(snapshot.name)} has {plural(now, 'voter')} already")
@@ -194,7 +194,7 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
         former = _join_names(r.node.name for r in snapshot.rows if r.member is None and r.node is not None)
         if not former:
             raise
-        hint = "replace each with R (`etcdtui replace-member`): it is archived and joins again"
+        hint = "replace each with R (`etcdtui replace-member`), which archives its data and adds it again"
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
     learner, max_learners = members_steps.learners(snapshot), members_steps.max_learners(request)
     steps: list[Step] = []
@@ -261,7 +261,7 @@ DISCARD_FIELD = Field(
     name="delete_data",
     label="Delete the PVCs of removed nodes",
     kind=Kind.BOOL,
-    help="data of a removed member prevents a new one from starting on the same volume",
+    help="data left by a removed member prevents a new member from starting on the same volume",
 )
 
 SCALE = Action(

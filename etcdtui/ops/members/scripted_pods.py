@@ -172,7 +172,7 @@ def _empty(args: Args, context: Context) -> str:
     member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH).members)
     if member is None:
         raise Refused(
-            f"{sanitize(args['node'])}: no member has its peer URL any more", "check the cluster again"
+            f"{sanitize(args['node'])}: no member has this node's peer URL anymore", "check the cluster again"
         )
     if member.started:
         return f"{sanitize(args['node'])} has joined already, with its current volume"
@@ -186,7 +186,7 @@ def _no_member(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if not snapshot.members_known or snapshot.members_error:
         return Answer(False, "the member list is not known")
     if member is not None:
-        text = f"an earlier {sanitize(args['node'])} is still member {member.hex_id}: remove it first"
+        text = f"a previous {sanitize(args['node'])} is still member {member.hex_id}: remove it first"
         return Answer(False, text)
     return Answer(True, f"{sanitize(args['node'])} is not a member yet")
 

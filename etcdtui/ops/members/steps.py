@@ -50,7 +50,7 @@ def known_members(snapshot: ClusterSnapshot) -> None:
     if snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:
         text = f"{name}: {quorum_status(snapshot).sentence()}"
         raise GuardRefused(
-            f"{text}: the membership cannot change without a quorum", "start what is down first"
+            f"{text}: the membership cannot change without a quorum", "start the stopped members first"
         )
 
 
@@ -199,7 +199,7 @@ def join_steps(
     running = Check("node-run-state", {"node": new_node.name, "states": ["running", "starting"]})
     call = _describe_or(
         lambda: startable(provider).describe_start(new_node.name),
-        f"start etcd on {new_node.name} as it was prepared",
+        f"start etcd on {new_node.name} with the prepared settings",
     )
     steps = [
         *discard_steps(provider, new_node.name, [new_node.peer_url]),
@@ -225,7 +225,7 @@ def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> li
     )
     if not call:
         return []
-    title = f"let {sanitize(node)} start only with its data"
+    title = f"prevent {sanitize(node)} from starting without its data"
     return [Step(verb="node.require-data", args=ref, title=title, call=call)]
 
 

@@ -76,7 +76,7 @@ def test_it_follows_one_voter_more_and_one_of_somebody_else_is_left_alone(
         plan = prepared(session, "scale", voters=3)
         assert said_by(plan) == []
         (remark,) = [text for text in plan.consequences if "PodDisruptionBudget" in text]
-        assert "would keep 3 of 3 pods, and it is not etcdtui's" in remark
+        assert "would keep 3 of 3 pods, and etcdtui does not manage it" in remark
         kubectl, *words = shlex.split(remark.partition(": kubectl")[2])
         place.kube.run(kubectl, *words)
         assert kept(place) == quorum_of(3)

@@ -68,13 +68,13 @@ class Budgets:
             if ours and self._may_patch_budget():
                 continue
             name, kept = sanitize(budget["metadata"]["name"]), kept_by(budget, nodes, state.etcd.replicas)
-            whose = "you may not change it" if ours else "it is not etcdtui's"
+            whose = "you lack permission to change it" if ours else "etcdtui does not manage it"
             text = f"PodDisruptionBudget {name} would keep {kept} of {plural(nodes, 'pod')}, and {whose}"
             if kept < quorum:
                 text += f": quorum is {quorum}, and a drain may break it"
             elif kept > quorum and "maxUnavailable" not in spec:
                 allowed = plural(max(0, nodes - kept), "disruption")
-                text += f": it would allow {allowed} where etcd tolerates {nodes - quorum}"
+                text += f": it would allow {allowed} although etcd tolerates {nodes - quorum}"
             else:
                 continue
             if others_in(budget, state.etcd.replicas):

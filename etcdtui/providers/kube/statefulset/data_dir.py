@@ -196,8 +196,8 @@ class DataDir:
         etcd = self._client.state().etcd
         if etcd.scripted and etcd.initial_size is None:
             raise NotOffered(
-                f"{etcd.name}: unknown how its scripts treat existing data",
-                "restore manually, as the image's documentation says",
+                f"{etcd.name}: cannot determine how the pod scripts handle existing data",
+                "restore manually, following the image's documentation",
             )
         self._scaling.require_changeable()
         self._lifecycle.describe_stop_all()
@@ -323,7 +323,7 @@ class DataDir:
         except OSError as error:
             raise ProviderError(f"{path}: {error.strerror}") from None
         if self._digest(helper, FILE) != expected:
-            raise NodeError(f"{helper.node}: {path.name} arrived damaged", "try again")
+            raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
 
     def _digest(self, helper: Helper, path: str) -> str:
         """Return the SHA-256 of a file in the pod, in hex; empty if it does not exist."""
@@ -367,7 +367,7 @@ class DataDir:
     def describe_read_database(self, node: str) -> str:
         """Describe the commands that read the database."""
         data = self._pods.place(node).data_dir
-        return f"in {self._pods.describe(node)}: apply the log of a copy of {data}; cat member/snap/db"
+        return f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}; cat member/snap/db"
 
     def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
         """Return the size and content of a stopped node's database; see `Orchestrated`."""
@@ -390,7 +390,10 @@ class DataDir:
             received += len(piece)
             yield piece
         if received != size or digest.hexdigest() != self._digest(helper, path):
-            raise NodeError(f"{helper.node}: {path} arrived damaged, {si_bytes(received)} of it", "try again")
+            raise NodeError(
+                f"{helper.node}: {path} was corrupted in transfer ({si_bytes(received)} received)",
+                "try again",
+            )
 
 
 def _blocks(path: Path) -> Iterator[bytes]:
