@@ -1,4 +1,4 @@
-"""Findings about replicas, pods, PVCs and members that do not match, each with its safe remedy."""
+"""Drift findings: mismatches between replicas, pods, PVCs and members, each with a safe remedy."""
 
 from __future__ import annotations
 
@@ -15,25 +15,27 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 
 CHECK = "drift"
 CRASH_LOOP = 3
-"""Restarts after which a container that has failed again is in a crash loop."""
+"""Restart count from which a failed container is treated as crash looping."""
 KUBELET_WAIT = 60.0
-"""Seconds beyond its grace period in which a busy kubelet may still report that a pod has ended."""
+"""Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
 LOST = (
     "has already been bootstrapped",
     "Was the raft log corrupted, truncated, or lost?",
     "could not retrieve cluster information from the given URLs",
 )
-"""etcd's last messages if a member's data is lost; the second one if it had joined an existing cluster."""
+"""Fatal etcd log messages that indicate a lost data directory. The second appears if the member had joined an
+existing cluster.
+"""
 REMOVED = "permanently removed from the cluster"
-"""etcd's last message if the data is that of a removed member."""
+"""Fatal etcd log message when the data directory belongs to a removed member."""
 FULL = "no space left on device"
 RECENT = 3600.0
-"""Seconds for which a PVC that is newer than its member counts as the cause of the member's failure."""
+"""Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
 TOGETHER = 60.0
-"""Seconds within which the PVCs of a new cluster are created."""
+"""The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
 IMAGE = frozenset({"ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"})
 SETTINGS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
-"""Kubernetes' reasons for a container that waits because of its image or its settings."""
+"""Container waiting reasons that indicate a problem with the image or the container configuration."""
 
 
 def drift(
@@ -44,12 +46,12 @@ def drift(
     now: float = 0.0,
     alone: bool = True,
 ) -> tuple[Finding, ...]:
-    """Return the mismatches, the most dangerous first; an OK finding if there are none.
+    """Return the mismatches, most dangerous first, or one OK finding if there are none.
 
     Args:
-        reasons: by pod, why its etcd fails according to its log, or why Kubernetes cannot create the pod.
-        now: Unix seconds.
-        alone: whether all members run in pods of this StatefulSet.
+        reasons: failure reason per pod, from etcd's log or from Kubernetes if the pod cannot be created.
+        now: current Unix time.
+        alone: whether all members run in this StatefulSet.
     """
     if state.ending:
         text = f"{state.ending}, with all pods, PVCs and data: save a snapshot while etcd runs"
@@ -77,7 +79,10 @@ def _warning(message: str, remedy: str = "") -> Finding:
 
 
 def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -> str:
-    """Return the pod of a member, found by its URLs, by the endpoint that answered or by name; else empty."""
+    """Return the name of a member's pod, matched by URL, responding endpoint or name.
+
+    Empty if none matches.
+    """
     hosts = [
         url.partition("://")[2].rpartition(":")[0].strip("[]")
         for url in (*member.peer_urls, *member.client_urls)
@@ -96,7 +101,7 @@ def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -
 
 
 def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Find members without a wanted pod, and those that never started."""
+    """Report members that the StatefulSet has no replica for, and members that never started."""
     if not snapshot.members_known:
         return
     for member in snapshot.members:
@@ -111,7 +116,7 @@ def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
 
 
 def _pods_without_member(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Find pods that run without a member."""
+    """Report running pods that are not cluster members."""
     if not snapshot.members_known:
         return
     taken = {pod_of(state, member, snapshot) for member in snapshot.members}
@@ -138,7 +143,7 @@ def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterato
 
 
 def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Finding:
-    """Return a finding whose remedy depends on etcd's last message."""
+    """Return a finding whose remedy depends on etcd's last log message."""
     if any(phrase in why for phrase in LOST):
         return _warning(f"{text}: replace the member", "replace-member")
     if REMOVED in why and state.etcd.wanted[-1:] == (name,):
@@ -150,7 +155,7 @@ def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Find
 
 
 def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
-    """Find pods that Kubernetes cannot start or end."""
+    """Report pods that Kubernetes cannot start or terminate."""
     for name, pod in state.pods.items():
         status = pod_state(pod, state.etcd.container)
         reason, summary = waiting_reason(pod, state.etcd.container), sanitize(status.summary, 160)
@@ -168,14 +173,14 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
 
 
 def _lost_with_pods(state: StatefulSetState) -> Iterator[Finding]:
-    """Find out whether the data is lost with its pod."""
+    """Report a data directory that would be lost when its pod is deleted."""
     for name in state.etcd.wanted[:1]:
         if why := state.loss_with_pod(name):
             yield _warning(f"{name}: {why}; a drain of its machine or an update is enough")
 
 
 def _missing_pods(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
-    """Find replicas without a pod."""
+    """Report replicas that have no pod."""
     for name in state.etcd.wanted:
         if name not in state.pods:
             why = f" ({reasons[name]})" if reasons.get(name) else ""
@@ -183,7 +188,7 @@ def _missing_pods(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterat
 
 
 def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
-    """Find pods whose PVC is missing, terminating, pending or lost."""
+    """Report pods whose PVC is missing, terminating, pending or lost."""
     if state.pvcs is None:
         return
     for pod in state.pods:
@@ -202,7 +207,7 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
 
 
 def _new_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot, now: float) -> Iterator[Finding]:
-    """Find unhealthy voters with a volume newer than they are: their data is lost, but they may vote."""
+    """Report unhealthy voters whose PVC was recreated. They have lost their data but may still vote."""
     created = {
         name: when
         for name, pvc in (state.pvcs or {}).items()
@@ -228,9 +233,9 @@ def _autoscaler(state: StatefulSetState) -> Iterator[Finding]:
 
 
 def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
-    """Find pods with an older template that Kubernetes does not update by itself."""
+    """Report pods with an outdated template that Kubernetes will not update automatically."""
     etcd = state.etcd
-    # These get the older template again.
+    # Pods below the partition are recreated from the old template.
     kept = [name for name in state.outdated if name in etcd.wanted[: etcd.partition]]
     for names in (kept, [name for name in state.outdated if name not in kept]):
         if not names:
@@ -238,7 +243,7 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
         run = "runs" if len(names) == 1 else "run"
         text = f"{', '.join(names)} {run} an older template of StatefulSet {etcd.name}"
         if names is kept:
-            # With another partition Kubernetes would replace them itself, whether etcd is healthy or not.
+            # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
             way = f"kubectl -n {etcd.namespace} patch sts {etcd.name} -p '{patch}'"
             text += f", and its updateStrategy has partition {etcd.partition}: restarted, they keep it"
@@ -248,7 +253,7 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
 
 
 def _stale_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Find PVCs of removed members, whose data would come back with the pod."""
+    """Report PVCs of removed members. A new pod with the same name would reuse their data."""
     if state.pvcs is None or not snapshot.members_known:
         return
     taken = {pod_of(state, member, snapshot) for member in snapshot.members}
@@ -273,7 +278,7 @@ def _stopped_pods(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterato
 
 
 def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[Finding]:
-    """Find out whether a drain may break the quorum of a cluster in several StatefulSets."""
+    """Report if a node drain could break the quorum of a cluster that spans several StatefulSets."""
     if voters < 3 or any(state.budgets is None for state in states):
         return
     lost, seen = 0, set()
@@ -294,7 +299,7 @@ def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[
 
 
 def _budgets(state: StatefulSetState) -> Iterator[Finding]:
-    """Find disruption budgets that allow a drain to break quorum."""
+    """Report PodDisruptionBudgets that allow a node drain to break quorum."""
     size = state.etcd.size
     if state.budgets is None or size < 3:
         return

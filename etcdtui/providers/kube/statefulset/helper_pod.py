@@ -1,4 +1,4 @@
-"""Helper pods: short-lived pods that mount the volumes of stopped ones, to work on their data."""
+"""Helper pods: temporary pods that mount the volumes of stopped etcd pods to work on their data."""
 
 from __future__ import annotations
 
@@ -37,28 +37,30 @@ Json = dict[str, Any]
 JsonView = Mapping[str, Any]
 
 OF_NODE = "etcdtui/node"
-"""Label with the name of the node, beside `OF_SET`; etcd's own objects select neither of them."""
+"""Label that holds the node name, set together with `OF_SET`. No selector of the etcd objects matches these
+labels.
+"""
 MADE_FOR = "etcdtui/made-for"
-"""Annotation with a hash of the specification: an existing helper pod is reused only if it is the same."""
+"""Annotation that holds a hash of the pod spec. An existing helper pod is reused only if the hash matches."""
 ETCD, TOOLS = "etcd", "tools"
-"""Names of its containers; without an image with a shell there is only the first one."""
+"""Container names. The tools container exists only if `helper_image` is set."""
 SCRATCH = "/etcdtui"
-"""A directory that is deleted with the pod."""
+"""Scratch directory (emptyDir) that is deleted with the pod."""
 LIFE = 7200
-"""Seconds after which Kubernetes ends the pod, even if etcdtui no longer runs."""
+"""activeDeadlineSeconds of a helper pod, so that Kubernetes terminates it even if etcdtui has exited."""
 IDLE = ("sh", "-c", f"trap 'exit 0' TERM; sleep {LIFE} & wait")
-"""Command of a container that waits for work."""
+"""Command that keeps a container running so that we can exec into it."""
 _COPIED = (
     "serviceAccountName", "imagePullSecrets", "securityContext", "nodeSelector", "tolerations",
     "priorityClassName", "schedulerName", "runtimeClassName",
 )  # fmt: skip
-"""Fields that are copied from the template of the StatefulSet."""
+"""Pod spec fields that are copied from the StatefulSet's template."""
 _TOOLS_REQUESTS = {"cpu": "10m", "memory": "32Mi"}
 _TOOLS_LIMITS = {"cpu": "1", "memory": "256Mi"}
 
 
 def name_of(node: str) -> str:
-    """Return the name of a node's helper pod, which differs from the names of a StatefulSet's pods."""
+    """Return the name of a node's helper pod. It cannot collide with the name of a StatefulSet pod."""
     return f"{node}-etcdtui"
 
 
@@ -75,10 +77,10 @@ def helper_pod(
 
     Args:
         data: the StatefulSet's JSON.
-        image: has a shell; empty if etcd's own image has one.
-        hosts: names that resolve to the helper pod itself: etcd restores a member only if the host of its
+        image: an image with a shell. Empty if the etcd image has a shell.
+        hosts: hostnames to resolve to the helper pod itself. etcd restores a member only if the host of its
             peer URL resolves, and Kubernetes has no DNS record for a stopped pod.
-        trial: use an empty directory instead of each PVC.
+        trial: mount an emptyDir instead of each PVC.
     """
     meta, template = data["metadata"], data["spec"]["template"]["spec"]
     spec: Json = {key: template[key] for key in _COPIED if template.get(key)}
@@ -107,7 +109,7 @@ def helper_pod(
             "namespace": meta["namespace"],
             "labels": {OF_SET: meta["name"], OF_NODE: node},
             "annotations": {MADE_FOR: digest},
-            # Kubernetes deletes it with the StatefulSet, which does not count it as one of its pods.
+            # Kubernetes deletes the helper with the StatefulSet, but does not count it as a replica.
             "ownerReferences": [owner],
         },
         "spec": spec,
@@ -138,7 +140,10 @@ def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[J
 
 
 def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
-    """Return the command of an etcd without data or clients, for images without a shell."""
+    """Return a command that runs an empty, unused etcd.
+
+    It keeps the container alive in images without a shell.
+    """
     command = command_of(container)
     program = command[0] if command and PurePosixPath(command[0]).name == "etcd" else "etcd"
     client, peer = "http://127.0.0.1:12379", "http://127.0.0.1:12380"
@@ -151,7 +156,7 @@ def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
 
 
 def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
-    """Return the PVC that the StatefulSet would create for a pod from its template of that name."""
+    """Return the PVC that the StatefulSet would create for a pod from the named volumeClaimTemplate."""
     template = next(c for c in data["spec"]["volumeClaimTemplates"] if c["metadata"]["name"] == name)
     labels = {
         **((template["metadata"].get("labels")) or {}),
@@ -163,18 +168,18 @@ def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": template["spec"]}
 
 
-# -- its state -----------------------------------------------------------------------------
+# -- pod status ----------------------------------------------------------------------------
 
 
 def is_running(pod: Mapping[str, Any]) -> bool:
-    """Return whether all containers of a pod run."""
+    """Return whether all containers of a pod are running."""
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
     wanted = len(pod["spec"]["containers"])
     return sum("running" in (s.get("state") or {}) for s in statuses) == wanted
 
 
 def failure_reason(pod: Mapping[str, Any]) -> str:
-    """Return why a pod will never start; empty if it still may."""
+    """Return the reason why a pod can never start, or an empty string if it still might."""
     status = pod.get("status") or {}
     for each in status.get("containerStatuses") or ():
         state = each.get("state") or {}
@@ -189,7 +194,7 @@ def failure_reason(pod: Mapping[str, Any]) -> str:
 
 
 def pending_reason(pod: Mapping[str, Any]) -> str:
-    """Return what a pod waits for, as far as Kubernetes says."""
+    """Return the reason that Kubernetes reports for a pending pod."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if condition.get("status") == "False" and condition.get("message"):
             return str(condition["message"])
@@ -197,13 +202,13 @@ def pending_reason(pod: Mapping[str, Any]) -> str:
 
 
 START_TIMEOUT = 180.0
-"""Seconds until a helper pod must run: its image may have to be pulled, its volume to be attached."""
+"""Timeout in seconds for a helper pod to start. Allows for an image pull and a volume attachment."""
 SHORT = 60.0
-"""Seconds that a small program may take."""
+"""Timeout in seconds for a quick command."""
 LONG = 3600.0
-"""Seconds that copying, hashing or restoring a database may take."""
+"""Timeout in seconds for copying, hashing or restoring a database."""
 SHELL_CODE = 42
-"""Exit code that proves that a shell was run."""
+"""Exit code of the test command that detects a shell."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,16 +223,19 @@ class Helper:
 
 
 class HelperPods:
-    """Creates helper pods and runs programs in them."""
+    """Creates helper pods and runs commands in them."""
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
         self._shells: dict[str, bool] = {}
 
-    # -- for the review --------------------------------------------------------------------
+    # -- descriptions for the review ---------------------------------------------------------
 
     def describe(self, node: str) -> str:
-        """Return the call that creates a node's helper pod. Raises NotOffered if its data is not on a PVC."""
+        """Describe the API call that creates a node's helper pod.
+
+        Raises NotOffered if the node's data is not on a PVC.
+        """
         etcd = self._client.state().etcd
         self.place(node)
         images = ", ".join(filter(None, (etcd.image, self._client.profile.helper_image)))
@@ -241,9 +249,10 @@ class HelperPods:
         return place_of(found, state.etcd, state.config, node)
 
     def has_shell(self) -> bool:
-        """Return whether helper pods have a shell: that of `helper_image`, or one that a running pod has too.
+        """Return whether helper pods have a shell, either from `helper_image` or from the etcd image.
 
-        True if unknown, because no pod runs. Raises ProviderError.
+        The etcd image is tested in a running pod. If no pod is running, a shell is assumed. Raises
+        ProviderError.
         """
         state = self._client.state()
         image = state.etcd.image
@@ -252,11 +261,11 @@ class HelperPods:
         running = [n.name for n in state.nodes(tls=False) if n.run_state is RunState.RUNNING]
         if image not in self._shells and running:
             try:
-                # Container runtimes report a missing program in different ways.
+                # Container runtimes report a missing binary in different ways.
                 ran = execute(self._client.container(running[0]), ["sh", "-c", f"exit {SHELL_CODE}"], SHORT)
                 self._shells[image] = ran.code == SHELL_CODE
             except ProviderError as error:
-                # It remains unknown if the pod has just ended, for example in a crash loop.
+                # Other errors prove nothing: the container may just have exited, for example in a crash loop.
                 if NO_PROGRAM in error.message:
                     self._shells[image] = False
         return self._shells.get(image, True)
@@ -268,17 +277,18 @@ class HelperPods:
             "set an image with a shell (busybox) as helper_image of the profile or with --helper-image",
         )
 
-    # -- the pod ---------------------------------------------------------------------------
+    # -- pod creation ----------------------------------------------------------------------
 
     def create(self, node: str, peer_urls: str = "") -> Helper:
-        """Return the helper pod of a stopped node; creates it unless it runs already.
+        """Return the helper pod of a stopped node, creating it if it is not running yet.
 
         Args:
-            peer_urls: of its future member, separated by commas, if they may differ from its settings.
+            peer_urls: comma-separated peer URLs of the future member, if they may differ from the node's
+                settings.
 
         Raises:
             NodeError: the node is not stopped, its pod still exists, or the helper pod does not start.
-            ProviderError: Kubernetes refuses.
+            ProviderError: the API server rejects a request.
         """
         reader = self._client.reader()
         data = reader.api.get(reader.set_path)
@@ -295,7 +305,7 @@ class HelperPods:
         return self._start(wanted, node, place)
 
     def create_trial(self) -> Helper:
-        """Return a helper pod without a PVC, to check that it starts. Raises ProviderError."""
+        """Start a helper pod without PVCs to check that helper pods can run. Raises ProviderError."""
         reader = self._client.reader()
         data = reader.api.get(reader.set_path)
         etcd = read_set(data)
@@ -352,7 +362,7 @@ class HelperPods:
                     if error.status != 409:
                         raise error.about(f"{node}: PVC {name}") from None
 
-    # -- programs --------------------------------------------------------------------------
+    # -- commands --------------------------------------------------------------------------
 
     def run(
         self,
@@ -364,14 +374,14 @@ class HelperPods:
         stdin: Iterable[bytes] = (),
         allow: Sequence[int] = (),
     ) -> Ran:
-        """Run a program in a helper pod, by default in the container with a shell.
+        """Run a command in a helper pod, by default in the container that has a shell.
 
         Args:
-            etcd: run it in the container with etcd's own tools.
-            allow: exit codes other than 0 that are no errors.
+            etcd: run the command in the container with the etcd binaries.
+            allow: nonzero exit codes that are not errors.
 
         Raises:
-            NodeError: it ended with another code; the message has its last line of output.
+            NodeError: the command exited with another code. The message contains its last line of output.
             ProviderError: see `execute`.
         """
         container = self._client.container(helper.pod, ETCD if etcd else helper.shell)
@@ -383,7 +393,10 @@ class HelperPods:
         return ran
 
     def apply_log(self, helper: Helper, data_dir: str) -> None:
-        """Have etcd apply the log of a member to its database. Raises NodeError: it ends before it has."""
+        """Run etcd to replay a member's WAL into its database.
+
+        Raises NodeError if etcd exits before it finishes.
+        """
         client, peer = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
         argv = ["etcd", *flags_alone(helper.node, data_dir, client, peer)]
         applied, said = run_until(self._client.container(helper.pod, ETCD), argv, READY, LONG)
@@ -392,17 +405,17 @@ class HelperPods:
             raise NodeError(f"{helper.node}: its log cannot be applied to its database: {reason}")
 
     def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> Ran:
-        """Run a shell script with positional parameters. Raises as `run`."""
+        """Run a shell script with positional parameters. Raises the same errors as `run`."""
         return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=LONG, allow=allow)
 
     def put(self, helper: Helper, content: Iterable[bytes], size: int, path: str) -> None:
-        """Write a file of `size` bytes. Raises as `run`."""
+        """Write a file of `size` bytes. Raises the same errors as `run`."""
         text = 'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"'
         argv = ["sh", "-c", text, "sh", str(size), path]
         self.run(helper, argv, timeout=LONG, stdin=content)
 
     def stream(self, helper: Helper, argv: Sequence[str]) -> Iterator[bytes]:
-        """Yield the output of a program as it arrives. Raises as `run`."""
+        """Yield the output of a command as it arrives. Raises the same errors as `run`."""
         status = b""
         for channel, data in chunks(self._client.container(helper.pod, helper.shell), argv, LONG):
             if channel == STDOUT:
@@ -414,12 +427,11 @@ class HelperPods:
 
 
 def _is_name(host: str) -> bool:
-    """Return whether a host is a name and not an IP address."""
     return bool(host) and ":" not in host and not host.replace(".", "").isdigit()
 
 
 def _fits(existing: JsonView, wanted: JsonView) -> bool:
-    """Return whether an existing helper pod equals the wanted one and has not failed."""
+    """Return whether an existing helper pod has the desired spec and has not failed."""
     meta = existing["metadata"]
     same = (meta.get("annotations") or {}).get(MADE_FOR) == wanted["metadata"]["annotations"][MADE_FOR]
     return same and not meta.get("deletionTimestamp") and not failure_reason(existing)

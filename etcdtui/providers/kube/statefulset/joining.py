@@ -1,7 +1,8 @@
-"""The settings with which etcd joins a cluster, in pods that have no configuration files of their own.
+"""Sets the initial-cluster settings for pods that do not have per-pod config files.
 
-They are in the flags or variables of the StatefulSet's template, or in a file of a ConfigMap that all pods
-share. etcd reads them only if it starts without data, so that the running members are not concerned.
+The settings are in the flags or environment of the StatefulSet's template, or in a ConfigMap file that all
+pods share. etcd reads them only when it starts with an empty data directory, so running members are not
+affected.
 """
 
 from __future__ import annotations
@@ -38,21 +39,21 @@ CLUSTER, STATE = "initial-cluster", "initial-cluster-state"
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """What must change so that etcd starts with certain settings."""
+    """Changes to the pod template or ConfigMaps that give etcd new settings."""
 
     container: Json = field(default_factory=dict)
-    """The changed fields of etcd's container in the template; empty for none."""
+    """Changed fields of the etcd container in the pod template. Empty if there are none."""
     files: Files = field(default_factory=dict)
-    """The changed files."""
+    """Changed ConfigMap files."""
 
     def sentence(self) -> str:
-        """Return where the settings are."""
+        """Name the object that holds the settings, for use in messages."""
         names = ", ".join(f"ConfigMap {sanitize(name)}" for name in self.files)
         return names or "the template of the StatefulSet"
 
 
 def config_maps_of(data: Json) -> tuple[str, ...]:
-    """Return the ConfigMaps in the volumes of a StatefulSet's pods."""
+    """Return the names of the ConfigMaps that the StatefulSet's pods mount."""
     found = [
         source["configMap"].get("name", "")
         for volume in data["spec"]["template"]["spec"].get("volumes") or ()
@@ -63,14 +64,14 @@ def config_maps_of(data: Json) -> tuple[str, ...]:
 
 
 def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Change:
-    """Return the change that gives these settings to the pods that are created from now on.
+    """Return the change that applies these settings to pods created from now on.
 
     Args:
         data: the StatefulSet's JSON.
-        files: those of `config_maps_of`.
-        settings: by the name of their flag.
+        files: contents of the ConfigMaps listed by `config_maps_of`.
+        settings: new values by flag name.
 
-    Raises NotOffered: scripts of the image decide how etcd joins, or the settings are not found.
+    Raises NotOffered if scripts in the image control how etcd joins, or if the settings cannot be found.
     """
     container, name = container_of(data), sanitize(data["metadata"]["name"])
     if etcd_container(data["spec"]["template"]["spec"].get("containers") or []) is None:
@@ -106,13 +107,13 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
 
 
 def value_of(data: Json, files: Files, name: str) -> str:
-    """Return the present value of a setting; empty if there is none or only the pod knows it."""
+    """Return the current value of a setting. Empty if it is unset or depends on a variable inside the pod."""
     found = _text_of(data, files, name)
     return "" if "$" in found else found
 
 
 def _text_of(data: Json, files: Files, name: str) -> str:
-    """Return a setting as it is written, with ``{pod}`` for the pod's name; empty if there is none."""
+    """Return the raw value of a setting, with ``{pod}`` in place of the pod name. Empty if it is unset."""
     container = resolved(data)
     if given := options(container, name):
         return given[0]
@@ -122,31 +123,37 @@ def _text_of(data: Json, files: Files, name: str) -> str:
 
 
 def peer_url_of(data: Json, files: Files, etcd: EtcdSet) -> str:
-    """Return the peer URL of a pod, with ``{pod}`` for its name; empty if additional pods cannot be named."""
+    """Return the peer URL template, with ``{pod}`` in place of the pod name.
+
+    Empty if members are not named after their pods.
+    """
     if value_of(data, files, "name") != POD:
         return ""
     given = etcd.peer_urls or _text_of(data, files, "initial-advertise-peer-urls")
     if POD in given and "$" not in given:
         return given
-    # A script builds the URL from variables that only it knows.
+    # A script builds the URL from variables that we cannot evaluate.
     return f"{given.partition('://')[0]}://{etcd.host(POD)}:{etcd.peer_port}" if "://" in given else ""
 
 
 def setting_pattern(name: str) -> re.Pattern[str]:
-    """Return a pattern for a setting as a flag, a variable, or a line of a configuration file."""
+    """Return a regex that matches a setting as a flag, an environment variable or a config file line."""
     head = rf"(?<![\w-])--?{name}(?:=|\s+)|^[ \t]*{name}:[ \t]*|\b{_variable(name)}="
     return re.compile(rf"""(?P<head>{head})["']?(?P<value>(?:\$\([^)]*\)|[^\s"'\\])+)""", re.MULTILINE)
 
 
 def _replaced(text: str, name: str, value: str) -> str | None:
-    """Return a text with another value for a setting; None if the text does not have it."""
+    """Replace the value of a setting in the text. Return None if the text does not contain the setting."""
     if (found := setting_pattern(name).search(text)) is None:
         return None
     return text[: found.start("value")] + value + text[found.end("value") :]
 
 
 def _in_text(text: str, settings: Mapping[str, str]) -> str:
-    """Return a file with other values; it must have `CLUSTER`, beside which what is missing is added."""
+    """Update the settings in a file.
+
+    Missing settings are inserted before `CLUSTER`, which the file must contain.
+    """
     for name, value in settings.items():
         changed = _replaced(text, name, value)
         if changed is None and (beside := setting_pattern(CLUSTER).search(text)) is not None:
@@ -163,12 +170,12 @@ def _in_text(text: str, settings: Mapping[str, str]) -> str:
 
 
 def _variable(name: str) -> str:
-    """Return the environment variable of a flag."""
+    """Return the name of the environment variable that corresponds to a flag."""
     return f"ETCD_{name.upper().replace('-', '_')}"
 
 
 def _in_container(container: Json, settings: Mapping[str, str]) -> Json:
-    """Return the changed fields of a container: its command or arguments, or else its variables."""
+    """Return the container fields to change: command or args if they contain the flag, otherwise env."""
     lists = {key: list(container.get(key) or ()) for key in ("command", "args")}
     variables = []
     for name, value in settings.items():
@@ -181,7 +188,7 @@ def _in_container(container: Json, settings: Mapping[str, str]) -> Json:
 
 
 def _in_words(words: list[str], name: str, value: str) -> bool:
-    """Set a flag in a list of words; return whether the list has it."""
+    """Update a flag in an argument list in place. Return whether the flag was present."""
     for index, word in enumerate(words):
         if word in (f"--{name}", f"-{name}") and index + 1 < len(words):
             words[index + 1] = value
@@ -199,7 +206,10 @@ class Joining:
         self._client = client
 
     def propose(self, names: Iterable[str]) -> tuple[NewNode, ...]:
-        """Return the nodes for new pods. Raises NotOffered if no pod can join, or its URLs are not known."""
+        """Return the nodes for new pods.
+
+        Raises NotOffered if new pods cannot join or their URLs are unknown.
+        """
         etcd, (data, files) = self._client.state().etcd, self._read()
         change_settings(data, files, {STATE: "existing"})
         if not (url := peer_url_of(data, files, etcd)):
@@ -210,7 +220,7 @@ class Joining:
         return tuple(NewNode(n, url.replace(POD, n), etcd.client_url(n)) for n in names)
 
     def describe(self) -> str:
-        """Return the patch with which a new pod joins. Raises ProviderError if none can."""
+        """Describe the patch that lets a new pod join. Raises ProviderError if new pods cannot join."""
         self._client.require_permissions(permissions.PATCH_SET)
         change = change_settings(*self._read(), {STATE: "existing"})
         path = self._client.reader().set_path
@@ -220,31 +230,31 @@ class Joining:
         return short_call("PATCH", path, f"{CLUSTER}, {STATE}: existing")
 
     def prepare(self, members: Mapping[str, str]) -> str:
-        """Have new pods join these members, and return what was done.
+        """Configure new pods to join the given members, and return a summary.
 
         Args:
-            members: by name, the peer URLs joined by commas.
+            members: comma-separated peer URLs by member name.
         """
         data, files = self._read()
         known = {pair.partition("=")[2] for pair in value_of(data, files, CLUSTER).split(",")}
         wanted = {url for urls in members.values() for url in urls.split(",")}
-        # etcd compares the URLs alone; with the present text the template changes as little as possible.
+        # etcd compares only the URLs, so keep the current value if they match. This avoids a template change.
         cluster = {} if known == wanted else {CLUSTER: initial_cluster_flag(members)}
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "a new pod joins")
 
     def describe_require_data(self) -> str:
-        """Return the patch that `require_data` sends."""
+        """Describe the patch that `require_data` sends."""
         return short_call("PATCH", self._client.reader().set_path, f"{STATE}: new")
 
     def require_data(self) -> str:
-        """Keep a member from joining without its data, and return what was done.
+        """Prevent a member from joining with an empty data directory, and return a summary.
 
-        etcd with the state ``new`` refuses to start without data once its cluster exists.
+        With initial-cluster-state ``new``, etcd refuses to start without data if its cluster already exists.
         """
         return self._apply(change_settings(*self._read(), {STATE: "new"}), "a new cluster starts")
 
     def close_again(self) -> None:
-        """Take back the settings with which a pod would have joined that has not. Raises NotOffered."""
+        """Revert the join settings after a new pod failed to join. Raises NotOffered."""
         if value_of(*self._read(), STATE) == "existing":
             self.require_data()
 
@@ -254,7 +264,7 @@ class Joining:
             reader.api.patch(self._path(name), {"data": dict(entries)})
         if change.container:
             containers = [{"name": self._client.state().etcd.container, **change.container}]
-            # The other pods need not be replaced: etcd reads these settings only if it has no data.
+            # Running pods need no restart, because etcd reads these settings only when it has no data.
             strategy = {"type": "OnDelete", "rollingUpdate": None}
             spec = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
             reader.api.patch(reader.set_path, {"spec": spec}, kind=STRATEGIC_PATCH)

@@ -1,4 +1,4 @@
-"""Starts, stops, restarts and kills pods; changes the image."""
+"""Starts, stops, restarts and kills pods, and changes the etcd image."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from etcdtui.providers.orchestrated import RECOVER_HINT
 
 Json = Mapping[str, Any]
 TRIES = 5
-"""Maximum attempts of a patch that conflicts with status updates of the controller."""
+"""Maximum number of attempts for a patch that conflicts with the controller's status updates."""
 UNHOOK = (
     "remove the preStop hook from its template first: removeMemberOnContainerTermination in Bitnami's chart"
 )
@@ -39,7 +39,7 @@ _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)
 
 
 def require_creation(state: StatefulSetState) -> None:
-    """Raise ProviderError if Kubernetes creates no pod of the StatefulSet any more."""
+    """Raise ProviderError if Kubernetes no longer creates pods for the StatefulSet."""
     if state.ending:
         raise ProviderError(
             f"{state.ending}: Kubernetes creates no pod there any more", "save a snapshot while etcd runs"
@@ -47,7 +47,7 @@ def require_creation(state: StatefulSetState) -> None:
 
 
 class Lifecycle:
-    """Changes the pods of a StatefulSet, but not the number of members."""
+    """Starts, stops and upgrades the pods of a StatefulSet without changing the cluster membership."""
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
@@ -55,9 +55,9 @@ class Lifecycle:
     # -- start -----------------------------------------------------------------------------
 
     def describe_start(self, node: str) -> str:
-        """Return the patch of the StatefulSet.
+        """Describe the StatefulSet patch that starts a node.
 
-        Raises NodeError: another node must be started first, or a node that was stopped has lost its data.
+        Raises NodeError if another node must be started first, or if the stopped node has lost its data.
         """
         state = self._client.state()
         if node in state.etcd.stopped and (why := state.lost_data(node)):
@@ -65,9 +65,9 @@ class Lifecycle:
         return self.describe_creation(node)
 
     def describe_creation(self, node: str) -> str:
-        """Return the patch that creates a pod, whatever is on its volume.
+        """Describe the patch that creates a pod, regardless of the contents of its volume.
 
-        Raises NodeError: another node must be started first.
+        Raises NodeError if another node must be started first.
         """
         state, count = self._client.state(), self._client.count_with(node)
         require_creation(state)
@@ -77,9 +77,9 @@ class Lifecycle:
         return self.describe_replicas(count, state.etcd.size)
 
     def start_node(self, node: str) -> str:
-        """Increase the replicas to include the node, and return what was done.
+        """Increase the replicas to include the node, and return a summary.
 
-        Raises NodeError: a node with a lower ordinal must be started first.
+        Raises NodeError if a node with a lower ordinal must be started first.
         """
         require_creation(self._client.refresh())
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
@@ -91,7 +91,7 @@ class Lifecycle:
 
     @staticmethod
     def _require_next(etcd: EtcdSet, count: int) -> None:
-        """Raise NodeError if so many replicas would start other nodes too."""
+        """Raise NodeError if this replica count would start more than one node."""
         if count > etcd.replicas + 1:
             node, first = etcd.pod(etcd.start + count - 1), etcd.pod(etcd.end)
             raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
@@ -106,29 +106,34 @@ class Lifecycle:
         return ""
 
     def describe_stop(self, node: str) -> str:
-        """Return the patch of the StatefulSet. Raises NodeError if that would delete the node's PVC."""
+        """Describe the StatefulSet patch that stops a node.
+
+        Raises NodeError if stopping would delete the node's PVC.
+        """
         etcd = self._client.state().etcd
         self.require_kept_pvcs(etcd)
         return self.describe_replicas(self._client.count_with(node) - 1, etcd.size) + self._deletion(node)
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Decrease the replicas by one, keep the member, and wait until the pod is gone.
+        """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster.
 
-        Raises NodeError: it is not the last node, or its pod still exists after `timeout` seconds.
+        Raises NodeError if the node does not have the highest ordinal, or if its pod still exists after
+        `timeout` seconds.
         """
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
         if count <= etcd.replicas:
             self._require_stoppable(etcd, node)
             self.scale_to(etcd, count - 1, stopped_from=etcd.size)
         self.end_pods(etcd, (node,))
-        # etcd ends at once; the kubelet may report that only after the whole grace period.
+        # etcd exits immediately, but the kubelet may take the whole grace period to report it.
         self._client.wait_until_gone(node, max(timeout, etcd.grace + MARGIN))
         return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
 
     def end_pods(self, etcd: EtcdSet, nodes: Iterable[str]) -> None:
-        """Delete pods that are no longer wanted, if Kubernetes might keep them.
+        """Delete scaled-down pods that Kubernetes might otherwise keep.
 
-        Of a StatefulSet with the policy ``OrderedReady`` it deletes none while an earlier pod is not ready.
+        With the ``OrderedReady`` policy, Kubernetes deletes no pod while a pod with a lower ordinal is not
+        ready.
         """
         pods = self._client.reader().pods() if etcd.in_order else {}
         for node in nodes:
@@ -136,7 +141,7 @@ class Lifecycle:
                 self._client.delete_object(node, self._client.pod_path(node), pods[node]["metadata"]["uid"])
 
     def _deletion(self, *nodes: str) -> str:
-        """Describe `end_pods`."""
+        """Describe the API calls of `end_pods`."""
         if not self._client.state().etcd.in_order:
             return ""
         self._client.require_permissions(permissions.DELETE_POD)
@@ -163,7 +168,7 @@ class Lifecycle:
             )
 
     def _require_kept_member(self, etcd: EtcdSet, node: str, doing: str) -> None:
-        """Raise NodeError if the pod's own scripts would remove its member."""
+        """Raise NodeError if the pod's preStop script would remove its member."""
         ordinal, first = self._client.ordinal_of(node), etcd.moves_from
         if first is not None and ordinal >= first:
             since = f", as from ordinal {first} on" if first else ""
@@ -174,25 +179,29 @@ class Lifecycle:
     # -- restart and kill ------------------------------------------------------------------
 
     def describe_restart(self, node: str) -> str:
-        """Return the deletion of the pod.
+        """Describe the pod deletion that restarts a node.
 
-        Raises ProviderError: its scripts would remove its member, or no new pod would be created.
+        Raises ProviderError if the pod's scripts would remove its member, or if the pod would not be
+        recreated.
         """
         self._require_restartable(self._client.state(), node, "restarting")
         self._client.require_permissions(permissions.DELETE_POD)
         return short_call("DELETE", self._client.pod_path(node)) + "; the StatefulSet creates it again"
 
     def restart_node(self, node: str) -> str:
-        """Delete the pod, with its grace period; the StatefulSet creates it again.
+        """Delete the pod gracefully so that the StatefulSet recreates it.
 
-        Raises ProviderError: there is no such pod, or as `describe_restart`.
+        Raises ProviderError if the pod does not exist, and in the same cases as `describe_restart`.
         """
         self._require_restartable(self._client.refresh_all(), node, "restarting")
         self._client.delete_pod(node)
         return f"{node}: pod deleted"
 
     def describe_kill(self, node: str) -> str:
-        """Return the deletion with the shortest grace period. Raises ProviderError as `describe_restart`."""
+        """Describe the pod deletion with the shortest grace period.
+
+        Raises the same errors as `describe_restart`.
+        """
         self._require_restartable(self._client.state(), node, "killing")
         self._client.require_permissions(permissions.DELETE_POD)
         return short_call("DELETE", self._client.pod_path(node), '{"gracePeriodSeconds": 1}')
@@ -200,10 +209,10 @@ class Lifecycle:
     def kill_node(self, node: str) -> str:
         """Delete the pod with a grace period of one second.
 
-        With a grace period of zero Kubernetes would forget the pod at once and create another one, although
-        the old one may still run on a machine that is not reached.
+        With a grace period of zero, Kubernetes would remove the pod object immediately and create a new one,
+        although the old pod may still be running on an unreachable machine.
 
-        Raises ProviderError: as `restart_node`.
+        Raises the same errors as `restart_node`.
         """
         self._require_restartable(self._client.refresh_all(), node, "killing")
         self._client.delete_pod(node, gracePeriodSeconds=1)
@@ -214,18 +223,21 @@ class Lifecycle:
         require_creation(state)
 
     def loss_reason(self, node: str) -> str:
-        """Return why a node's data may be gone once its pod is; empty if it outlives the pod."""
+        """Return the reason why deleting a node's pod could lose its data.
+
+        Empty if the data is persistent.
+        """
         return self._state_with_data_dir().loss_with_pod(node)
 
     def _state_with_data_dir(self) -> StatefulSetState:
-        """Return the state, with the data directory if anything tells it."""
+        """Return the state, including the data directory if it can be determined."""
         try:
             return with_data_dir(self._client)
         except ProviderError:
             return self._client.state()
 
     def return_blocked_reason(self, node: str) -> str:
-        """Return why Kubernetes would not create a node's pod again soon; empty if it would."""
+        """Return the reason why Kubernetes would not recreate a node's pod promptly, or an empty string."""
         state = self._client.state()
         if not (first := state.waits_for(node)):
             return ""
@@ -234,19 +246,19 @@ class Lifecycle:
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
 
-    # -- all of them -----------------------------------------------------------------------
+    # -- all nodes -------------------------------------------------------------------------
 
     def describe_stop_all(self) -> str:
-        """Return the patch of the StatefulSet.
+        """Describe the StatefulSet patch that stops all nodes.
 
-        Raises ProviderError: scripts would remove members, or data would be lost.
+        Raises ProviderError if pod scripts would remove members, or if data would be lost.
         """
         state = self._state_with_data_dir()
         self._require_all_stoppable(state)
         return self.describe_replicas(0, state.etcd.size) + self._deletion(*state.pods)
 
     def stop_all(self) -> str:
-        """Scale to 0 replicas, note how many there were, and wait until the pods are gone."""
+        """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
         self._client.refresh()
         self._require_all_stoppable(state := self._state_with_data_dir())
         etcd = self._client.reader().read_set()
@@ -272,9 +284,10 @@ class Lifecycle:
             )
 
     def start_blocked_reason(self) -> str:
-        """Return which stopped pods would start without their data while others have theirs; empty for none.
+        """Return a message naming the stopped pods that have lost their data while others still have theirs.
 
-        With new volumes they could elect a leader among themselves, and the cluster would be empty.
+        Such pods could elect a leader among themselves, which would leave the cluster empty. Returns an empty
+        string if there are none.
         """
         state = self._client.refresh_all()
         etcd = state.etcd
@@ -285,7 +298,7 @@ class Lifecycle:
         return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
 
     def describe_start_all(self) -> str:
-        """Return the patch of the StatefulSet."""
+        """Describe the StatefulSet patch that starts all nodes."""
         state = self._client.state()
         empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
         return self.describe_replicas(state.etcd.size) + empty
@@ -300,23 +313,23 @@ class Lifecycle:
         self.scale_to(etcd, etcd.size, stopped_from=None)
         return f"{etcd.name}: replicas raised from {etcd.replicas} to {etcd.size}"
 
-    # -- the patch -------------------------------------------------------------------------
+    # -- replica count ---------------------------------------------------------------------
 
     def scale_to(self, decided: EtcdSet, replicas: int, *, stopped_from: int | None) -> None:
-        """Set the replicas, and in an annotation how many there were before nodes were stopped.
+        """Set the replica count, and record in an annotation the count before nodes were stopped.
 
-        The patch has the resource version on which the decision is based, so that it fails if somebody else
-        has changed the StatefulSet since. It is repeated if only the controller has updated the status.
+        The patch includes the resourceVersion of `decided`, so it fails if another client has changed the
+        StatefulSet since. It is retried if only the status has changed.
 
-        Raises ProviderError: somebody else has changed the StatefulSet, or the API server refuses the patch.
+        Raises ProviderError if the StatefulSet was changed concurrently or the API server rejects the patch.
         """
         if replicas:
-            # A new pod could not mount a volume that a helper pod still uses.
+            # A new pod could not mount a volume that a helper pod is still using.
             self._client.delete_helpers()
         reader = self._client.reader()
         body = self._patch(replicas, stopped_from)
         if told := self._client.state().etcd.told_dir:
-            # Stopped pods cannot tell it to whoever restores their data.
+            # Record the data directory for a later restore, because stopped pods cannot report it.
             stopped = body["metadata"]["annotations"][STOPPED_FROM] is not None
             body["metadata"]["annotations"][DATA_DIR] = told if stopped else None
         version = decided.version
@@ -329,7 +342,7 @@ class Lifecycle:
                 if error.status != 409 or not left:
                     raise
                 now = reader.api.get(reader.set_path)["metadata"]
-                # The generation changes with the specification, not with the status.
+                # The generation changes with the spec, but not with the status.
                 if (now["uid"], now["generation"]) != (decided.uid, decided.generation):
                     text = f"StatefulSet {decided.name} was changed by somebody else in the meantime"
                     raise ProviderError(
@@ -341,17 +354,17 @@ class Lifecycle:
         reader.invalidate()
 
     def require_kept(self, replicas: int) -> None:
-        """Raise ProviderError if an autoscaler would take back that number of replicas."""
+        """Raise ProviderError if an autoscaler would revert this replica count."""
         scaler = self._client.state().autoscaler
         if scaler is not None and scaler.takes_back(replicas):
             raise ProviderError(f"{scaler.sentence()}: it would take back {replicas}", scaler.way)
 
     def owner_remarks(self) -> tuple[str, ...]:
-        """Return who else manages the StatefulSet, and how to have a change kept."""
+        """Return a note for each other manager of the StatefulSet, with advice on making a change permanent."""
         return tuple(owner.sentence() for owner in self._client.state().etcd.owners)
 
     def removal_remark(self) -> str:
-        """Return what happens to the PVCs of removed pods."""
+        """Return a note on whether the PVCs of removed pods are kept or deleted."""
         if self._client.state().etcd.deletes_pvcs:
             return "Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"
         return "their PVCs are kept, and deleted when nodes with these names are added again"
@@ -362,7 +375,7 @@ class Lifecycle:
         return {"metadata": {"annotations": {STOPPED_FROM: kept}}, "spec": {"replicas": replicas}}
 
     def describe_replicas(self, replicas: int, stopped_from: int | None = None) -> str:
-        """Describe `scale_to`. Raises ProviderError if an autoscaler would take that back."""
+        """Describe the API call of `scale_to`. Raises ProviderError if an autoscaler would revert it."""
         self.require_kept(replicas)
         self._client.require_permissions(permissions.PATCH_SET)
         body = self._patch(replicas, stopped_from)
@@ -373,7 +386,7 @@ class Lifecycle:
     # -- versions --------------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
-        """Return the present image, and its other versions on the nodes if those may be listed."""
+        """Return the current image and, if nodes can be listed, its other versions that are cached on them."""
         etcd = self._client.state().etcd
         found = {image_version(etcd.image): etcd.image}
         try:
@@ -390,17 +403,20 @@ class Lifecycle:
         return tuple(Release(version, found[version]) for version in sorted(found, key=version_key))
 
     def can_fetch(self, version: str) -> bool:
-        """Return whether the image's tag has a version, so that it can name another one."""
+        """Return whether the image tag contains a version, so that the tag of another version can be derived."""
         etcd = self._client.state().etcd
         return names_etcd(etcd.template) and bool(image_for(etcd.image, version))
 
     def node_release(self, node: str) -> str:
-        """Return the version in the template of the StatefulSet."""
+        """Return the etcd version of the image in the StatefulSet's template."""
         del node
         return image_version(self._client.state().etcd.image)
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the settings in the template and in the pod's file in a ConfigMap. Raises ProviderError."""
+        """Return the etcd settings from the pod template and from the pod's config file.
+
+        Raises ProviderError.
+        """
         reader = self._client.reader()
         container = container_of(reader.api.get(reader.set_path))
         etcd, where = self._client.state().etcd, f"StatefulSet {reader.name}"
@@ -412,19 +428,25 @@ class Lifecycle:
         return found + of_file(settings_in(text), f"ConfigMap {etcd.config_map}")
 
     def describe_switch(self, node: str, version: str) -> str:
-        """Return the patch of the template."""
+        """Describe the patch that changes the image in the template."""
         del node
         self._client.require_permissions(permissions.PATCH_SET)
         etcd = self._client.state().etcd
         return short_call("PATCH", self._client.reader().set_path, json.dumps(self._switch(etcd, version)))
 
     def describe_start_with(self, node: str, version: str) -> str:
-        """Return the call that creates the pod: the template names the image."""
+        """Describe the call that creates the pod.
+
+        The version is ignored because the template sets the image.
+        """
         del version
         return self.describe_start(node)
 
     def switch_release(self, node: str, version: str) -> str:
-        """Set the image in the template; existing pods keep theirs until deleted. Raises ProviderError."""
+        """Set the image in the template.
+
+        Existing pods keep their image until they are deleted. Raises ProviderError.
+        """
         reader = self._client.reader()
         etcd = reader.read_set()
         image = self._image(etcd, version)
@@ -435,20 +457,21 @@ class Lifecycle:
         return f"{node}: StatefulSet {etcd.name} names {image}"
 
     def describe_upgrade(self, node: str, version: str) -> str:
-        """Return the patch of the template, and the deletion of the pod.
+        """Describe the template patch and the pod deletion.
 
-        Raises ProviderError: as `describe_restart`, or the upgrade would cost the members their data.
+        Raises ProviderError if the upgrade would lose the members' data, and in the same cases as
+        `describe_restart`.
         """
         if why := self.loss_reason(node):
             raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
         return f"{self.describe_switch(node, version)}; {self.describe_restart(node)}"
 
     def upgrade_node(self, node: str, version: str) -> str:
-        """Set the image in the template and delete the pod, unless it runs that image already.
+        """Set the image in the template and delete the pod, unless the pod already runs that image.
 
         Raises:
             ProviderError: the StatefulSet cannot be changed.
-            NodeError: as `restart_node`.
+            NodeError: see `restart_node`.
         """
         result = self.switch_release(node, version)
         pod = self._client.reader().pods().get(node)
@@ -466,18 +489,18 @@ class Lifecycle:
 
     def _switch(self, etcd: EtcdSet, version: str) -> dict[str, Any]:
         containers = [{"name": etcd.container, "image": self._image(etcd, version)}]
-        # A rollout by Kubernetes would ignore etcd's health, so pods are replaced only when they are deleted.
+        # A Kubernetes rolling update ignores etcd's health, so pods are replaced only when we delete them.
         strategy = {"type": "OnDelete", "rollingUpdate": None}
         return {"spec": {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}}
 
 
 def image_version(image: str) -> str:
-    """Return the version in an image's tag, such as ``3.5.9``; empty if it has none."""
+    """Return the version in an image tag, such as ``3.5.9``, or an empty string."""
     found = _TAG.fullmatch(image)
     return found["version"] if found else ""
 
 
 def image_for(image: str, version: str) -> str:
-    """Return the same image with another version in its tag; empty if the tag has none."""
+    """Return the image with its tag changed to another version. Empty if the tag contains no version."""
     found = _TAG.fullmatch(image)
     return f"{found['before']}{version}{found['after']}" if found else ""

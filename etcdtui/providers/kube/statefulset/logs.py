@@ -10,23 +10,24 @@ from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 SILENCE = 3600.0
-"""Seconds without a line after which following counts as broken."""
+"""A followed log stream is treated as broken after this many seconds without output."""
 
 
 class PodLogs(KubeProviderBase):
-    """The logs of etcd in the pods."""
+    """Reads the etcd container's log in each pod."""
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last lines, oldest first; those of the previous run if this one has written none.
+        """Return the last log lines, oldest first. If the log is empty, use the log of the previous
+        container.
 
-        Raises NodeError: the pod does not exist, or its log cannot be read.
+        Raises NodeError if the pod does not exist or its log cannot be read.
         """
         return tuple(self._log(node, {"tailLines": lines})) or self.log_previous(node, lines)
 
     def log_previous(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last lines before the last restart of the container; empty if there was none.
+        """Return the last log lines of the previous container, or nothing if it has never restarted.
 
-        Raises NodeError: as `log_tail`.
+        Raises the same errors as `log_tail`.
         """
         try:
             return tuple(self._log(node, {"tailLines": lines, "previous": "true"}))
@@ -36,17 +37,17 @@ class PodLogs(KubeProviderBase):
             raise
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first lines from a moment on, which is in UTC as the clocks of containers are.
+        """Return the first log lines at or after `moment`, which is in UTC like container clocks.
 
-        Raises NodeError: as `log_tail`.
+        Raises the same errors as `log_tail`.
         """
         since = f"{moment.replace(' ', 'T')}Z"
         return tuple(islice(self._log(node, {"sinceTime": since}), lines))
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield the last lines and then new ones, until `stop()` or the container ends.
+        """Yield the last log lines, then follow the log until `stop()` is true or the container exits.
 
-        Raises NodeError: as `log_tail`.
+        Raises the same errors as `log_tail`.
         """
         for line in self._log(node, {"follow": "true", "tailLines": lines}, SILENCE, stop):
             if stop():

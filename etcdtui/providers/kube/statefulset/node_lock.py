@@ -1,4 +1,4 @@
-"""Locks the pods of a cluster with a Lease, which is renewed while the console that holds it runs."""
+"""Locks a cluster's pods with a Kubernetes Lease, which the holding console renews while it runs."""
 
 from __future__ import annotations
 
@@ -16,15 +16,16 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import timestamp_of
 
 DURATION = 15.0
-"""Seconds without a renewal after which the Lease is free."""
+"""The Lease expires after this many seconds without a renewal."""
 LONG_AGO = 600.0
-"""Seconds since the last renewal after which its console has most likely ended, or has another clock."""
+"""If the last renewal is older than this many seconds, the holder has probably exited or has a skewed clock.
+"""
 RENEWALS = 5
-"""Renewals within `DURATION`."""
+"""Number of renewals per `DURATION`."""
 HOLDER = "etcdtui/holder"
-"""Annotation with a description of the holder for other consoles."""
+"""Annotation that describes the holder, for display in other consoles."""
 _PAUSE = 0.5
-"""Seconds between two readings of a Lease that may be held."""
+"""Interval in seconds between polls of a Lease that may be held."""
 
 
 class Lease:
@@ -34,12 +35,15 @@ class Lease:
         self._client = client
 
     def nodes_locked(self) -> NodesLocked | None:
-        """Return who has locked the pods; None for nobody. Blocks up to `DURATION`. Raises ProviderError."""
+        """Return the error that names the lock holder, or None if the pods are not locked.
+
+        Blocks for up to `DURATION`. Raises ProviderError.
+        """
         lease = self._read()
         return _taken(lease) if lease is not None and self._is_held(lease) else None
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
-        """Take the Lease, also from a console that has ended. Raises NodesLocked or ProviderError."""
+        """Acquire the Lease, taking it over if its holder has exited. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
         wanted = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewed(name)}
         while True:
@@ -49,12 +53,15 @@ class Lease:
             try:
                 return NodeLock(self, name, self.write(wanted, lease))
             except ApiError as error:
-                # Another console was faster.
+                # 409 means that another console acquired it first.
                 if error.status != 409:
                     raise
 
     def write(self, wanted: Json, lease: Json | None) -> Json:
-        """Create the Lease, or patch the one that was read. Raises ApiError: 409 if it has changed since."""
+        """Create the Lease, or patch it if `lease` is given.
+
+        Raises ApiError 409 if it has changed since it was read.
+        """
         reader, meta = self._client.reader(), wanted.get("metadata", {})
         if lease is None:
             uid = self._client.state().etcd.uid
@@ -77,7 +84,7 @@ class Lease:
         return self._client.reader().api.find(f"{self._folder()}/{self._name()}")
 
     def _is_held(self, lease: Json) -> bool:
-        """Return whether a console renews it; waits for a renewal, since clocks may differ."""
+        """Return whether the Lease is still being renewed. Waits for a renewal, because clocks may differ."""
         if not lease["spec"].get("holderIdentity"):
             return False
         renewed = timestamp_of(lease["spec"].get("renewTime"))
@@ -92,7 +99,7 @@ class Lease:
 
 
 class NodeLock:
-    """The Lease that this console holds and renews."""
+    """A Lease that this console holds and renews in the background."""
 
     def __init__(self, lease: Lease, name: str, written: Json) -> None:
         self._lease, self._name, self._written = lease, name, written
@@ -102,11 +109,11 @@ class NodeLock:
         self._keeper.start()
 
     def lost(self) -> bool:
-        """Return whether another console has the Lease, or may have it by now."""
+        """Return whether the Lease was taken by another console or may have expired."""
         return self._ended.is_set() or boottime() - self._renewed > DURATION
 
     def release(self) -> None:
-        """Release the Lease. Raises ProviderError; the Lease then expires."""
+        """Release the Lease. Raises ProviderError on failure, in which case the Lease expires normally."""
         ours = not self._ended.is_set()
         self._ended.set()
         self._keeper.join()
