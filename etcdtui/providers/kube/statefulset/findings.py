@@ -14,7 +14,7 @@ from etcdtui.providers.kube.statefulset.budgets import is_ours, kept_by, others_
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, timestamp_of, waiting_reason
 
 CHECK = "drift"
-CRASH_LOOP = 3
+CRASH_LOOP_RESTARTS = 3
 """Restart count from which a failed container is treated as crash looping."""
 KUBELET_WAIT = 60.0
 """Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
@@ -26,15 +26,15 @@ LOST = (
 """Fatal etcd log messages that indicate a lost data directory. The second appears if the member had joined an
 existing cluster.
 """
-REMOVED = "permanently removed from the cluster"
+MEMBER_REMOVED_MESSAGE = "permanently removed from the cluster"
 """Fatal etcd log message when the data directory belongs to a removed member."""
 FULL = "no space left on device"
-RECENT = 3600.0
+NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
-TOGETHER = 60.0
+INITIAL_PVC_WINDOW = 60.0
 """The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
 IMAGE = frozenset({"ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"})
-SETTINGS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
+CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
 """Container waiting reasons that indicate a problem with the image or the container configuration."""
 
 
@@ -56,7 +56,7 @@ def drift(
     if state.ending:
         text = f"{state.ending}, with all pods, PVCs and data: save a snapshot while etcd runs"
         return (Finding(CHECK, Severity.CRITICAL, text, "snapshot-save"),)
-    found = (
+    findings = (
         *_members_without_pod(state, snapshot),
         *_pods_without_member(state, snapshot),
         *_crash_loops(state, reasons),
@@ -64,14 +64,14 @@ def drift(
         *_pvc_problems(state),
         *_new_pvcs(state, snapshot, now),
         *_missing_pods(state, reasons),
-        *_lost_with_pods(state),
+        *_ephemeral_storage(state),
         *_stale_pvcs(state, snapshot),
         *_stopped_pods(state, snapshot),
         *_autoscaler(state),
         *_outdated_pods(state),
         *(_budgets(state) if alone else ()),
     )
-    return found or (Finding(CHECK, Severity.OK, "replicas, pods, PVCs and members agree"),)
+    return findings or (Finding(CHECK, Severity.OK, "replicas, pods, PVCs and members agree"),)
 
 
 def _warning(message: str, remedy: str = "") -> Finding:
@@ -87,11 +87,11 @@ def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -
         url.partition("://")[2].rpartition(":")[0].strip("[]")
         for url in (*member.peer_urls, *member.client_urls)
     ]
-    if found := next(filter(None, map(state.etcd.pod_at, hosts)), ""):
-        return found
+    if pod_name := next(filter(None, map(state.etcd.pod_at, hosts)), ""):
+        return pod_name
     addresses = {(pod.get("status") or {}).get("podIP"): name for name, pod in state.pods.items()}
-    if found := next((addresses[host] for host in hosts if host in addresses), ""):
-        return found
+    if pod_name := next((addresses[host] for host in hosts if host in addresses), ""):
+        return pod_name
     for row in snapshot.rows:
         if row.member is not None and row.member.id == member.id and row.node is not None:
             return row.node.name if state.etcd.ordinal(row.node.name) is not None else ""
@@ -131,7 +131,7 @@ def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterato
     for name, pod in state.pods.items():
         status = pod_state(pod, state.etcd.container)
         lost = any(phrase in reasons.get(name, "") for phrase in LOST)
-        if status.run_state is RunState.FAILED and (lost or status.restarts >= CRASH_LOOP):
+        if status.run_state is RunState.FAILED and (lost or status.restarts >= CRASH_LOOP_RESTARTS):
             ordinal, size = state.etcd.ordinal(name), state.etcd.initial_size
             why = reasons.get(name) or sanitize(status.summary, 80)
             text = f"{name} keeps failing ({status.restarts} restarts, {why})"
@@ -146,7 +146,7 @@ def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Find
     """Return a finding whose remedy depends on etcd's last log message."""
     if any(phrase in why for phrase in LOST):
         return _warning(f"{text}: replace the member", "replace-member")
-    if REMOVED in why and state.etcd.wanted[-1:] == (name,):
+    if MEMBER_REMOVED_MESSAGE in why and state.etcd.wanted[-1:] == (name,):
         left = state.etcd.replicas - 1
         return _warning(f"{text}: scale to {left} and up again, which gives it a new volume", "scale")
     if FULL in why:
@@ -159,20 +159,20 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
     for name, pod in state.pods.items():
         status = pod_state(pod, state.etcd.container)
         reason, summary = waiting_reason(pod, state.etcd.container), sanitize(status.summary, 160)
-        if (ends := timestamp_of(pod["metadata"].get("deletionTimestamp"))) is not None:
-            if now - ends > KUBELET_WAIT:
-                where = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
-                text = f"{name} should have terminated {duration(now - ends)} ago on {where}"
+        if (deadline := timestamp_of(pod["metadata"].get("deletionTimestamp"))) is not None:
+            if now - deadline > KUBELET_WAIT:
+                machine = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
+                text = f"{name} should have terminated {duration(now - deadline)} ago on {machine}"
                 yield _warning(f"{text}: kill the pod once that machine is certainly off", "kill-node")
         elif reason == "Unschedulable":
             yield _warning(f"{name} is {summary}: free or add what it requests")
         elif reason in IMAGE:
             yield _warning(f"{name} does not start, {summary}: name an image that its machine can pull")
-        elif reason in SETTINGS:
+        elif reason in CONFIG_ERRORS:
             yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
 
 
-def _lost_with_pods(state: StatefulSetState) -> Iterator[Finding]:
+def _ephemeral_storage(state: StatefulSetState) -> Iterator[Finding]:
     """Report a data directory that would be lost when its pod is deleted."""
     for name in state.etcd.wanted[:1]:
         if why := state.loss_with_pod(name):
@@ -193,11 +193,11 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
         return
     for pod in state.pods:
         for pvc in state.etcd.pvc_names(pod):
-            found = state.pvcs.get(pvc)
-            phase = ((found or {}).get("status") or {}).get("phase", "")
-            if found is None:
+            claim = state.pvcs.get(pvc)
+            phase = ((claim or {}).get("status") or {}).get("phase", "")
+            if claim is None:
                 yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member")
-            elif found.get("metadata", {}).get("deletionTimestamp"):
+            elif claim.get("metadata", {}).get("deletionTimestamp"):
                 text = f"PVC {pvc} is being deleted, and its data is lost once pod {pod} ends"
                 yield _warning(f"{text}: replace the member while the others are healthy", "replace-member")
             elif phase == "Lost":
@@ -220,7 +220,7 @@ def _new_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot, now: float) ->
             continue
         for pvc in state.etcd.pvc_names(pod):
             when = created.get(pvc, first)
-            if when - first > TOGETHER and now - when < RECENT:
+            if when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
                 text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
                 advice = "if it ran before that, its data is lost: replace the member before others fail"
                 yield Finding(CHECK, Severity.CRITICAL, f"{text}; {advice}", "replace-member")
@@ -245,9 +245,9 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
         if names is kept:
             # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
-            way = f"kubectl -n {etcd.namespace} patch sts {etcd.name} -p '{patch}'"
+            command = f"kubectl -n {etcd.namespace} patch sts {etcd.name} -p '{patch}'"
             text += f", and its updateStrategy has partition {etcd.partition}: restarted, they keep it"
-            yield _warning(f"{text}; to update them by a rolling restart, first {way}")
+            yield _warning(f"{text}; to update them by a rolling restart, first {command}")
         else:
             yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
 

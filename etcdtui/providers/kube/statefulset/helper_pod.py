@@ -36,21 +36,21 @@ from etcdtui.providers.sole_member import READY, flags_alone
 Json = dict[str, Any]
 JsonView = Mapping[str, Any]
 
-OF_NODE = "etcdtui/node"
+NODE_LABEL = "etcdtui/node"
 """Label that holds the node name, set together with `OF_SET`. No selector of the etcd objects matches these
 labels.
 """
-MADE_FOR = "etcdtui/made-for"
+SPEC_HASH_ANNOTATION = "etcdtui/made-for"
 """Annotation that holds a hash of the pod spec. An existing helper pod is reused only if the hash matches."""
 ETCD, TOOLS = "etcd", "tools"
 """Container names. The tools container exists only if `helper_image` is set."""
 SCRATCH = "/etcdtui"
 """Scratch directory (emptyDir) that is deleted with the pod."""
-LIFE = 7200
+HELPER_POD_TTL = 7200
 """activeDeadlineSeconds of a helper pod, so that Kubernetes terminates it even if etcdtui has exited."""
-IDLE = ("sh", "-c", f"trap 'exit 0' TERM; sleep {LIFE} & wait")
+IDLE_COMMAND = ("sh", "-c", f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait")
 """Command that keeps a container running so that we can exec into it."""
-_COPIED = (
+_COPIED_FIELDS = (
     "serviceAccountName", "imagePullSecrets", "securityContext", "nodeSelector", "tolerations",
     "priorityClassName", "schedulerName", "runtimeClassName",
 )  # fmt: skip
@@ -83,11 +83,11 @@ def helper_pod(
         trial: mount an emptyDir instead of each PVC.
     """
     meta, template = data["metadata"], data["spec"]["template"]["spec"]
-    spec: Json = {key: template[key] for key in _COPIED if template.get(key)}
+    spec: Json = {key: template[key] for key in _COPIED_FIELDS if template.get(key)}
     affinity, names = (template.get("affinity") or {}).get("nodeAffinity"), sorted(set(hosts))
     spec |= {
         "restartPolicy": "Never",
-        "activeDeadlineSeconds": LIFE,
+        "activeDeadlineSeconds": HELPER_POD_TTL,
         "terminationGracePeriodSeconds": 2,
         "automountServiceAccountToken": False,
         "enableServiceLinks": False,
@@ -107,8 +107,8 @@ def helper_pod(
         "metadata": {
             "name": name_of(node),
             "namespace": meta["namespace"],
-            "labels": {OF_SET: meta["name"], OF_NODE: node},
-            "annotations": {MADE_FOR: digest},
+            "labels": {OF_SET: meta["name"], NODE_LABEL: node},
+            "annotations": {SPEC_HASH_ANNOTATION: digest},
             # Kubernetes deletes the helper with the StatefulSet, but does not count it as a replica.
             "ownerReferences": [owner],
         },
@@ -130,12 +130,12 @@ def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[J
     }
     own = {"name": ETCD, "image": etcd["image"], "resources": etcd.get("resources") or {}, **common}
     if not image:
-        return [{**own, "command": list(IDLE)}]
+        return [{**own, "command": list(IDLE_COMMAND)}]
     small: Json = {
         "requests": _TOOLS_REQUESTS,
         **({"limits": _TOOLS_LIMITS} if own["resources"].get("limits") else {}),
     }
-    tools = {**common, "name": TOOLS, "image": image, "resources": small, "command": list(IDLE)}
+    tools = {**common, "name": TOOLS, "image": image, "resources": small, "command": list(IDLE_COMMAND)}
     return [{**own, "command": _idle_etcd(etcd)}, tools]
 
 
@@ -145,10 +145,10 @@ def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
     It keeps the container alive in images without a shell.
     """
     command = command_of(container)
-    program = command[0] if command and PurePosixPath(command[0]).name == "etcd" else "etcd"
+    binary = command[0] if command and PurePosixPath(command[0]).name == "etcd" else "etcd"
     client, peer = "http://127.0.0.1:12379", "http://127.0.0.1:12380"
     return [
-        program, "--name=idle", f"--data-dir={SCRATCH}/idle",
+        binary, "--name=idle", f"--data-dir={SCRATCH}/idle",
         f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
         f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}",
         f"--initial-cluster=idle={peer}",
@@ -174,20 +174,22 @@ def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
 def is_running(pod: Mapping[str, Any]) -> bool:
     """Return whether all containers of a pod are running."""
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    wanted = len(pod["spec"]["containers"])
-    return sum("running" in (s.get("state") or {}) for s in statuses) == wanted
+    expected = len(pod["spec"]["containers"])
+    return sum("running" in (s.get("state") or {}) for s in statuses) == expected
 
 
 def failure_reason(pod: Mapping[str, Any]) -> str:
     """Return the reason why a pod can never start, or an empty string if it still might."""
     status = pod.get("status") or {}
-    for each in status.get("containerStatuses") or ():
-        state = each.get("state") or {}
-        if ended := state.get("terminated"):
-            return f"{each['name']}: {ended.get('reason', '')}: {ended.get('message', '')}".rstrip(": ")
+    for container in status.get("containerStatuses") or ():
+        state = container.get("state") or {}
+        if terminated := state.get("terminated"):
+            return f"{container['name']}: {terminated.get('reason', '')}: {terminated.get('message', '')}".rstrip(
+                ": "
+            )
         waiting = state.get("waiting") or {}
         if waiting.get("reason") not in (None, "", "ContainerCreating", "PodInitializing", "ErrImagePull"):
-            return f"{each['name']}: {waiting['reason']}: {waiting.get('message', '')}".rstrip(": ")
+            return f"{container['name']}: {waiting['reason']}: {waiting.get('message', '')}".rstrip(": ")
     if status.get("phase") in ("Failed", "Succeeded"):
         return " ".join(str(status[key]) for key in ("phase", "reason", "message") if status.get(key))
     return ""
@@ -245,8 +247,10 @@ class HelperPods:
     def place(self, node: str, data: JsonView | None = None) -> DataPlace:
         """Return the location of a node's data. Raises ProviderError."""
         state = with_data_dir(self._client)
-        found = data if data is not None else self._client.reader().api.get(self._client.reader().set_path)
-        return place_of(found, state.etcd, state.config, node)
+        stateful_set = (
+            data if data is not None else self._client.reader().api.get(self._client.reader().set_path)
+        )
+        return place_of(stateful_set, state.etcd, state.config, node)
 
     def has_shell(self) -> bool:
         """Return whether helper pods have a shell, either from `helper_image` or from the etcd image.
@@ -262,8 +266,10 @@ class HelperPods:
         if image not in self._shells and running:
             try:
                 # Container runtimes report a missing binary in different ways.
-                ran = execute(self._client.container(running[0]), ["sh", "-c", f"exit {SHELL_CODE}"], SHORT)
-                self._shells[image] = ran.code == SHELL_CODE
+                result = execute(
+                    self._client.container(running[0]), ["sh", "-c", f"exit {SHELL_CODE}"], SHORT
+                )
+                self._shells[image] = result.code == SHELL_CODE
             except ProviderError as error:
                 # Other errors prove nothing: the container may just have exited, for example in a crash loop.
                 if NO_PROGRAM in error.message:
@@ -299,10 +305,12 @@ class HelperPods:
         self._client.wait_until_gone(node, etcd.grace + MARGIN)
         place = self.place(node, data)
         self._create_pvcs(data, etcd, node)
-        known = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
-        hosts = {urlsplit(url).hostname or "" for url in (*known, *peer_urls.split(","))}
-        wanted = helper_pod(data, node, place, self._client.profile.helper_image, filter(_is_name, hosts))
-        return self._start(wanted, node, place)
+        configured = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
+        hosts = {urlsplit(url).hostname or "" for url in (*configured, *peer_urls.split(","))}
+        manifest = helper_pod(
+            data, node, place, self._client.profile.helper_image, filter(_is_hostname, hosts)
+        )
+        return self._start(manifest, node, place)
 
     def create_trial(self) -> Helper:
         """Start a helper pod without PVCs to check that helper pods can run. Raises ProviderError."""
@@ -311,19 +319,19 @@ class HelperPods:
         etcd = read_set(data)
         node = etcd.pod(etcd.start)
         place = self.place(node, data)
-        wanted = helper_pod(data, node, place, self._client.profile.helper_image, trial=True)
-        wanted["metadata"]["name"] = f"{wanted['metadata']['name']}-trial"
-        return self._start(wanted, node, place)
+        manifest = helper_pod(data, node, place, self._client.profile.helper_image, trial=True)
+        manifest["metadata"]["name"] = f"{manifest['metadata']['name']}-trial"
+        return self._start(manifest, node, place)
 
-    def _start(self, wanted: JsonView, node: str, place: DataPlace) -> Helper:
-        name, path = wanted["metadata"]["name"], f"{self._client.reader().core}/pods"
+    def _start(self, manifest: JsonView, node: str, place: DataPlace) -> Helper:
+        name, path = manifest["metadata"]["name"], f"{self._client.reader().core}/pods"
         existing = self._client.helpers().get(name)
-        if existing is not None and not _fits(existing, wanted):
+        if existing is not None and not _is_reusable(existing, manifest):
             self._client.delete_helpers(name)
             existing = None
         if existing is None:
             try:
-                self._client.reader().api.post(path, dict(wanted))
+                self._client.reader().api.post(path, dict(manifest))
             except ApiError as error:
                 if error.status != 409 or name not in self._client.helpers():
                     raise error.about(f"{node}: helper pod {name}") from None
@@ -385,12 +393,12 @@ class HelperPods:
             ProviderError: see `execute`.
         """
         container = self._client.container(helper.pod, ETCD if etcd else helper.shell)
-        ran = execute(container, argv, timeout, stdin)
-        if ran.code not in (0, *allow):
-            lines = (ran.err or ran.out).strip().splitlines()
-            why = sanitize(lines[-1] if lines else f"it ended with {ran.code}", 200)
+        result = execute(container, argv, timeout, stdin)
+        if result.code not in (0, *allow):
+            lines = (result.err or result.out).strip().splitlines()
+            why = sanitize(lines[-1] if lines else f"it ended with {result.code}", 200)
             raise NodeError(f"{helper.node}: {argv[0]}: {why}")
-        return ran
+        return result
 
     def apply_log(self, helper: Helper, data_dir: str) -> None:
         """Run etcd to replay a member's WAL into its database.
@@ -399,9 +407,9 @@ class HelperPods:
         """
         client, peer = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
         argv = ["etcd", *flags_alone(helper.node, data_dir, client, peer)]
-        applied, said = run_until(self._client.container(helper.pod, ETCD), argv, READY, LONG)
+        applied, output = run_until(self._client.container(helper.pod, ETCD), argv, READY, LONG)
         if not applied:
-            reason = sanitize(exit_reason(said.splitlines()) or "it ended", 200)
+            reason = sanitize(exit_reason(output.splitlines()) or "it ended", 200)
             raise NodeError(f"{helper.node}: its log cannot be applied to its database: {reason}")
 
     def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> Ran:
@@ -426,12 +434,14 @@ class HelperPods:
             raise NodeError(f"{helper.node}: {argv[0]} ended with {code}")
 
 
-def _is_name(host: str) -> bool:
+def _is_hostname(host: str) -> bool:
     return bool(host) and ":" not in host and not host.replace(".", "").isdigit()
 
 
-def _fits(existing: JsonView, wanted: JsonView) -> bool:
+def _is_reusable(existing: JsonView, manifest: JsonView) -> bool:
     """Return whether an existing helper pod has the desired spec and has not failed."""
     meta = existing["metadata"]
-    same = (meta.get("annotations") or {}).get(MADE_FOR) == wanted["metadata"]["annotations"][MADE_FOR]
+    same = (meta.get("annotations") or {}).get(SPEC_HASH_ANNOTATION) == manifest["metadata"]["annotations"][
+        SPEC_HASH_ANNOTATION
+    ]
     return same and not meta.get("deletionTimestamp") and not failure_reason(existing)

@@ -54,13 +54,13 @@ class Change:
 
 def config_maps_of(data: Json) -> tuple[str, ...]:
     """Return the names of the ConfigMaps that the StatefulSet's pods mount."""
-    found = [
+    names = [
         source["configMap"].get("name", "")
         for volume in data["spec"]["template"]["spec"].get("volumes") or ()
         for source in (volume, *((volume.get("projected") or {}).get("sources") or ()))
         if source.get("configMap")
     ]
-    return tuple(dict.fromkeys(filter(None, found)))
+    return tuple(dict.fromkeys(filter(None, names)))
 
 
 def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Change:
@@ -86,30 +86,30 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     if scripts.at_start or scripts.at_end:
         raise NotOffered(f"{name}: its pods add and remove their members by themselves", "scale the cluster")
     text = " ".join(command_of(container))
-    in_command = any(_replaced(text, each, "") is not None for each in settings)
+    in_command = any(_replaced(text, flag, "") is not None for flag in settings)
     if in_command or (
         (program_of(container) == "" or starts_etcd(container)) and "--config-file" not in text
     ):
-        return Change(_in_container(container, settings))
-    found = {
+        return Change(_update_container(container, settings))
+    matching = {
         config_map: {key: text for key, text in entries.items() if _replaced(text, CLUSTER, "") is not None}
         for config_map, entries in files.items()
     }
-    if sum(map(len, found.values())) != 1:
+    if sum(map(len, matching.values())) != 1:
         raise NotOffered(
             f"{name}: {CLUSTER} is neither in its command or variables nor in one file of a ConfigMap, "
             "or that is immutable",
             "start etcd with --config-file=DIR/$(POD_NAME).yaml from a ConfigMap",
         )
-    ((config_map, entries),) = ((name, entries) for name, entries in found.items() if entries)
-    changed = {key: _in_text(text, settings) for key, text in entries.items()}
+    ((config_map, entries),) = ((name, entries) for name, entries in matching.items() if entries)
+    changed = {key: _update_text(text, settings) for key, text in entries.items()}
     return Change(files={config_map: changed} if changed != entries else {})
 
 
 def value_of(data: Json, files: Files, name: str) -> str:
     """Return the current value of a setting. Empty if it is unset or depends on a variable inside the pod."""
-    found = _text_of(data, files, name)
-    return "" if "$" in found else found
+    value = _text_of(data, files, name)
+    return "" if "$" in value else value
 
 
 def _text_of(data: Json, files: Files, name: str) -> str:
@@ -118,8 +118,8 @@ def _text_of(data: Json, files: Files, name: str) -> str:
     if given := options(container, name):
         return given[0]
     texts = (text for entries in files.values() for text in entries.values())
-    found = next((match["value"] for text in texts if (match := setting_pattern(name).search(text))), "")
-    return inserted(found, container)
+    value = next((match["value"] for text in texts if (match := setting_pattern(name).search(text))), "")
+    return inserted(value, container)
 
 
 def peer_url_of(data: Json, files: Files, etcd: EtcdSet) -> str:
@@ -144,12 +144,12 @@ def setting_pattern(name: str) -> re.Pattern[str]:
 
 def _replaced(text: str, name: str, value: str) -> str | None:
     """Replace the value of a setting in the text. Return None if the text does not contain the setting."""
-    if (found := setting_pattern(name).search(text)) is None:
+    if (match := setting_pattern(name).search(text)) is None:
         return None
-    return text[: found.start("value")] + value + text[found.end("value") :]
+    return text[: match.start("value")] + value + text[match.end("value") :]
 
 
-def _in_text(text: str, settings: Mapping[str, str]) -> str:
+def _update_text(text: str, settings: Mapping[str, str]) -> str:
     """Update the settings in a file.
 
     Missing settings are inserted before `CLUSTER`, which the file must contain.
@@ -174,12 +174,12 @@ def _variable(name: str) -> str:
     return f"ETCD_{name.upper().replace('-', '_')}"
 
 
-def _in_container(container: Json, settings: Mapping[str, str]) -> Json:
+def _update_container(container: Json, settings: Mapping[str, str]) -> Json:
     """Return the container fields to change: command or args if they contain the flag, otherwise env."""
     lists = {key: list(container.get(key) or ()) for key in ("command", "args")}
     variables = []
     for name, value in settings.items():
-        if not any(_in_words(words, name, value) for words in lists.values()):
+        if not any(_set_flag(words, name, value) for words in lists.values()):
             variable = _variable(name)
             if environment(container).get(variable) != value:
                 variables.append({"name": variable, "value": value, "valueFrom": None})
@@ -187,7 +187,7 @@ def _in_container(container: Json, settings: Mapping[str, str]) -> Json:
     return {**changed, **({"env": variables} if variables else {})}
 
 
-def _in_words(words: list[str], name: str, value: str) -> bool:
+def _set_flag(words: list[str], name: str, value: str) -> bool:
     """Update a flag in an argument list in place. Return whether the flag was present."""
     for index, word in enumerate(words):
         if word in (f"--{name}", f"-{name}") and index + 1 < len(words):
@@ -236,10 +236,10 @@ class Joining:
             members: comma-separated peer URLs by member name.
         """
         data, files = self._read()
-        known = {pair.partition("=")[2] for pair in value_of(data, files, CLUSTER).split(",")}
-        wanted = {url for urls in members.values() for url in urls.split(",")}
+        current_urls = {pair.partition("=")[2] for pair in value_of(data, files, CLUSTER).split(",")}
+        member_urls = {url for urls in members.values() for url in urls.split(",")}
         # etcd compares only the URLs, so keep the current value if they match. This avoids a template change.
-        cluster = {} if known == wanted else {CLUSTER: initial_cluster_flag(members)}
+        cluster = {} if current_urls == member_urls else {CLUSTER: initial_cluster_flag(members)}
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "a new pod joins")
 
     def describe_require_data(self) -> str:
@@ -258,7 +258,7 @@ class Joining:
         if value_of(*self._read(), STATE) == "existing":
             self.require_data()
 
-    def _apply(self, change: Change, what: str) -> str:
+    def _apply(self, change: Change, purpose: str) -> str:
         reader = self._client.reader()
         for name, entries in change.files.items():
             reader.api.patch(self._path(name), {"data": dict(entries)})
@@ -269,16 +269,16 @@ class Joining:
             spec = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
             reader.api.patch(reader.set_path, {"spec": spec}, kind=STRATEGIC_PATCH)
         reader.invalidate()
-        return f"{change.sentence()} says how {what}"
+        return f"{change.sentence()} says how {purpose}"
 
     def _read(self) -> tuple[Json, Files]:
         """Return the StatefulSet and the files in its ConfigMaps. Raises ProviderError."""
         reader = self._client.reader()
         data = reader.api.get(reader.set_path)
         return data, {
-            name: {} if found.get("immutable") else found.get("data") or {}
+            name: {} if config_map.get("immutable") else config_map.get("data") or {}
             for name in config_maps_of(data)
-            if (found := reader.api.find(self._path(name)))
+            if (config_map := reader.api.find(self._path(name)))
         }
 
     def _path(self, config_map: str) -> str:

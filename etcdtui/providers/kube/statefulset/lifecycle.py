@@ -29,9 +29,9 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.orchestrated import RECOVER_HINT
 
 Json = Mapping[str, Any]
-TRIES = 5
+MAX_PATCH_ATTEMPTS = 5
 """Maximum number of attempts for a patch that conflicts with the controller's status updates."""
-UNHOOK = (
+PRESTOP_HINT = (
     "remove the preStop hook from its template first: removeMemberOnContainerTermination in Bitnami's chart"
 )
 """Hint for StatefulSets whose pods remove their members when they stop."""
@@ -173,8 +173,8 @@ class Lifecycle:
         if first is not None and ordinal >= first:
             since = f", as from ordinal {first} on" if first else ""
             left = etcd.count_with(node) - 1
-            way = f"scale to {left}, which removes its member first" if first else UNHOOK
-            raise NodeError(f"{node}: its preStop script removes its member{since}: no {doing}", way)
+            hint = f"scale to {left}, which removes its member first" if first else PRESTOP_HINT
+            raise NodeError(f"{node}: its preStop script removes its member{since}: no {doing}", hint)
 
     # -- restart and kill ------------------------------------------------------------------
 
@@ -280,7 +280,7 @@ class Lifecycle:
         if first is not None and etcd.end > first:
             raise ProviderError(
                 f"{etcd.name}: its scripts would remove the members from ordinal {first} up",
-                f"scale to {first - etcd.start} first" if first else UNHOOK,
+                f"scale to {first - etcd.start} first" if first else PRESTOP_HINT,
             )
 
     def start_blocked_reason(self) -> str:
@@ -328,12 +328,12 @@ class Lifecycle:
             self._client.delete_helpers()
         reader = self._client.reader()
         body = self._patch(replicas, stopped_from)
-        if told := self._client.state().etcd.told_dir:
+        if data_dir := self._client.state().etcd.told_dir:
             # Record the data directory for a later restore, because stopped pods cannot report it.
             stopped = body["metadata"]["annotations"][STOPPED_FROM] is not None
-            body["metadata"]["annotations"][DATA_DIR] = told if stopped else None
+            body["metadata"]["annotations"][DATA_DIR] = data_dir if stopped else None
         version = decided.version
-        for left in reversed(range(TRIES)):
+        for left in reversed(range(MAX_PATCH_ATTEMPTS)):
             body["metadata"]["resourceVersion"] = version
             try:
                 reader.api.patch(reader.set_path, body)
@@ -388,7 +388,7 @@ class Lifecycle:
     def releases(self) -> tuple[Release, ...]:
         """Return the current image and, if nodes can be listed, its other versions that are cached on them."""
         etcd = self._client.state().etcd
-        found = {image_version(etcd.image): etcd.image}
+        images = {image_version(etcd.image): etcd.image}
         try:
             nodes = self._client.reader().api.get("/api/v1/nodes")["items"]
         except ApiError:
@@ -398,9 +398,9 @@ class Lifecycle:
                 for name in image.get("names") or ():
                     version = image_version(name)
                     if version and name == image_for(etcd.image, version):
-                        found.setdefault(version, name)
-        found.pop("", None)
-        return tuple(Release(version, found[version]) for version in sorted(found, key=version_key))
+                        images.setdefault(version, name)
+        images.pop("", None)
+        return tuple(Release(version, images[version]) for version in sorted(images, key=version_key))
 
     def can_fetch(self, version: str) -> bool:
         """Return whether the image tag contains a version, so that the tag of another version can be derived."""
@@ -419,13 +419,13 @@ class Lifecycle:
         """
         reader = self._client.reader()
         container = container_of(reader.api.get(reader.set_path))
-        etcd, where = self._client.state().etcd, f"StatefulSet {reader.name}"
-        found = of_command(command_of(container), where)
+        etcd, source = self._client.state().etcd, f"StatefulSet {reader.name}"
+        settings = of_command(command_of(container), source)
         if not etcd.config_map:
-            return found + of_environment(environment(container), where)
+            return settings + of_environment(environment(container), source)
         files = reader.api.get(f"{reader.core}/configmaps/{etcd.config_map}").get("data") or {}
         text = files.get(etcd.config_file.replace(POD, node), "")
-        return found + of_file(settings_in(text), f"ConfigMap {etcd.config_map}")
+        return settings + of_file(settings_in(text), f"ConfigMap {etcd.config_map}")
 
     def describe_switch(self, node: str, version: str) -> str:
         """Describe the patch that changes the image in the template."""
@@ -496,11 +496,11 @@ class Lifecycle:
 
 def image_version(image: str) -> str:
     """Return the version in an image tag, such as ``3.5.9``, or an empty string."""
-    found = _TAG.fullmatch(image)
-    return found["version"] if found else ""
+    match = _TAG.fullmatch(image)
+    return match["version"] if match else ""
 
 
 def image_for(image: str, version: str) -> str:
     """Return the image with its tag changed to another version. Empty if the tag contains no version."""
-    found = _TAG.fullmatch(image)
-    return f"{found['before']}{version}{found['after']}" if found else ""
+    match = _TAG.fullmatch(image)
+    return f"{match['before']}{version}{match['after']}" if match else ""

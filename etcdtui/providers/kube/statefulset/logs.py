@@ -9,7 +9,7 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
-SILENCE = 3600.0
+FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
 
 
@@ -49,7 +49,7 @@ class PodLogs(KubeProviderBase):
 
         Raises the same errors as `log_tail`.
         """
-        for line in self._log(node, {"follow": "true", "tailLines": lines}, SILENCE, stop):
+        for line in self._log(node, {"follow": "true", "tailLines": lines}, FOLLOW_IDLE_TIMEOUT, stop):
             if stop():
                 return
             yield line

@@ -17,7 +17,7 @@ from etcdtui.providers.kube.statefulset.state import timestamp_of
 
 DURATION = 15.0
 """The Lease expires after this many seconds without a renewal."""
-LONG_AGO = 600.0
+STALE_RENEWAL_AGE = 600.0
 """If the last renewal is older than this many seconds, the holder has probably exited or has a skewed clock.
 """
 RENEWALS = 5
@@ -40,18 +40,18 @@ class Lease:
         Blocks for up to `DURATION`. Raises ProviderError.
         """
         lease = self._read()
-        return _taken(lease) if lease is not None and self._is_held(lease) else None
+        return _locked_error(lease) if lease is not None and self._is_held(lease) else None
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Acquire the Lease, taking it over if its holder has exited. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
-        wanted = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewed(name)}
+        body = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewed(name)}
         while True:
             lease = self._read()
             if lease is not None and not force and self._is_held(lease):
-                raise _taken(lease)
+                raise _locked_error(lease)
             try:
-                return NodeLock(self, name, self.write(wanted, lease))
+                return NodeLock(self, name, self.write(body, lease))
             except ApiError as error:
                 # 409 means that another console acquired it first.
                 if error.status != 409:
@@ -88,7 +88,7 @@ class Lease:
         if not lease["spec"].get("holderIdentity"):
             return False
         renewed = timestamp_of(lease["spec"].get("renewTime"))
-        old = renewed is None or time.time() - renewed > LONG_AGO
+        old = renewed is None or time.time() - renewed > STALE_RENEWAL_AGE
         deadline = time.monotonic() + DURATION * (3 / RENEWALS if old else 1)
         while time.monotonic() < deadline:
             time.sleep(_PAUSE)
@@ -137,6 +137,6 @@ def _renewed(name: str) -> dict[str, Any]:
     return {"holderIdentity": name, "leaseDurationSeconds": int(DURATION), "renewTime": now}
 
 
-def _taken(lease: Json) -> NodesLocked:
+def _locked_error(lease: Json) -> NodesLocked:
     holder = (lease["metadata"].get("annotations") or {}).get(HOLDER, "")
     return NodesLocked(str(holder), forcible=True)
