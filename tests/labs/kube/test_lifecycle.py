@@ -64,7 +64,7 @@ def test_a_stop_does_not_write_over_a_newer_number_of_replicas(
     monkeypatch.setattr(provider, "delete_helpers", meanwhile)
     result = console.session.execute(console.prepare("stop-node", "etcd-2"))
     assert result.outcome.value == "failed"
-    assert "StatefulSet etcd was changed by somebody else in the meantime" in result.message
+    assert "StatefulSet etcd was changed by another client in the meantime" in result.message
     assert three.get("statefulset", "etcd")["spec"]["replicas"] == 4
     three.run("scale", "statefulset/etcd", "--replicas=3")
     wait_until(lambda: len(three.pods()) == 3, "etcd-3 is gone", 60, 0.5)

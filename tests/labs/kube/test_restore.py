@@ -57,7 +57,7 @@ def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_p
         place.etcdctl("put", "color", "blue")
         file = saved(console, tmp_path / "saved")
         place.etcdctl("put", "color", "red")
-        with pytest.raises(NotOffered, match=r"has no shell .*helper_image of the profile.*--helper-image"):
+        with pytest.raises(NotOffered, match=r"has no shell .*helper_image in the profile.*--helper-image"):
             console.prepare("restore", snapshot=file)
     old = {m["ID"] for m in place.members()}
     with console_on(place, tmp_path, helper_image=HELPER, kubeconfig=rights) as console:

@@ -77,7 +77,7 @@ def refusal(shape: Shape, action: str) -> str:
     if shape.retention.get("whenScaled") == "Delete" and action in ("stop-node", "stop-all", "restore"):
         return "set its whenScaled to Retain first"
     if shape.autoscaler and action == "stop-node":
-        return "it would take back"
+        return "it would revert scaling to"
     if shape.volume and action in ("restart-node", "kill-node", "stop-node"):
         return "the data is lost with the pod"
     if shape.volume and action in ("stop-all", "rolling-restart", "upgrade", "restore"):

@@ -373,7 +373,7 @@ def test_another_program_with_the_same_ports_is_not_etcd() -> None:
     made = chart("shop-pd", "shop-pd-peer", {**container, "ports": ports(2380, 2379)}, path="/var/lib/pd")
     made["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][0]["name"] = "pd"
     assert not runs_etcd(made)
-    with pytest.raises(NotOffered, match="no container of its pods runs etcd itself"):
+    with pytest.raises(NotOffered, match="no container runs etcd directly"):
         change_settings(made, {}, {"initial-cluster-state": "existing"})
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(made), {})

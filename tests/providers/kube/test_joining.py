@@ -93,9 +93,9 @@ def test_a_shared_file_is_changed_in_place(text: str, changed: str) -> None:
 @pytest.mark.parametrize(
     ("made", "why"),
     [
-        (template(image="docker.io/bitnami/etcd:3.6"), "scripts of its image"),
-        (template(command=["/start.sh"]), "neither in its command"),
-        (manifest("self-managed"), "add and remove their members by themselves"),
+        (template(image="docker.io/bitnami/etcd:3.6"), "scripts in its image"),
+        (template(command=["/start.sh"]), "not set in its command"),
+        (manifest("self-managed"), "add and remove members automatically"),
     ],
 )
 def test_what_cannot_join_is_refused(made: dict[str, Any], why: str) -> None:

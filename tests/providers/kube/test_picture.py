@@ -262,10 +262,10 @@ def test_what_an_autoscaler_would_take_back_is_refused(provider: KubeProvider) -
     scaler = autoscaler_of([other, found], "etcd")
     state = seen(provider, read_set(manifest("config-files")), autoscaler=scaler)
     for replicas in (2, 5):
-        with pytest.raises(ProviderError, match=f"it would take back {replicas} .*delete hpa hpa"):
+        with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):
             provider.resize_remark(replicas)
     assert provider.resize_remark(4) == ""
-    assert any("knows nothing of etcd's members" in f.message for f in drift(state, ClusterSnapshot("t")))
+    assert any("ignores etcd membership" in f.message for f in drift(state, ClusterSnapshot("t")))
 
 
 def test_a_pod_that_somebody_else_scales_away_stays_in_sight(provider: KubeProvider) -> None:

@@ -68,7 +68,9 @@ def test_a_pod_whose_hook_removes_its_member_is_neither_restarted_nor_stopped() 
     container["lifecycle"] = hook
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(found), {"etcd-0": pod()})
-    assert "its preStop script removes its member: no stopping" in provider.stop_blocked_reason("etcd-2")
+    assert "its preStop script removes its member: stopping is refused" in provider.stop_blocked_reason(
+        "etcd-2"
+    )
     way = "remove the preStop hook from its template first"
     with pytest.raises(ProviderError, match=way):
         provider.describe_restart("etcd-0")
@@ -250,7 +252,7 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     loop, *_ = drifts(picture(4, [*pods, looping], [*pvcs, "datadir-etcd-3"]), members)
     assert "etcd-3 keeps failing (5 restarts" in loop and "scale to 3" in loop
     stranger, *_ = drifts(picture(4, [*pods, pod("etcd-3")], pvcs), members)
-    assert "pod etcd-3 runs and belongs to no member" in stranger
+    assert "pod etcd-3 is running but is not a member" in stranger
     assert any("keeps 2 of 5 pods, quorum is 3" in text for text in drifts(picture(5, pods, pvcs), members))
 
 
@@ -280,7 +282,7 @@ def test_a_voter_on_a_volume_that_is_newer_than_it_is_told_at_once() -> None:
         ({"status": {"phase": "Pending"}}, "PVC datadir-etcd-1 is not bound"),
         (
             {"metadata": {"deletionTimestamp": "2024-01-01T00:00:00Z"}},
-            "its data is lost once pod etcd-1 ends",
+            "its data will be lost when pod etcd-1 terminates",
         ),
     ],
 )
@@ -295,7 +297,7 @@ def test_a_claim_that_is_not_as_its_pod_needs_it_is_told(pvc: dict[str, Any] | N
 @pytest.mark.parametrize(
     ("made", "why", "said"),
     [
-        (WAITING | {"reason": "ImagePullBackOff", "message": "Back-off x:1"}, "", "name an image"),
+        (WAITING | {"reason": "ImagePullBackOff", "message": "Back-off x:1"}, "", "use an image"),
         (
             WAITING | {"reason": "CreateContainerConfigError", "message": "no Secret"},
             "",

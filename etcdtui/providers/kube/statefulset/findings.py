@@ -108,7 +108,7 @@ def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
         pod = pod_of(state, member, snapshot)
         label = f"member {sanitize(member.label)} ({member.hex_id})"
         if pod and pod not in (*state.etcd.wanted, *state.etcd.stopped, *state.pods):
-            yield _warning(f"{label} has no pod, and the StatefulSet wants none: remove the member", "scale")
+            yield _warning(f"{label} has no pod and no StatefulSet replica: remove the member", "scale")
         elif not member.started and pod and pod in state.pods:
             yield _warning(f"{label} was added and has not started in {pod}: check its log")
         elif not member.started and not pod:
@@ -124,7 +124,7 @@ def _pods_without_member(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
         if name in taken or pod["metadata"].get("deletionTimestamp"):
             continue
         if pod_state(pod, state.etcd.container).run_state is RunState.RUNNING:
-            yield _warning(f"pod {name} runs and belongs to no member: scale below it", "scale")
+            yield _warning(f"pod {name} is running but is not a member: scale down to remove it", "scale")
 
 
 def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
@@ -163,11 +163,11 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
             if now - deadline > KUBELET_WAIT:
                 machine = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - deadline)} ago on {machine}"
-                yield _warning(f"{text}: kill the pod once that machine is certainly off", "kill-node")
+                yield _warning(f"{text}: kill the pod once you are sure that machine is off", "kill-node")
         elif reason == "Unschedulable":
-            yield _warning(f"{name} is {summary}: free or add what it requests")
+            yield _warning(f"{name} is {summary}: free up or add the resources it requests")
         elif reason in IMAGE:
-            yield _warning(f"{name} does not start, {summary}: name an image that its machine can pull")
+            yield _warning(f"{name} does not start, {summary}: use an image that its machine can pull")
         elif reason in CONFIG_ERRORS:
             yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
 
@@ -176,7 +176,7 @@ def _ephemeral_storage(state: StatefulSetState) -> Iterator[Finding]:
     """Report a data directory that would be lost when its pod is deleted."""
     for name in state.etcd.wanted[:1]:
         if why := state.loss_with_pod(name):
-            yield _warning(f"{name}: {why}; a drain of its machine or an update is enough")
+            yield _warning(f"{name}: {why}; a node drain or an update would delete it")
 
 
 def _missing_pods(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
@@ -184,7 +184,7 @@ def _missing_pods(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterat
     for name in state.etcd.wanted:
         if name not in state.pods:
             why = f" ({reasons[name]})" if reasons.get(name) else ""
-            yield _warning(f"{name} has no pod{why}: Kubernetes creates it once nothing prevents that")
+            yield _warning(f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed")
 
 
 def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
@@ -198,7 +198,7 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
             if claim is None:
                 yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member")
             elif claim.get("metadata", {}).get("deletionTimestamp"):
-                text = f"PVC {pvc} is being deleted, and its data is lost once pod {pod} ends"
+                text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
                 yield _warning(f"{text}: replace the member while the others are healthy", "replace-member")
             elif phase == "Lost":
                 yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member")
@@ -228,7 +228,7 @@ def _new_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot, now: float) ->
 
 def _autoscaler(state: StatefulSetState) -> Iterator[Finding]:
     if (scaler := state.autoscaler) is not None:
-        text = f"{scaler.sentence()}, but knows nothing of etcd's members: it ends voters, and adds idle pods"
+        text = f"{scaler.sentence()}, but ignores etcd membership: it stops voters and adds idle pods"
         yield _warning(f"{text}: {scaler.way}")
 
 
@@ -246,7 +246,7 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
             # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
             command = f"kubectl -n {etcd.namespace} patch sts {etcd.name} -p '{patch}'"
-            text += f", and its updateStrategy has partition {etcd.partition}: restarted, they keep it"
+            text += f", and its updateStrategy has partition {etcd.partition}: a restart keeps the old one"
             yield _warning(f"{text}; to update them by a rolling restart, first {command}")
         else:
             yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
@@ -271,7 +271,7 @@ def _stopped_pods(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterato
     for left, name in enumerate(state.etcd.stopped, state.etcd.replicas):
         if snapshot.members_known and name not in taken:
             yield _warning(
-                f"{name} is stopped, its member removed: scale to {left} to decommission it", "scale"
+                f"{name} is stopped and its member was removed: scale to {left} to decommission it", "scale"
             )
         else:
             yield _warning(f"{name} is stopped: start it", "start-all")
@@ -292,9 +292,9 @@ def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[
             size, replicas = sum(etcd.size for etcd in covered), sum(etcd.replicas for etcd in covered)
             lost += max(0, size - kept_by(state.budgets[0], size, replicas))
     if voters - lost < (quorum := quorum_of(voters)):
-        text = f"a drain may end {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
+        text = f"a drain may evict {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
         yield _warning(
-            f"{text}: cover all of their pods by one PodDisruptionBudget with minAvailable {quorum}"
+            f"{text}: cover all of their pods with one PodDisruptionBudget with minAvailable {quorum}"
         )
 
 
@@ -314,6 +314,6 @@ def _budgets(state: StatefulSetState) -> Iterator[Finding]:
         if kept < (quorum := quorum_of(size)):
             text = f"PodDisruptionBudget {name} keeps {kept} of {size} pods, quorum is {quorum}"
             if others_in(budget, state.etcd.replicas):
-                yield _warning(f"{text}: it covers other pods too, so give etcd a budget of its own")
+                yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
             else:
                 yield _warning(f"{text}: set minAvailable to {quorum}", "scale" if is_ours(budget) else "")

@@ -184,9 +184,9 @@ def failure_reason(pod: Mapping[str, Any]) -> str:
     for container in status.get("containerStatuses") or ():
         state = container.get("state") or {}
         if terminated := state.get("terminated"):
-            return f"{container['name']}: {terminated.get('reason', '')}: {terminated.get('message', '')}".rstrip(
-                ": "
-            )
+            return (
+                f"{container['name']}: {terminated.get('reason', '')}: {terminated.get('message', '')}"
+            ).rstrip(": ")
         waiting = state.get("waiting") or {}
         if waiting.get("reason") not in (None, "", "ContainerCreating", "PodInitializing", "ErrImagePull"):
             return f"{container['name']}: {waiting['reason']}: {waiting.get('message', '')}".rstrip(": ")
@@ -279,8 +279,8 @@ class HelperPods:
     def no_shell_error(self) -> NotOffered:
         """Return the error for helper pods without a shell."""
         return NotOffered(
-            f"image {sanitize(self._client.state().etcd.image, 120)} has no shell to work on volumes with",
-            "set an image with a shell (busybox) as helper_image of the profile or with --helper-image",
+            f"image {sanitize(self._client.state().etcd.image, 120)} has no shell for helper pods",
+            "set helper_image in the profile, or --helper-image, to an image with a shell (busybox)",
         )
 
     # -- pod creation ----------------------------------------------------------------------
@@ -396,7 +396,7 @@ class HelperPods:
         result = execute(container, argv, timeout, stdin)
         if result.code not in (0, *allow):
             lines = (result.err or result.out).strip().splitlines()
-            why = sanitize(lines[-1] if lines else f"it ended with {result.code}", 200)
+            why = sanitize(lines[-1] if lines else f"exit code {result.code}", 200)
             raise NodeError(f"{helper.node}: {argv[0]}: {why}")
         return result
 
@@ -409,8 +409,8 @@ class HelperPods:
         argv = ["etcd", *flags_alone(helper.node, data_dir, client, peer)]
         applied, output = run_until(self._client.container(helper.pod, ETCD), argv, READY, LONG)
         if not applied:
-            reason = sanitize(exit_reason(output.splitlines()) or "it ended", 200)
-            raise NodeError(f"{helper.node}: its log cannot be applied to its database: {reason}")
+            reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
+            raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
 
     def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> Ran:
         """Run a shell script with positional parameters. Raises the same errors as `run`."""
@@ -431,7 +431,7 @@ class HelperPods:
             elif channel == STATUS:
                 status += data
         if code := exit_code(status, f"{helper.pod}: {argv[0]}"):
-            raise NodeError(f"{helper.node}: {argv[0]} ended with {code}")
+            raise NodeError(f"{helper.node}: {argv[0]} exited with code {code}")
 
 
 def _is_hostname(host: str) -> bool:

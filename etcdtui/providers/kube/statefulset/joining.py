@@ -75,16 +75,17 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     """
     container, name = container_of(data), sanitize(data["metadata"]["name"])
     if etcd_container(data["spec"]["template"]["spec"].get("containers") or []) is None:
-        raise NotOffered(f"{name}: no container of its pods runs etcd itself", "change it by its own tools")
+        raise NotOffered(f"{name}: no container runs etcd directly", "use the tool that manages it")
     if joins_by_script(container):
         raise NotOffered(
-            f"{name}: scripts of its image decide how a member joins",
-            "to replace one, set ETCD_INITIAL_CLUSTER_STATE to existing (Bitnami's initialClusterState), "
+            f"{name}: scripts in its image control how a member joins",
+            "to replace a member, set ETCD_INITIAL_CLUSTER_STATE "
+            "to existing (Bitnami's initialClusterState), "
             "remove the member, and delete its PVC and pod: the script then adds a new member",
         )
     scripts = member_scripts(data, files)
     if scripts.at_start or scripts.at_end:
-        raise NotOffered(f"{name}: its pods add and remove their members by themselves", "scale the cluster")
+        raise NotOffered(f"{name}: its pods add and remove members automatically", "scale the cluster")
     text = " ".join(command_of(container))
     in_command = any(_replaced(text, flag, "") is not None for flag in settings)
     if in_command or (
@@ -97,8 +98,8 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     }
     if sum(map(len, matching.values())) != 1:
         raise NotOffered(
-            f"{name}: {CLUSTER} is neither in its command or variables nor in one file of a ConfigMap, "
-            "or that is immutable",
+            f"{name}: {CLUSTER} is not set in its command, its environment or exactly one file "
+            "of a mutable ConfigMap",
             "start etcd with --config-file=DIR/$(POD_NAME).yaml from a ConfigMap",
         )
     ((config_map, entries),) = ((name, entries) for name, entries in matching.items() if entries)
@@ -240,7 +241,7 @@ class Joining:
         member_urls = {url for urls in members.values() for url in urls.split(",")}
         # etcd compares only the URLs, so keep the current value if they match. This avoids a template change.
         cluster = {} if current_urls == member_urls else {CLUSTER: initial_cluster_flag(members)}
-        return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "a new pod joins")
+        return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "join the cluster")
 
     def describe_require_data(self) -> str:
         """Describe the patch that `require_data` sends."""
@@ -251,7 +252,7 @@ class Joining:
 
         With initial-cluster-state ``new``, etcd refuses to start without data if its cluster already exists.
         """
-        return self._apply(change_settings(*self._read(), {STATE: "new"}), "a new cluster starts")
+        return self._apply(change_settings(*self._read(), {STATE: "new"}), "start a new cluster")
 
     def close_again(self) -> None:
         """Revert the join settings after a new pod failed to join. Raises NotOffered."""
@@ -269,7 +270,7 @@ class Joining:
             spec = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
             reader.api.patch(reader.set_path, {"spec": spec}, kind=STRATEGIC_PATCH)
         reader.invalidate()
-        return f"{change.sentence()} says how {purpose}"
+        return f"configured {change.sentence()} to {purpose}"
 
     def _read(self) -> tuple[Json, Files]:
         """Return the StatefulSet and the files in its ConfigMaps. Raises ProviderError."""

@@ -42,7 +42,7 @@ def require_creation(state: StatefulSetState) -> None:
     """Raise ProviderError if Kubernetes no longer creates pods for the StatefulSet."""
     if state.ending:
         raise ProviderError(
-            f"{state.ending}: Kubernetes creates no pod there any more", "save a snapshot while etcd runs"
+            f"{state.ending}: Kubernetes no longer creates pods there", "save a snapshot while etcd runs"
         )
 
 
@@ -72,7 +72,7 @@ class Lifecycle:
         state, count = self._client.state(), self._client.count_with(node)
         require_creation(state)
         if count < state.etcd.replicas:
-            return f"nothing: StatefulSet {state.etcd.name} starts {node} by itself"
+            return f"nothing: StatefulSet {state.etcd.name} starts {node} automatically"
         self._require_next(state.etcd, count)
         return self.describe_replicas(count, state.etcd.size)
 
@@ -84,7 +84,7 @@ class Lifecycle:
         require_creation(self._client.refresh())
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
         if count <= etcd.replicas:
-            return f"{node}: the StatefulSet starts it already"
+            return f"{node}: the StatefulSet is already starting it"
         self._require_next(etcd, count)
         self.scale_to(etcd, count, stopped_from=etcd.size if count < etcd.size else None)
         return f"{node}: replicas raised from {etcd.replicas} to {count}"
@@ -171,10 +171,10 @@ class Lifecycle:
         """Raise NodeError if the pod's preStop script would remove its member."""
         ordinal, first = self._client.ordinal_of(node), etcd.moves_from
         if first is not None and ordinal >= first:
-            since = f", as from ordinal {first} on" if first else ""
+            since = f" (ordinal {first} and higher)" if first else ""
             left = etcd.count_with(node) - 1
             hint = f"scale to {left}, which removes its member first" if first else PRESTOP_HINT
-            raise NodeError(f"{node}: its preStop script removes its member{since}: no {doing}", hint)
+            raise NodeError(f"{node}: its preStop script removes its member{since}: {doing} is refused", hint)
 
     # -- restart and kill ------------------------------------------------------------------
 
@@ -186,7 +186,7 @@ class Lifecycle:
         """
         self._require_restartable(self._client.state(), node, "restarting")
         self._client.require_permissions(permissions.DELETE_POD)
-        return short_call("DELETE", self._client.pod_path(node)) + "; the StatefulSet creates it again"
+        return short_call("DELETE", self._client.pod_path(node)) + "; the StatefulSet recreates it"
 
     def restart_node(self, node: str) -> str:
         """Delete the pod gracefully so that the StatefulSet recreates it.
@@ -242,7 +242,7 @@ class Lifecycle:
         if not (first := state.waits_for(node)):
             return ""
         return (
-            f"Kubernetes creates {node} again only once {', '.join(first)} is ready "
+            f"Kubernetes recreates {node} only when {', '.join(first)} is ready "
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
 
@@ -267,7 +267,7 @@ class Lifecycle:
         self.end_pods(etcd, state.pods)
         self._client.watch_end(state.pods, etcd.grace + MARGIN)
         if not etcd.replicas:
-            return f"{etcd.name}: replicas are 0 already"
+            return f"{etcd.name}: already scaled to 0 replicas"
         return f"{etcd.name}: replicas lowered from {etcd.replicas} to 0"
 
     def _require_all_stoppable(self, state: StatefulSetState) -> None:
@@ -309,7 +309,7 @@ class Lifecycle:
             raise ProviderError(why, RECOVER_HINT)
         etcd = self._client.reader().read_set()
         if etcd.replicas >= etcd.size:
-            return f"{etcd.name}: {etcd.replicas} replicas are set already"
+            return f"{etcd.name}: already scaled to {etcd.replicas} replicas"
         self.scale_to(etcd, etcd.size, stopped_from=None)
         return f"{etcd.name}: replicas raised from {etcd.replicas} to {etcd.size}"
 
@@ -344,9 +344,9 @@ class Lifecycle:
                 now = reader.api.get(reader.set_path)["metadata"]
                 # The generation changes with the spec, but not with the status.
                 if (now["uid"], now["generation"]) != (decided.uid, decided.generation):
-                    text = f"StatefulSet {decided.name} was changed by somebody else in the meantime"
+                    text = f"StatefulSet {decided.name} was changed by another client in the meantime"
                     raise ProviderError(
-                        text, "check the cluster, and try again if it is still correct"
+                        text, "check the cluster, and retry if the change is still needed"
                     ) from None
                 version = now["resourceVersion"]
         now = map(decided.pod, range(decided.start, decided.start + replicas))
@@ -357,10 +357,10 @@ class Lifecycle:
         """Raise ProviderError if an autoscaler would revert this replica count."""
         scaler = self._client.state().autoscaler
         if scaler is not None and scaler.takes_back(replicas):
-            raise ProviderError(f"{scaler.sentence()}: it would take back {replicas}", scaler.way)
+            raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
 
     def owner_remarks(self) -> tuple[str, ...]:
-        """Return a note for each other manager of the StatefulSet, with advice on making a change permanent."""
+        """Return a note for each other manager of the StatefulSet, with advice on making changes persist."""
         return tuple(owner.sentence() for owner in self._client.state().etcd.owners)
 
     def removal_remark(self) -> str:
@@ -386,7 +386,7 @@ class Lifecycle:
     # -- versions --------------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
-        """Return the current image and, if nodes can be listed, its other versions that are cached on them."""
+        """Return the current image and, if nodes can be listed, its other versions cached on them."""
         etcd = self._client.state().etcd
         images = {image_version(etcd.image): etcd.image}
         try:
@@ -403,7 +403,7 @@ class Lifecycle:
         return tuple(Release(version, images[version]) for version in sorted(images, key=version_key))
 
     def can_fetch(self, version: str) -> bool:
-        """Return whether the image tag contains a version, so that the tag of another version can be derived."""
+        """Return whether the image tag contains a version, so that other versions' tags can be derived."""
         etcd = self._client.state().etcd
         return names_etcd(etcd.template) and bool(image_for(etcd.image, version))
 
@@ -451,10 +451,10 @@ class Lifecycle:
         etcd = reader.read_set()
         image = self._image(etcd, version)
         if etcd.image == image and etcd.on_delete:
-            return f"{node}: StatefulSet {etcd.name} names {image} already"
+            return f"{node}: StatefulSet {etcd.name} already uses {image}"
         reader.api.patch(reader.set_path, self._switch(etcd, version), kind=STRATEGIC_PATCH)
         reader.invalidate()
-        return f"{node}: StatefulSet {etcd.name} names {image}"
+        return f"{node}: StatefulSet {etcd.name} now uses {image}"
 
     def describe_upgrade(self, node: str, version: str) -> str:
         """Describe the template patch and the pod deletion.
@@ -478,13 +478,13 @@ class Lifecycle:
         etcd = self._client.reader().read_set()
         images = [container["image"] for container in pod["spec"]["containers"]] if pod is not None else []
         if pod is not None and etcd.image in images and "deletionTimestamp" not in pod["metadata"]:
-            return f"{result}; the pod runs it already"
+            return f"{result}; the pod already runs it"
         return f"{result}; {self.restart_node(node)}"
 
     def _image(self, etcd: EtcdSet, version: str) -> str:
         image = image_for(etcd.image, version)
         if not image or not names_etcd(etcd.template):
-            raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} names no version of etcd")
+            raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} contains no etcd version")
         return image
 
     def _switch(self, etcd: EtcdSet, version: str) -> dict[str, Any]:

@@ -45,7 +45,7 @@ class Lease:
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Acquire the Lease, taking it over if its holder has exited. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
-        body = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewed(name)}
+        body = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewal_spec(name)}
         while True:
             lease = self._read()
             if lease is not None and not force and self._is_held(lease):
@@ -125,14 +125,14 @@ class NodeLock:
             sent = boottime()
             with contextlib.suppress(ProviderError):
                 try:
-                    self._written = self._lease.write({"spec": _renewed(self._name)}, self._written)
+                    self._written = self._lease.write({"spec": _renewal_spec(self._name)}, self._written)
                     self._renewed = sent
                 except ApiError as error:
                     if error.status == 409:
                         self._ended.set()
 
 
-def _renewed(name: str) -> dict[str, Any]:
+def _renewal_spec(name: str) -> dict[str, Any]:
     now = datetime.now(UTC).isoformat(timespec="microseconds").replace("+00:00", "Z")
     return {"holderIdentity": name, "leaseDurationSeconds": int(DURATION), "renewTime": now}
 
