@@ -1,8 +1,11 @@
-"""Computes etcd's own hash of a snapshot while it passes: that of ``etcdutl snapshot status``.
+"""Computes hash, revision and entry count of a snapshot stream, as ``etcdutl snapshot status`` does.
 
-etcd hashes the records in the order of the B+ tree, and a file has its pages in any other order. So each page
-is hashed by itself, and the parts are joined at the end, as CRC-32C allows. Of each page only a few bytes are
-kept. It also shows a tree that is not whole: the SHA-256 of a member's damaged database is right.
+etcd hashes the records in B+ tree order, but the stream has the pages in file order. So every page is hashed
+separately, and the CRC-32C values are combined at the end. Only a few bytes per page stay in memory.
+
+The stream also contains free pages, and etcd writes newer revisions into them during the transfer. Nothing
+in a page counts until the walk from the meta page has reached that page. The walk also detects missing pages,
+which the SHA-256 does not: a snapshot of a corrupt database has a valid checksum.
 """
 
 from __future__ import annotations
@@ -15,180 +18,181 @@ from typing import Any, NamedTuple
 
 from etcdtui.providers.database import _BRANCH, _BUCKET, _LEAF, BLOCK, DAMAGED, File, Parts, _newest, _Tree
 
-_HEAD = (1 << 16) + 80
-"""Bytes that have both meta pages, whatever the size of a page."""
-_LARGEST = 64 << 20
-"""Bytes of a page with a large value; more is what a page says that is no longer used."""
-_MOST = 4000
-"""Pages with names of buckets that are kept; a database uses one or two."""
-_NOTHING = File(lambda _parts: (), "the database", 0)
-"""What pages are read from that are here already."""
-_TEXT = 1 << 60
-"""Revisions are lower, and names of users and roles of that length are higher."""
+_META_BYTES = (1 << 16) + 80
+"""This many bytes contain both meta pages, for any page size."""
+_MAX_PAGE_BYTES = 64 << 20
+"""Limit for a page with its overflow pages. Only garbage in a free page claims to be larger."""
+_MAX_BUCKET_PAGES = 4000
+"""Limit for cached pages that list buckets. One or two are in use; the others are free pages."""
+_NO_FILE = File(lambda _parts: (), "the database", 0)
+"""Placeholder for trees whose only page is already in memory."""
 
 
 class Contents(NamedTuple):
-    """What a database holds."""
+    """The figures of ``etcdutl snapshot status``."""
 
     hash: int | None
-    """None where the package google-crc32c is missing."""
+    """None if the package google-crc32c is missing."""
     revision: int
-    """The last one."""
+    """The highest revision in the key bucket; 0 if it is empty."""
     entries: int
-    """As etcd counts them: all revisions of all keys, and its own records."""
+    """All revisions of all keys, plus etcd's own records."""
+
+
+class _Leaf(NamedTuple):
+    """Summary of the records in a leaf page."""
+
+    hash: int = 0
+    length: int = 0
+    records: int = 0
+    revision: int = 0
+    """The first eight bytes of the last key. They are a revision only in the key bucket."""
 
 
 class DatabaseHash:
-    """Takes a database in parts. Its checksum may follow."""
+    """Consumes a database in chunks. The snapshot's checksum may follow the database."""
 
     def __init__(self) -> None:
-        crc = _crc32c()
+        crc = _import_crc32c()
         self._can_hash = crc is not None
         self._hash: Callable[[bytes], int] = crc.value if crc else lambda _data: 0
         self._extend: Callable[[int, bytes], int] = crc.extend if crc else lambda _hash, _data: 0
-        self._waiting = bytearray()
-        """What is not looked at yet."""
-        self._page_size = self._top = 0
-        """Size of a page; number of the one above all others."""
-        self._buckets: dict[int, bytes] = {}
-        """Pages that name buckets: the present ones, and some that are no longer used."""
-        self._hashes, self._lengths, self._counts = array("I"), array("I"), array("I")
-        """Of the records in each page."""
-        self._below: dict[int, array[int]] = {}
-        """The pages that each branch refers to."""
-        self._revision = 1
-        self._problem = ""
-        """What is wrong with it."""
+        self._buffer = bytearray()
+        self._page_size = self._root = self._page_count = 0
+        self._bucket_pages: dict[int, bytes] = {}
+        self._summaries = array("Q")
+        """The fields of one `_Leaf` per page, flattened to save memory."""
+        self._children: dict[int, array[int]] = {}
+        self._error = ""
 
     def add(self, data: bytes) -> None:
-        """Take the next part."""
-        if self._problem:
+        """Consume the next chunk."""
+        if self._error:
             return
-        self._waiting += data
-        if self._page_size or len(self._waiting) >= _HEAD:
-            self._look(at_end=False)
+        self._buffer += data
+        if self._page_size or len(self._buffer) >= _META_BYTES:
+            self._consume(at_end=False)
 
     def end(self) -> Contents | None:
-        """Return what it holds; None if this cannot be known so. Raises ValueError: it is damaged."""
-        self._look(at_end=True)
-        if self._problem:
-            raise ValueError(self._problem)
+        """Return the figures; None if a bucket page was not cached. Raises ValueError if it is corrupt."""
+        self._consume(at_end=True)
+        if self._error:
+            raise ValueError(self._error)
         try:
-            return self._contents()
+            return self._walk()
         except DAMAGED as error:
             raise ValueError(str(error)) from None
 
-    # -- pages as they come ----------------------------------------------------------------
+    # -- pages in file order ---------------------------------------------------------------
 
-    def _begin(self) -> None:
-        head = bytes(self._waiting)
+    def _read_meta(self) -> None:
+        head = bytes(self._buffer)
 
         def read(parts: Parts) -> Sequence[bytes]:
             return [head[first * BLOCK : (first + count) * BLOCK] for first, count in parts]
 
         tree, _ = _newest(File(read, "the database", len(head)))
-        self._page_size, self._top = tree.page_size, tree.root
+        self._page_size, self._root = tree.page_size, tree.root
 
-    def _look(self, *, at_end: bool) -> None:
+    def _consume(self, *, at_end: bool) -> None:
         try:
             if not self._page_size:
-                self._begin()
+                self._read_meta()
             self._read_pages(at_end=at_end)
         except DAMAGED as error:
-            # Told at the end: a wrong checksum says more.
-            self._problem = str(error)
+            # Raised by `end`, so that the caller can report a wrong checksum first.
+            self._error = str(error)
 
     def _read_pages(self, *, at_end: bool) -> None:
-        data, size, at = self._waiting, self._page_size, 0
+        data, size, at = self._buffer, self._page_size, 0
         while at + size <= len(data):
-            number = len(self._hashes)
-            itself, flags, count, more = struct.unpack_from("<QHHI", data, at)
-            end = at + size * (more + 1)
-            # One that is no longer used may say anything.
-            is_page = itself == number and flags in (_LEAF, _BRANCH) and end - at <= _LARGEST
+            number = self._page_count
+            page_id, flags, count, overflow = struct.unpack_from("<QHHI", data, at)
+            end = at + size * (overflow + 1)
+            # Free pages and overflow pages can contain any bytes.
+            is_page = page_id == number and flags in (_LEAF, _BRANCH)
+            is_page = is_page and 16 + 16 * count <= end - at <= _MAX_PAGE_BYTES
             if is_page and end > len(data) and not at_end:
                 break
-            found = (0, 0, 0)
+            leaf = _Leaf()
             if is_page and end <= len(data):
                 if flags == _LEAF and count:
-                    if data[at + 16] & _BUCKET and (number == self._top or len(self._buckets) < _MOST):
-                        self._buckets[number] = bytes(data[at:end])
-                    found = self._leaf(data, at, end)
+                    has_room = number == self._root or len(self._bucket_pages) < _MAX_BUCKET_PAGES
+                    if data[at + 16] & _BUCKET and has_room:
+                        self._bucket_pages[number] = bytes(data[at:end])
+                    leaf = self._summarize(data, at, end)
                 else:
-                    # A page may also have no records.
-                    below = struct.iter_unpack("<IIQ", data[at + 16 : at + 16 + 16 * count])
-                    self._below[number] = array("Q", [each for _, _, each in below])
-            for kept, value in zip((self._hashes, self._lengths, self._counts), found, strict=True):
-                kept.append(value)
+                    # An empty leaf is treated as a branch without children.
+                    elements = struct.iter_unpack("<IIQ", data[at + 16 : at + 16 + 16 * count])
+                    self._children[number] = array("Q", [child for _, _, child in elements])
+            self._summaries.extend(leaf)
+            self._page_count += 1
             at += size
         del data[:at]
 
-    def _leaf(self, data: bytes | bytearray, at: int, end: int) -> tuple[int, int, int]:
-        """Return hash, length and number of the records in a page: they lie one behind the other."""
+    def _summarize(self, data: bytes | bytearray, at: int, end: int) -> _Leaf:
+        """Return the summary of a leaf page. Its keys and values are contiguous."""
         (count,) = struct.unpack_from("<H", data, at + 10)
         if not count:
-            return 0, 0, 0
-        last = at + 16 * count
-        (begin,) = struct.unpack_from("<I", data, at + 20)
-        _, place, key, value = struct.unpack_from("<IIII", data, last)
-        begin, place = begin + at + 16, last + place
-        if not at < begin <= place + key + value <= end:
-            return 0, 0, 0
-        if key in (17, 18) and data[place + 8] == ord("_"):
-            revision = int.from_bytes(data[place : place + 8])
-            self._revision = max(self._revision, revision if revision < _TEXT else 0)
-        records = bytes(data[begin : place + key + value])
-        return self._hash(records), len(records), count
+            return _Leaf()
+        last_element = at + 16 * count
+        (first_offset,) = struct.unpack_from("<I", data, at + 20)
+        _, last_offset, key_size, value_size = struct.unpack_from("<IIII", data, last_element)
+        first_key, last_key = at + 16 + first_offset, last_element + last_offset
+        if not at < first_key <= last_key + key_size + value_size <= end:
+            return _Leaf()
+        records = bytes(data[first_key : last_key + key_size + value_size])
+        return _Leaf(self._hash(records), len(records), count, int.from_bytes(data[last_key : last_key + 8]))
 
-    # -- the tree at the end ---------------------------------------------------------------
+    # -- pages in tree order ---------------------------------------------------------------
 
-    def _contents(self) -> Contents | None:
-        found, entries = 0, 0
-        for top in [self._buckets.get(number) for number in self._leaves(self._top)]:
-            if top is None:
+    def _walk(self) -> Contents | None:
+        crc = revision = entries = 0
+        for page in [self._bucket_pages.get(number) for number in self._leaf_numbers(self._root)]:
+            if page is None:
                 return None
-            for name, value, _ in _Tree(_NOTHING, self._page_size, 0, top).items():
-                found = self._joined(found, self._hash(name), len(name))
-                for number in self._leaves(int.from_bytes(value[:8], "little")):
-                    found = self._joined(found, self._hashes[number], self._lengths[number])
-                    entries += self._counts[number]
-                if inline := value[16:]:
-                    # A small bucket has its only page here.
-                    part, length, count = self._leaf(inline, 0, len(inline))
-                    found, entries = self._joined(found, part, length), entries + count
-                    if name == b"meta":
-                        self._learn_compacted(inline)
-        return Contents(found if self._can_hash else None, self._revision, entries)
+            for name, header, _ in _Tree(_NO_FILE, self._page_size, 0, page).items():
+                crc = self._combine(crc, self._hash(name), len(name))
+                for leaf in self._bucket_leaves(header):
+                    crc = self._combine(crc, leaf.hash, leaf.length)
+                    entries += leaf.records
+                    if name == b"key":
+                        revision = max(revision, leaf.revision)
+        return Contents(crc if self._can_hash else None, revision, entries)
 
-    def _learn_compacted(self, page: bytes) -> None:
-        """If the last revision was a deletion, it may be compacted."""
-        for key, value, _ in _Tree(_NOTHING, self._page_size, 0, page).items():
-            if key.endswith(b"CompactRev"):
-                self._revision = max(self._revision, int.from_bytes(value[:8]))
+    def _bucket_leaves(self, header: bytes) -> Iterator[_Leaf]:
+        """Yield the leaves of a bucket. A small bucket has its only page inline, after the header."""
+        yield from map(self._leaf, self._leaf_numbers(int.from_bytes(header[:8], "little")))
+        if inline := header[16:]:
+            yield self._summarize(inline, 0, len(inline))
 
-    def _leaves(self, root: int) -> Iterator[int]:
-        """Yield the pages with records below one, in the order of the tree; none below 0: it is no page."""
-        waiting, seen = [root] if root else [], 0
-        while waiting:
-            number = waiting.pop()
-            seen += 1
-            if (below := self._below.get(number)) is not None and seen <= len(self._hashes):
-                waiting += reversed(below)
-            elif number < len(self._hashes) and self._counts[number]:
+    def _leaf(self, number: int) -> _Leaf:
+        width = len(_Leaf._fields)
+        return _Leaf(*self._summaries[number * width : (number + 1) * width])
+
+    def _leaf_numbers(self, root: int) -> Iterator[int]:
+        """Yield the numbers of the leaf pages under a page, in key order. Root 0 means an inline bucket."""
+        stack, visited = [root] if root else [], 0
+        while stack:
+            number = stack.pop()
+            visited += 1
+            if (children := self._children.get(number)) is not None and visited <= self._page_count:
+                stack += reversed(children)
+            elif self._leaf(number).records:
                 yield number
             else:
                 raise ValueError(f"page {number} is missing")
 
-    def _joined(self, before: int, part: int, length: int) -> int:
-        """Return the hash of what has one hash, followed by `length` bytes that have another."""
-        zeros = bytes(length)
-        return self._extend(before, zeros) ^ self._hash(zeros) ^ part
+    def _combine(self, first: int, second: int, second_length: int) -> int:
+        """Return the CRC of two concatenated byte strings, given the CRC of each."""
+        zeros = bytes(second_length)
+        return self._extend(first, zeros) ^ self._hash(zeros) ^ second
 
 
-def _crc32c() -> Any:
-    """Return the package google-crc32c; None if it is missing, or would take hours."""
+def _import_crc32c() -> Any:
+    """Return the package google-crc32c; None if it is missing or has only its slow pure-Python code."""
     try:
-        found: Any = import_module("google_crc32c")
+        package: Any = import_module("google_crc32c")
     except ImportError:
         return None
-    return found if found.implementation == "c" else None
+    return package if package.implementation == "c" else None

@@ -135,8 +135,7 @@ class Kept:
             # What raises in here leaves nothing there.
             digest = snapshots.require(name, checksum)
             contents = self._contents(name, passed)
-        # It holds at least what the member had when this began.
-        own_hash, revision, entries = contents or (None, status.revision, None)
+        own_hash, revision, entries = contents or (None, None, None)
         found = SnapshotStatus(checksum.size, digest, own_hash, revision, entries)
         ours = f"{status.cluster_id:x}"
         keys = save_snapshot.count_keys(api, found.revision) if count else None
@@ -187,8 +186,7 @@ class Kept:
         if not digest or (origin is not None and digest != origin.sha256):
             hint = "use another one; etcdtui snapshot list shows them"
             raise SnapshotError(f"{where}: damaged or incomplete: wrong checksum", hint)
-        known = origin.revision if origin is not None else None
-        own_hash, revision, entries = self._contents(name, passed) or (None, known, None)
+        own_hash, revision, entries = self._contents(name, passed) or (None, None, None)
         return SnapshotStatus(checksum.size, digest, own_hash, revision, entries)
 
     def delete(self, name: str) -> None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from contextlib import closing
+from pathlib import Path
 
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader
@@ -84,11 +86,11 @@ def _readers(
     return [(row, context.reader(row.endpoint)) for row in answering]
 
 
-def count_step(cluster_id: int, keys: int | None, revisions: list[int]) -> Step:
+def count_step(cluster_id: int, keys: int | None, revisions: list[int], file: Path | None = None) -> Step:
     """Return the step that compares the number of keys of all voters; see `_count` for the arguments."""
     return Step(
         verb="keys.count",
-        args={"cluster_id": cluster_id, "keys": keys, "revisions": revisions},
+        args={"cluster_id": cluster_id, "keys": keys, "revisions": revisions, "file": str(file or "")},
         title="count the keys",
         call="KV.Range(count_only) of every key, on every voter, at the snapshot's revision",
     )
@@ -99,7 +101,7 @@ def _count(args: Args, context: Context) -> str:
     """Check that all voters belong to the cluster and have the same number of keys.
 
     Args: ``cluster_id``; ``keys``, their number, or None if unknown; ``revisions`` at which to count: the
-    first that exists is used.
+    first that exists is used; ``file``, the snapshot (missing in older plans).
     """
     snapshot, found = context.fresh(FRESH), {}
     belong = f"all members belong to cluster {args['cluster_id']:x}"
@@ -115,12 +117,23 @@ def _count(args: Args, context: Context) -> str:
             return f"{belong}; keys not counted: clients have compacted the snapshot's revision"
         found[sanitize(row.name)] = keys
     wanted = args["keys"]
+    if wanted is not None and set(found.values()) != {wanted} and args.get("file"):
+        # The number comes from the snapshot's record. Earlier versions recorded it at a wrong revision if
+        # clients wrote during the save, so the file decides. Counting in the file is slow.
+        wanted = _count_keys_in_file(Path(args["file"]))
     listed = ", ".join(f"{name} {keys}" for name, keys in found.items())
     if len(set(found.values())) > 1 or (wanted is not None and set(found.values()) != {wanted}):
         raise Refused(f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else ""))
     as_saved = ", as the snapshot" if wanted is not None else ""
     count = plural(next(iter(found.values())), "key")
     return f"all {len(found)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
+
+
+def _count_keys_in_file(path: Path) -> int:
+    from etcdtui.providers.snapshot_file import SnapshotFile
+
+    with closing(SnapshotFile(path)) as file:
+        return file.page(*prefix_range(b""), 0).count
 
 
 def _keys(api: EtcdReader, revisions: list[int]) -> int | None:

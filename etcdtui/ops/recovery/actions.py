@@ -98,7 +98,8 @@ def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step,
         return (compare_step(),)
     # An empty store is at revision 1, and its file has 0, which etcd takes for the latest.
     revisions = [*([saved + bump] if bump else []), max(saved, 1)]
-    return compare_step(), count_step(founds, origin.keys if origin is not None else None, revisions)
+    keys = origin.keys if origin is not None else None
+    return compare_step(), count_step(founds, keys, revisions, source.path)
 
 
 def _restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ...]:

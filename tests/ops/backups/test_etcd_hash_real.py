@@ -52,11 +52,19 @@ def test_the_hash_is_that_of_etcd(tmp_path: Path) -> None:
             file = tmp_path / f"{part}.db"
             file.write_bytes(data)
             found = snapshot_status(file)
-            assert found.database is not None
-            assert (
-                contents(data) == contents(data, 1000) == (found.hash, found.database.revision, found.entries)
-            )
+            assert contents(data) == contents(data, 1000) == (found.hash, found.revision, found.entries)
         api.close()
+
+
+def test_free_pages_do_not_count(saved: Path) -> None:
+    """etcd writes newer revisions into free pages while it sends a snapshot."""
+    database = saved.read_bytes()[:-32]
+    number, key = len(database) // 4096, struct.pack(">QcQ", 9000, b"_", 0)
+    newer = struct.pack("<QHHIIIII", number, 2, 1, 0, 0, 16, len(key), 1) + key + b"v"
+    garbage = struct.pack("<QHHI", number + 1, 2, 60_000, 0)
+    with_free_pages = contents(database + newer.ljust(4096, b"\0") + garbage.ljust(4096, b"\0"))
+    assert with_free_pages == contents(database)
+    assert with_free_pages is not None and with_free_pages.revision == 41
 
 
 def test_a_tree_that_is_not_whole_is_noticed(saved: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import signal
@@ -16,6 +17,18 @@ from tests.providers.local.support import etcdctl
 from tests.support.object_storage import BUCKET, ObjectStorage
 
 __all__ = ["cli", "demo"]
+
+
+def test_restore_and_verify_trust_the_file_over_its_record(demo: Cli, tmp_path: Path) -> None:
+    """Earlier versions recorded a revision from a free page, and counted the keys at that revision."""
+    etcdctl(attach_demo(demo.demo), "put", "color", "blue")
+    file = demo.json("snapshot", "save", "demo", "--to", str(tmp_path / "store"), "-o", "json")["file"]
+    record = Path(f"{file}.json")
+    record.write_text(json.dumps({**json.loads(record.read_text()), "revision": 70, "keys": 69}))
+    assert "revision 2" in demo("snapshot", "verify", file).stdout
+    done = demo("restore", file, "demo", "--yes", "--override", "demo")
+    assert done.returncode == 0, done.stderr + done.stdout
+    assert "hold 1 key, as the snapshot" in done.stdout
 
 
 def test_empty_nodes_are_restored_by_one_command(storage: ObjectStorage, demo: Cli, tmp_path: Path) -> None:
