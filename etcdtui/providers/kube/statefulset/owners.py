@@ -1,4 +1,4 @@
-"""Who else manages a StatefulSet, and may set back what etcdtui changes in it."""
+"""Detects other tools that manage a StatefulSet and may revert etcdtui's changes."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ _ARGO, _FLUX = "argocd.argoproj.io", "toolkit.fluxcd.io"
 
 @dataclass(frozen=True, slots=True)
 class Owner:
-    """Somebody who may set back changes of a StatefulSet."""
+    """An operator, GitOps tool or Helm release that may revert changes to a StatefulSet."""
 
     name: str
     way: str
-    """How to have the change made, or kept."""
+    """Advice on making the change permanent."""
 
     def sentence(self) -> str:
         """Return a warning for the review."""
@@ -34,19 +34,19 @@ class Autoscaler:
     least: int
     most: int
     way: str
-    """The command that deletes it."""
+    """The kubectl command that deletes the autoscaler."""
 
     def takes_back(self, replicas: int) -> bool:
-        """Return whether it would change that number of replicas; it leaves a stopped StatefulSet alone."""
+        """Return whether the autoscaler would revert this replica count. It ignores a count of 0."""
         return replicas > 0 and not self.least <= replicas <= self.most
 
     def sentence(self) -> str:
-        """Return what it does."""
+        """Describe the autoscaler's replica range."""
         return f"HorizontalPodAutoscaler {self.name} keeps {self.least} to {self.most} replicas"
 
 
 def owners_of(meta: Json) -> tuple[Owner, ...]:
-    """Return the owners that the metadata of a StatefulSet tells."""
+    """Return the owners that a StatefulSet's metadata identifies."""
     labels, notes = meta.get("labels") or {}, meta.get("annotations") or {}
     namespace, found = sanitize(meta.get("namespace", "")), []
     for owner in meta.get("ownerReferences") or ():
@@ -75,7 +75,7 @@ def _manages(meta: Json, prefix: str) -> bool:
 
 
 def last_scaled_by(meta: Json) -> str:
-    """Return who has set the replicas of a StatefulSet last; empty if unknown, or etcdtui itself."""
+    """Return the field manager that last set the replicas; empty if it is unknown or etcdtui."""
     found = [
         (str(each.get("time", "")), str(each.get("manager", "")))
         for each in meta.get("managedFields") or ()
@@ -86,7 +86,7 @@ def last_scaled_by(meta: Json) -> str:
 
 
 def autoscaler_of(found: Iterable[Json], name: str) -> Autoscaler | None:
-    """Return the HorizontalPodAutoscaler of a StatefulSet, from those of its namespace."""
+    """Return the HorizontalPodAutoscaler that targets the named StatefulSet, if any."""
     for each in found:
         spec, meta = each["spec"], each["metadata"]
         target = spec.get("scaleTargetRef") or {}

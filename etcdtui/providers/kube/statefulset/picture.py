@@ -1,6 +1,6 @@
-"""The StatefulSet as its controller sees it: which pods it wants, and which of them come and go next.
+"""A parsed StatefulSet: its desired pods, and the order in which the controller creates and deletes them.
 
-The rules are those of ``pkg/controller/statefulset`` in Kubernetes.
+The rules follow ``pkg/controller/statefulset`` in Kubernetes.
 """
 
 from __future__ import annotations
@@ -35,100 +35,100 @@ from etcdtui.providers.kube.statefulset.variables import resolved
 
 Json = Mapping[str, Any]
 STOPPED_FROM = "etcdtui/stopped-from"
-"""Annotation of a StatefulSet whose nodes were stopped: the previous number of replicas."""
+"""Annotation that records the previous replica count while nodes are stopped."""
 DATA_DIR = "etcdtui/data-dir"
-"""Annotation of a StatefulSet whose nodes were stopped: the data directory that they told, as `told_dir`."""
+"""Annotation that records the pods' data directory (`EtcdSet.told_dir`) while nodes are stopped."""
 
 
 @dataclass(frozen=True, slots=True)
 class EtcdSet:
-    """What etcdtui uses of a StatefulSet."""
+    """The fields of a StatefulSet that etcdtui uses."""
 
     name: str
     namespace: str
     uid: str
     version: str
-    """Its resource version: a patch that has it fails if the object has changed since."""
+    """The resourceVersion. A patch that includes it fails if the object has changed."""
     generation: int
-    """Grows with every change of its specification."""
+    """Incremented on every change to the spec."""
     service: str
-    """The headless Service that names its pods."""
+    """The headless Service that provides the pods' DNS names."""
     selector: str
-    """Selects its pods, as the API server expects it in a query."""
+    """The pods' label selector, in query string syntax."""
     labels: Mapping[str, str]
-    """The labels of its pods."""
+    """The pod template's labels."""
     start: int
-    """The ordinal of its first pod."""
+    """The ordinal of the first pod."""
     replicas: int
-    """The wanted number of pods."""
+    """The desired number of pods."""
     ready: int
     updated: int
     stopped_from: int | None
-    """The replicas before nodes were stopped; None if none were."""
+    """The replica count before nodes were stopped; None if no node is stopped."""
     in_order: bool
     """Whether Kubernetes creates a pod only once all pods with lower ordinals are ready."""
     container: str
     image: str
     template: Json
-    """The container of etcd in the template of its pods."""
+    """The etcd container from the pod template."""
     client_port: int
     peer_port: int
     tls: bool
-    """Whether client URLs on its command line have TLS."""
+    """Whether the client URLs on etcd's command line use TLS."""
     scripted: bool
-    """Whether scripts of its pods add and remove their members."""
+    """Whether the pods run scripts that add and remove their own members."""
     joins_itself: bool
-    """Whether scripts of its image add the member of a pod without data."""
+    """Whether scripts in the image add the member when a pod starts without data."""
     initial_size: int | None
-    """The first ordinal whose scripts do so; None if unknown."""
+    """The first ordinal for which the scripts add the member; None if unknown."""
     leaves_at_end: bool
-    """Whether its preStop hook removes the member of a pod that ends."""
+    """Whether a preStop hook removes the member when its pod terminates."""
     script_maps: tuple[str, ...]
-    """The ConfigMaps with scripts that its pods run."""
+    """The ConfigMaps that contain scripts run by the pods."""
     config_map: str
-    """The ConfigMap with the configuration files of etcd; empty if there is none."""
+    """The ConfigMap with etcd's configuration files; empty if there is none."""
     config_file: str
-    """Name of a pod's file in it, with ``{pod}`` for the pod's name if each has its own."""
+    """The key of a pod's file in `config_map`. Contains ``{pod}`` if each pod has its own file."""
     pvcs: tuple[str, ...]
-    """Names of its PVC templates."""
+    """The names of the volumeClaimTemplates."""
     mounts: tuple[Mount, ...]
-    """The volumes of etcd's container."""
+    """The volumes mounted in the etcd container."""
     pinned: bool
-    """Whether all of its pods run on one machine."""
+    """Whether all pods are pinned to one Kubernetes node."""
     data_dir: str
-    """The data directory on its command line, with ``{pod}`` for the pod's name; empty if it has none."""
+    """The data directory from etcd's command line, with ``{pod}`` for the pod name; empty if not set."""
     told_dir: str
-    """The one that its pods have told, in the same way; empty if they were not asked."""
+    """The data directory reported by the pods, in the format of `data_dir`; empty if not queried yet."""
     grace: int
-    """The grace period of its pods, in seconds."""
+    """The pods' termination grace period in seconds."""
     on_delete: bool
-    """Whether its update strategy is ``OnDelete``: pods are only updated when they are deleted."""
+    """Whether the update strategy is ``OnDelete``, which updates pods only when they are deleted."""
     partition: int
-    """How many of the first pods keep the older template, also when they are created again."""
+    """The rolling update partition: this many pods at the start keep the old template, even if recreated."""
     peer_urls: str
-    """A pod's peer URLs on its command line, with ``{pod}`` for its name; empty if it has none."""
+    """The peer URLs from etcd's command line, with ``{pod}`` for the pod name; empty if not set."""
     client_urls: str
-    """Its client URLs there, in the same way."""
+    """The client URLs from etcd's command line, in the format of `peer_urls`."""
     initial_cluster: str
-    """The initial members on its command line; empty if it has none."""
+    """The value of ``--initial-cluster``; empty if not set."""
     deletes_pvcs: bool
     """Whether Kubernetes deletes the PVCs of pods that are removed by scaling."""
     revision: str
-    """Kubernetes' name for the present template; empty until the controller has seen it."""
+    """The controller's revision name for the current template; empty until the controller has observed it."""
     owners: tuple[Owner, ...]
     scaled_by: str
-    """Who has set its replicas last; empty if unknown, or etcdtui itself."""
+    """The field manager that last set the replicas; empty if it is unknown or etcdtui."""
     deleted: bool
-    """Whether it is being deleted: its controller creates no pod any more."""
+    """Whether the StatefulSet is being deleted, in which case its controller no longer creates pods."""
 
     @property
     def own_file(self) -> bool:
-        """Whether each pod has a configuration file of its own in a ConfigMap."""
+        """Whether each pod has its own configuration file in a ConfigMap."""
         return bool(self.config_map) and POD in self.config_file
 
     @property
     def size(self) -> int:
-        """The number of nodes, stopped ones included."""
+        """The number of nodes, including stopped nodes."""
         return max(self.replicas, self.stopped_from or 0)
 
     @property
@@ -138,7 +138,7 @@ class EtcdSet:
 
     @property
     def wanted(self) -> tuple[str, ...]:
-        """The names of the wanted pods; on scaling down, Kubernetes deletes the last one first."""
+        """The names of the desired pods. When scaling down, Kubernetes deletes the last pod first."""
         return tuple(map(self.pod, range(self.start, self.end)))
 
     @property
@@ -148,13 +148,13 @@ class EtcdSet:
 
     @property
     def moves_from(self) -> int | None:
-        """The first ordinal whose deletion changes the member list; None if none does."""
+        """The first ordinal whose pod changes the member list when it is deleted; None if no pod does."""
         if not self.scripted:
             return None
         return self.initial_size if self.initial_size is not None or not self.leaves_at_end else 0
 
     def set_back(self) -> str:
-        """Return who has changed the replicas to what they are."""
+        """Describe the current replica count and the field manager that set it."""
         by = f" by {self.scaled_by}" if self.scaled_by else ""
         return f"the replicas were set to {self.replicas}{by}"
 
@@ -163,23 +163,23 @@ class EtcdSet:
         return f"{self.name}-{ordinal}"
 
     def ordinal(self, pod: str) -> int | None:
-        """Return the ordinal of one of its pods; None for another name."""
+        """Return the ordinal of a pod, or None if the name does not belong to this StatefulSet."""
         found = re.fullmatch(re.escape(self.name) + r"-(0|[1-9]\d*)", pod)
         return int(found[1]) if found else None
 
     def pod_at(self, host: str) -> str:
-        """Return the name of its pod that has this DNS name, in full or shortened; empty for another host."""
+        """Return the pod that has this full or shortened DNS name; empty if no pod of the StatefulSet does."""
         name, *domain = host.split(".")
         full = (self.service, self.namespace, "svc")
         ours = all(given == own for given, own in zip(domain, full, strict=False))
         return name if ours and self.ordinal(name) is not None else ""
 
     def count_with(self, pod: str) -> int:
-        """Return the replicas with which a pod is the last one; its name must be that of one of the pods."""
+        """Return the replica count at which this pod is the last pod. It must belong to the StatefulSet."""
         return (self.ordinal(pod) or 0) - self.start + 1
 
     def owns(self, pod: Json) -> bool:
-        """Return whether its controller counts a pod among its own, or would adopt it."""
+        """Return whether the StatefulSet's controller owns the pod or would adopt it."""
         meta = pod["metadata"]
         if self.ordinal(meta["name"]) is None:
             return False
@@ -191,9 +191,9 @@ class EtcdSet:
         return f"{pod}.{self.service}.{self.namespace}.svc.cluster.local"
 
     def client_url(self, pod: str, *, tls: bool | None = None) -> str:
-        """Return the client URL by which a pod is contacted first."""
+        """Return the client URL that is used for the first contact with a pod."""
         secure = self.tls if tls is None else tls
-        # Certificates often have only the name that is advertised.
+        # Prefer the advertised host name: it is often the only name in the certificate.
         host = host_of(self.client_urls).replace(POD, pod) or self.host(pod)
         return f"{'https' if secure else 'http'}://{host}:{self.client_port}"
 
@@ -203,10 +203,10 @@ class EtcdSet:
 
 
 def read_set(data: Json, files: Files | None = None) -> EtcdSet:
-    """Return the StatefulSet of this JSON, with its first container if none runs etcd.
+    """Parse the JSON of a StatefulSet. If no container runs etcd, the first container is used.
 
     Args:
-        files: the content of its `script_maps`; None if they were not read yet.
+        files: the contents of its `script_maps`; None if they have not been read yet.
     """
     meta, spec, status = data["metadata"], data["spec"], data.get("status") or {}
     pod = spec["template"]["spec"]
@@ -264,7 +264,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
 
 
 def host_of(url: str) -> str:
-    """Return the host in the first of some URLs; empty without one."""
+    """Return the host of the first URL in a comma-separated list; empty if there is none."""
     return re.split(r"[:/,]", url.partition("://")[2])[0]
 
 
@@ -274,11 +274,11 @@ def _revision(meta: Json, status: Json) -> str:
 
 
 def _urls(data: Json, container: Json, flag: str, port: int) -> str:
-    """Return the URL of this flag, with ``{pod}`` for the pod's name; empty if there is none."""
+    """Return the URL set by a flag, with ``{pod}`` for the pod name; empty if the flag is not set."""
     namespace = data["metadata"]["namespace"]
     given = next((text for text in options(container, flag) if "://" in text), "")
     if given and ("$" in given or POD not in given):
-        # A script builds the URL from variables that only it knows; only the scheme is usable.
+        # A script builds the URL from its own variables, so only the scheme is usable.
         service = data["spec"].get("serviceName") or data["metadata"]["name"]
         return f"{given.partition('://')[0]}://{POD}.{service}.{namespace}.svc.cluster.local:{port}"
     return given

@@ -1,4 +1,4 @@
-"""What the parts of the provider share: the API server, the latest state, calls about pods."""
+"""Base of the Kubernetes provider: the API server connection, the cached state and pod requests."""
 
 from __future__ import annotations
 
@@ -30,29 +30,26 @@ if TYPE_CHECKING:
 
 
 MARGIN = 90.0
-"""Seconds that a pod may exist beyond its grace period: a busy kubelet takes more than a minute."""
+"""Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""
 HELPER_TIMEOUT = 2 * MARGIN
-"""Seconds until a deleted helper pod must be gone: the kubelet may need another round, a minute later."""
+"""Timeout in seconds for a helper pod's deletion. The kubelet may only finish on its retry a minute later."""
 POLL = 0.3
-"""Seconds between two readings of an object that is awaited."""
 SET_BACK = 2.0
-"""Seconds between two checks whether somebody has set a change back that is awaited."""
+"""Seconds between checks that another client has not reverted the change being waited for."""
 REMEMBERED = 900.0
-"""Seconds for which a pod is shown that etcdtui has started and somebody else has scaled away."""
+"""Seconds to keep showing a pod that etcdtui started and another client scaled away."""
 GRANTED = 30.0
-"""Seconds for which a granted permission is not checked again."""
 PROBE = 1.0
-"""Seconds to wait for the API server when a member does not respond."""
+"""Timeout in seconds for probing the API server when a member does not respond."""
 REVIEW = 3.0
-"""Seconds to wait for a permission review."""
 
 
 class KubeProviderBase(LoggedIn):
-    """A StatefulSet's latest state, and the connection to its API server.
+    """Holds the connection to the API server and the latest state of a StatefulSet.
 
     Args:
         profile: selects the StatefulSet.
-        tls: certificates from files; None for those in the profile's Secret, if it names one.
+        tls: certificates loaded from files; None to use the profile's Secret, if it names one.
         credentials: the etcd user, if authentication is enabled.
     """
 
@@ -82,16 +79,16 @@ class KubeProviderBase(LoggedIn):
         self._nodes: tuple[Node, ...] = ()
         self._started: dict[str, float] = {}
         self.stopped: frozenset[str] = frozenset()
-        """The pods that etcdtui has stopped last."""
+        """The pods that etcdtui stopped most recently."""
         self.failures: dict[str, tuple[str, str]] = {}
-        """By node: its last failed run, and the reason in its log."""
+        """Maps a node to its last failed run and the failure reason from its log."""
         self._runs: dict[str, str] = {}
         self._callbacks: list[Callable[[], None]] = []
         self._closed = False
         self.events = KubernetesEvents()
 
     def reader(self) -> StatefulSetReader:
-        """Return the reader, connected on first use. Raises ProviderError."""
+        """Return the reader, connecting on first use. Raises ProviderError."""
         with self._lock:
             if self._closed:
                 raise ProviderError(f"{self.name}: the connection is closed")
@@ -118,15 +115,16 @@ class KubeProviderBase(LoggedIn):
         return state
 
     def api_server_error(self) -> str:
-        """Return the error of the API server, without which no pod is reached; empty if it responds.
+        """Return the API server's error, or an empty string if it responds.
 
-        Called when a member does not respond or its connection breaks; blocks for at most `PROBE` seconds.
+        Pods are only reachable through the API server, so this is called when a member does not respond or
+        its connection breaks. Blocks for at most `API_PROBE_TIMEOUT` seconds.
         """
         reader, asked = self._reader, time.monotonic()
         if reader is None:
             return ""
         with self._probing:
-            # A response to an earlier request proves nothing.
+            # Only a probe that started after this call shows that the server is up now.
             if not self._api_error and self._probed < asked:
                 self._probed = time.monotonic()
                 try:
@@ -136,9 +134,9 @@ class KubeProviderBase(LoggedIn):
             return self._api_error
 
     def require_permissions(self, *wanted: Permission) -> None:
-        """Check in advance that no step of a plan lacks a permission.
+        """Check in advance that the user has the permissions that a plan needs.
 
-        Raises ProviderError: permissions are missing; not raised if they cannot be checked.
+        Raises ProviderError if any are missing. Passes if the permissions cannot be checked.
         """
         reader, now = self.reader(), time.monotonic()
         asked = [each for each in wanted if now - self._granted.get(each, float("-inf")) > GRANTED]
@@ -149,7 +147,7 @@ class KubeProviderBase(LoggedIn):
         self._granted |= dict.fromkeys(asked, now)
 
     def state(self) -> StatefulSetState:
-        """Return the last state; reads it if there is none yet. Raises ProviderError."""
+        """Return the cached state, reading it on first use. Raises ProviderError."""
         return self._state or self.refresh()
 
     def pod_of(self, url: str) -> tuple[str, int]:
@@ -175,14 +173,15 @@ class KubeProviderBase(LoggedIn):
         return ordinal
 
     def count_with(self, node: str) -> int:
-        """Return the replicas with which a node is the last one. Raises NodeError."""
+        """Return the replica count at which this node is the last pod. Raises NodeError."""
         self.ordinal_of(node)
         return self.state().etcd.count_with(node)
 
     def wait_until_gone(self, node: str, timeout: float) -> None:
-        """Wait until a pod is gone.
+        """Wait until a pod is deleted.
 
-        Raises NodeError: it is wanted again, or it still exists after `timeout` seconds.
+        Raises NodeError if the StatefulSet is scaled up again or the pod still exists after `timeout`
+        seconds.
         """
         deadline, look = time.monotonic() + timeout, time.monotonic() + SET_BACK
         while True:
@@ -198,9 +197,9 @@ class KubeProviderBase(LoggedIn):
             time.sleep(POLL)
 
     def watch_end(self, pods: Iterable[str], timeout: float) -> None:
-        """Wait until pods of a StatefulSet that was scaled to 0 are gone, at most `timeout` seconds.
+        """Wait up to `timeout` seconds for the pods of a StatefulSet that was scaled to 0 to be deleted.
 
-        Raises NodeError: somebody has scaled it up again.
+        Raises NodeError if another client scales it up again.
         """
         deadline, names = time.monotonic() + timeout, set(pods)
         while True:
@@ -214,14 +213,14 @@ class KubeProviderBase(LoggedIn):
             time.sleep(POLL)
 
     def delete_pod(self, node: str, **options: Any) -> None:
-        """Delete a pod, with these options of the API. Raises NodeError, ApiError."""
+        """Delete a pod, passing `options` as DeleteOptions. Raises NodeError or ApiError."""
         pod = self.reader().pods().get(node)
         if pod is None:
             raise NodeError(f"{node}: no such pod")
         self.delete_object(node, self.pod_path(node), pod["metadata"]["uid"], **options)
 
     def delete_object(self, what: str, path: str, uid: str, **options: Any) -> None:
-        """Delete the object with this UID, never one that has replaced it. Raises ApiError."""
+        """Delete an object by UID, so that a replacement with the same name is safe. Raises ApiError."""
         try:
             self.reader().api.delete(path, uid, **options)
         except ApiError as error:
@@ -229,21 +228,21 @@ class KubeProviderBase(LoggedIn):
                 raise error.about(what) from None
 
     def container(self, pod: str, name: str = "") -> Container:
-        """Return a container of a pod, by default that of etcd."""
+        """Return a container of a pod; by default the etcd container."""
         reader = self.reader()
         return Container(reader.access, reader.namespace, pod, name or self.state().etcd.container)
 
     def remember(self, pods: Iterable[str], former: Iterable[str] = ()) -> None:
-        """Remember the pods that are wanted by now, to tell if somebody else changes that.
+        """Record the pods that are now desired, to detect scaling by another client.
 
         Args:
-            former: those that were wanted before.
+            former: the pods that were desired before.
         """
         self._started = dict.fromkeys(pods, time.monotonic())
         self.stopped = frozenset(former) - self._started.keys()
 
     def scaled_away(self) -> tuple[str, ...]:
-        """Return the pods that etcdtui wanted and somebody else did not."""
+        """Return the pods that etcdtui recently started. If one is missing, another client scaled it away."""
         since = time.monotonic() - REMEMBERED
         return tuple(pod for pod, when in self._started.items() if when > since)
 
@@ -252,7 +251,7 @@ class KubeProviderBase(LoggedIn):
         return f"{self.reader().core}/pods/{node}"
 
     def pvc_uids(self) -> dict[str, str]:
-        """Return the UIDs of the namespace's PVCs by name, read now."""
+        """Fetch the UIDs of the namespace's PVCs, by name."""
         path = f"{self.reader().core}/persistentvolumeclaims"
         items = self.reader().api.get(path)["items"]
         return {pvc["metadata"]["name"]: pvc["metadata"]["uid"] for pvc in items}
@@ -264,7 +263,10 @@ class KubeProviderBase(LoggedIn):
         return {pod["metadata"]["name"]: pod for pod in found["items"]}
 
     def delete_helpers(self, name: str = "", *, wait: bool = True) -> None:
-        """Delete a helper pod, or all, and wait until they are gone. Raises ProviderError."""
+        """Delete the named helper pod, or all helper pods, and wait until they are gone.
+
+        Raises ProviderError.
+        """
         deadline = time.monotonic() + HELPER_TIMEOUT
         asked: set[str] = set()
         while True:
@@ -289,7 +291,7 @@ class KubeProviderBase(LoggedIn):
         return self.refresh()
 
     def close(self) -> None:
-        """Close every connection; does not wait."""
+        """Close all connections without waiting."""
         self._closed = True
         self._forwards.close()
         reader = self._reader
@@ -297,7 +299,7 @@ class KubeProviderBase(LoggedIn):
             reader.close()
 
     def _pod_changed(self, pod: str) -> None:
-        """Close port-forwards to a pod that was replaced or restarted, and call back."""
+        """Close the port-forwards to a pod that was replaced or restarted, and run the callbacks."""
         reader = self._reader
         if reader is not None and pod:
             with contextlib.suppress(ProviderError):
@@ -311,6 +313,6 @@ class KubeProviderBase(LoggedIn):
 
 
 def short_call(method: str, path: str, body: str = "") -> str:
-    """Return a request as the review shows it."""
+    """Format an API request for the review."""
     shown = re.sub(r"^/apis?/", "", path)
     return f"{method} {shown}" + (f" {body}" if body else "")

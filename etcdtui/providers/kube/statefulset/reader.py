@@ -28,18 +28,19 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.patience import patience
 
 WATCH_TIMEOUT = 45
-"""Seconds after which the server ends a watch and a new one continues it."""
+"""Seconds after which the server closes a watch. A new watch then continues from the same version."""
 PAUSE = 1.0
-"""Seconds until the next attempt after an error, and minimum seconds between the starts of two watches."""
+"""Seconds to wait after an error, and the minimum time between starting two watches."""
 
 
 class PodWatch:
-    """Watches pods and keeps their latest state.
+    """Watches pods and caches their latest state.
 
     Args:
-        path: API path of the pods, such as ``/api/v1/namespaces/x/pods``.
-        selector: the label selector, such as ``app=etcd``.
-        changed: called in the watch's thread with the name of a changed pod; empty if any may have changed.
+        path: API path of the pods, for example ``/api/v1/namespaces/x/pods``.
+        selector: the label selector, for example ``app=etcd``.
+        changed: called in the watch thread with the name of a changed pod, or with an empty string if any pod
+            may have changed.
     """
 
     def __init__(self, api: Api, path: str, selector: str, changed: Callable[[str], None]) -> None:
@@ -54,25 +55,25 @@ class PodWatch:
         self._thread: threading.Thread | None = None
 
     def start(self) -> None:
-        """Start the watch; does not wait."""
+        """Start the watch in a background thread."""
         self._thread = threading.Thread(target=self._run, name="etcdtui-pods", daemon=True)
         self._thread.start()
 
     @property
     def live(self) -> bool:
-        """Whether the watch is connected, so that the known state is current."""
+        """Whether the watch is connected, which means that the cache is current."""
         return self._live
 
     def close(self) -> None:
-        """End the watch; does not wait."""
+        """Stop the watch without waiting."""
         self._closed.set()
 
     def distrust(self) -> None:
-        """Mark the known state as possibly outdated: pods are listed again before it is used."""
+        """Mark the cache as possibly outdated, so that the pods are listed again before it is used."""
         self._live = False
 
     def pods(self) -> dict[str, dict[str, Any]]:
-        """Return the pods by name; lists them while the watch is not connected. Raises ProviderError."""
+        """Return the pods by name, listing them if the watch is not connected. Raises ProviderError."""
         if not self._live:
             return self._named(self._list()["items"])
         with self._lock:
@@ -95,13 +96,13 @@ class PodWatch:
                 self._changed("")
                 self._follow(found["metadata"]["resourceVersion"])
             except (ProviderError, ValueError, KeyError, TypeError):
-                # Whatever failed, the known state may be outdated.
+                # After any failure, the cache may be outdated.
                 self._live = False
                 self._changed("")
                 self._closed.wait(PAUSE)
 
     def _follow(self, version: str) -> None:
-        """Watch until the server reports an error, such as an expired version, or the state is in doubt."""
+        """Watch until the server reports an error (an expired version, for example) or the cache is stale."""
         while not self._closed.is_set() and self._live:
             query: dict[str, str | int] = {
                 "watch": "true",
@@ -135,16 +136,16 @@ class PodWatch:
 
 
 READ_INTERVAL = 2.0
-"""Seconds between two readings of the StatefulSet while the watch reports no change."""
+"""Seconds between polls of the StatefulSet while the watch reports no change."""
 MAX_AGE = 5.0
-"""Seconds after which the state is read again before it is shown."""
+"""Maximum age in seconds of a cached state that `refresh` returns."""
 EXTRA_INTERVAL = 10.0
-"""Seconds between two readings of PVCs, budgets and files while no pod changes."""
+"""Seconds between polls of PVCs, PodDisruptionBudgets and ConfigMaps while no pod changes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Extra:
-    """What belongs to a StatefulSet beside its pods; see `StatefulSetState`."""
+    """The objects related to a StatefulSet, other than its pods. See `StatefulSetState`."""
 
     pvcs: Mapping[str, Any] | None = None
     budgets: tuple[Any, ...] | None = None
@@ -157,14 +158,14 @@ class Extra:
 
 
 class StatefulSetReader:
-    """Reads one StatefulSet and what belongs to it. Every call may block for some seconds.
+    """Reads one StatefulSet and its related objects. Any call may block for several seconds.
 
     Args:
-        keys: directory of mode 0700 for keys that the kubeconfig holds inline.
-        changed: called in another thread with the name of a changed pod, see `PodWatch`.
-        read: called in another thread after the StatefulSet was read; may send requests itself.
+        keys: a directory with mode 0700 for private keys that are embedded in the kubeconfig.
+        changed: called in another thread with the name of a changed pod; see `PodWatch`.
+        read: called in another thread after the StatefulSet was read; it may send its own requests.
 
-    Raises ProviderError: the server is not reached, or not exactly one StatefulSet matches the profile.
+    Raises ProviderError if the server is unreachable or the profile does not match exactly one StatefulSet.
     """
 
     def __init__(
@@ -180,30 +181,30 @@ class StatefulSetReader:
         self._on_read = read
         self._closed = threading.Event()
         self._change = object()
-        """Replaced when something has changed: a state that was read under another one is outdated."""
+        """A token that is replaced on every change. A state read under an older token is outdated."""
         self._reading = threading.Lock()
         self._last: tuple[float, object, StatefulSetState] | None = None
-        """When the last reading began, the change that it knew, and what it found."""
+        """The start time, change token and result of the last read."""
         self._failed: tuple[float, ProviderError] | None = None
         self._refreshed_at = float("-inf")
         self._extra_at = float("-inf")
         self._extra = Extra()
         self._scripts: Files | None = None
-        """The ConfigMaps with scripts that the pods run."""
+        """The contents of the ConfigMaps with scripts that the pods run."""
         self.told_dir = ""
-        """The data directory that pods have told; see `EtcdSet`."""
+        """The data directory reported by the pods; see `EtcdSet`."""
         self.namespace, self.name = self._which(profile)
         self._watch = PodWatch(self.api, f"{self.core}/pods", self._labels(), self._pod_changed)
         self.tls: ClientTls | None = None
         self.lacking = ""
-        """Why there is no certificate: its Secret may not be read. Pods are shown nevertheless."""
+        """The error if reading the certificate's Secret is forbidden. The pods are still shown."""
         self._tls_secret = profile.tls_secret
         self.read_tls()
         self._watch.start()
         threading.Thread(target=self._read_ahead, name="etcdtui-set", daemon=True).start()
 
     def read_tls(self) -> None:
-        """Read the client certificate in its Secret, which may have been renewed. Raises ProviderError."""
+        """Load the client certificate from its Secret, picking up renewals. Raises ProviderError."""
         if not self._tls_secret:
             return
         try:
@@ -214,11 +215,11 @@ class StatefulSetReader:
             self.lacking = error.message
 
     def _which(self, profile: KubeProfile) -> tuple[str, str]:
-        """Return namespace and name of the StatefulSet. Raises ProviderError."""
+        """Return the namespace and name of the StatefulSet. Raises ProviderError."""
         return choose(self.api, profile, self.access.namespace)
 
     def _labels(self) -> str:
-        """Return the label selector of its pods. Raises ProviderError."""
+        """Return the label selector of the StatefulSet's pods. Raises ProviderError."""
         return self.read_set().selector
 
     @property
@@ -242,7 +243,7 @@ class StatefulSetReader:
         return f"/apis/policy/v1/namespaces/{self.namespace}/poddisruptionbudgets"
 
     def read_set(self) -> EtcdSet:
-        """Return the StatefulSet as it is now. Raises ProviderError."""
+        """Fetch the StatefulSet from the API server. Raises ProviderError."""
         if (found := self.api.find(self.set_path)) is None:
             raise ProviderError(f"StatefulSet {self.namespace}/{self.name} no longer exists")
         return read_set(found, self._scripts)
@@ -252,15 +253,15 @@ class StatefulSetReader:
         return self._last is not None and self._last[2].owns(kind, name)
 
     def refresh(self) -> StatefulSetState:
-        """Read everything that the permissions allow; return the last state if nothing has changed.
+        """Read everything that the permissions allow, or return the cached state if nothing has changed.
 
-        Raises ProviderError when the set or its pods cannot be read.
+        Raises ProviderError if the StatefulSet or its pods cannot be read.
         """
         self._refreshed_at = time.monotonic()
         return self._known(MAX_AGE) or self._renew(MAX_AGE)
 
     def _known(self, limit: float) -> StatefulSetState | None:
-        """Return the last state while nothing has changed; None once it is older than `limit` seconds."""
+        """Return the cached state, or None if something changed or it is older than `limit` seconds."""
         if self._last is None or not self._watch.live:
             return None
         read_at, change, state = self._last
@@ -273,9 +274,10 @@ class StatefulSetReader:
             if (known := self._known(limit)) is not None:
                 return known
             if self._failed is not None and self._failed[0] >= asked and patience(0) == 0:
-                # Another thread's attempt failed while this one waited, which would not have waited longer.
+                # Another thread's read failed while this thread waited for the lock. Reuse its error, unless
+                # this thread is allowed a longer timeout.
                 raise self._failed[1]
-            # Changes during this reading count for the next one.
+            # A change that arrives during this read triggers another read.
             now, change = time.monotonic(), self._change
             try:
                 state = self._read(self._last is not None and self._last[1] is not change)
@@ -286,7 +288,7 @@ class StatefulSetReader:
             return state
 
     def _read_ahead(self) -> None:
-        """Read in advance while somebody calls `refresh`, so that it does not wait for the API server."""
+        """Prefetch the state while `refresh` is in use, so that it does not wait for the API server."""
         while not self._closed.wait(READ_INTERVAL / 2):
             if self._watch.live and time.monotonic() - self._refreshed_at < MAX_AGE:
                 # `refresh` reports errors.
@@ -325,15 +327,15 @@ class StatefulSetReader:
         )
 
     def pods(self) -> dict[str, dict[str, Any]]:
-        """Return the pods by name, as the watch knows them. Raises ProviderError."""
+        """Return the pods by name, from the watch's cache. Raises ProviderError."""
         return self._watch.pods()
 
     def invalidate(self) -> None:
-        """Have the next `refresh` read everything again, including PVCs, budgets and files."""
+        """Make the next `refresh` read everything again, including PVCs, budgets and files."""
         self._change = object()
 
     def close(self) -> None:
-        """Close the connections; does not wait."""
+        """Close the connections without waiting."""
         self._closed.set()
         self._watch.close()
         self.api.close()
@@ -343,7 +345,7 @@ class StatefulSetReader:
         self._changed(name)
 
     def _read_extra(self, etcd: EtcdSet) -> Extra:
-        """Return what belongs to the StatefulSet, as far as the permissions allow."""
+        """Read the StatefulSet's related objects, as far as the permissions allow."""
         notes = ["may not get secrets"] if self.lacking else []
 
         def read(permission: str, path: str) -> Any:
@@ -351,7 +353,7 @@ class StatefulSetReader:
                 return self.api.get(path)
             except ApiError as error:
                 if error.status not in (403, 404):
-                    # The next reading tries again.
+                    # Retry on the next poll.
                     self._extra_at = float("-inf")
                 if error.status != 404:
                     notes.append(
@@ -382,13 +384,13 @@ class StatefulSetReader:
         )
 
     def _ending(self) -> str:
-        """Return that the namespace is being deleted; empty if it is not, or may not be read."""
+        """Return a note if the namespace is being deleted; empty if it is not or cannot be read."""
         found = self._permitted(f"/api/v1/namespaces/{self.namespace}")
         ends = "deletionTimestamp" in (found.get("metadata") or {})
         return f"namespace {sanitize(self.namespace)} is being deleted" if ends else ""
 
     def _permitted(self, path: str) -> Mapping[str, Any]:
-        """Return what the API server has at a path; nothing if it may not be read."""
+        """Return the object at an API path, or an empty mapping if it cannot be read."""
         try:
             return self.api.get(path)
         except ApiError:
@@ -396,13 +398,13 @@ class StatefulSetReader:
 
 
 def _covers(budget: dict[str, Any], labels: list[Mapping[str, str]]) -> bool:
-    """Return whether a disruption budget counts for a pod with one of these sets of labels."""
+    """Return whether a PodDisruptionBudget selects a pod with any of these label sets."""
     selector = (budget.get("spec") or {}).get("selector")
     return any(matches(selector, each) for each in labels)
 
 
 def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
-    """Return the StatefulSet with TLS and ports as in the pods' files."""
+    """Return the StatefulSet with the TLS setting and ports taken from the pods' configuration files."""
     texts = list(config.values()) if etcd.config_file else []
     lines = (line for text in texts for line in text.splitlines())
     secure = any("client-urls" in line and "https://" in line for line in lines)
@@ -418,6 +420,6 @@ def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
 
 
 def _tls_of_secret(api: Api, namespace: str, name: str) -> ClientTls:
-    """Return CA, certificate and key of a Secret. Raises ProviderError."""
+    """Return the CA, certificate and key from a Secret. Raises ProviderError."""
     data = api.get(f"/api/v1/namespaces/{namespace}/secrets/{name}").get("data") or {}
     return tls_in_secret(data, f"Secret {sanitize(namespace)}/{sanitize(name)}")

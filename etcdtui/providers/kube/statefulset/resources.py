@@ -1,4 +1,4 @@
-"""Parses the JSON of containers: what runs etcd, and with which settings; sends no requests."""
+"""Finds the etcd container and its settings in the JSON of a StatefulSet. Sends no requests."""
 
 from __future__ import annotations
 
@@ -14,20 +14,22 @@ POD = "{pod}"
 
 
 def command_of(container: Json) -> list[str]:
-    """Return command and arguments of a container."""
+    """Return a container's command and arguments."""
     return [str(w) for w in (*(container.get("command") or ()), *(container.get("args") or ()))]
 
 
 def environment(container: Json) -> dict[str, str]:
-    """Return the environment variables of a container that have a plain value."""
+    """Return a container's environment variables that have a literal value."""
     return {e["name"]: str(e["value"]) for e in container.get("env") or () if e.get("value") is not None}
 
 
 def options(container: Json, name: str) -> list[str]:
-    """Return the values of a flag (scripts may have several), or of its environment variable.
+    """Return the values of a flag, falling back to its environment variable.
+
+    A script can contain the same flag several times.
 
     Args:
-        name: without leading dashes, such as ``data-dir``.
+        name: the flag without leading dashes, for example ``data-dir``.
     """
     given = re.findall(rf"(?<![\w-])--?{name}(?:=|\s+)(\S+)", " ".join(command_of(container)))
     variable = environment(container).get(f"ETCD_{name.upper().replace('-', '_')}")
@@ -35,10 +37,10 @@ def options(container: Json, name: str) -> list[str]:
 
 
 def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
-    """Return how a container is started, to compare two of them.
+    """Return a container's image, command and environment in a form that can be compared.
 
     Args:
-        joining: whether to include the settings that etcd reads only if it starts without data.
+        joining: whether to include the settings that etcd reads only when it starts without data.
     """
     text = " ".join((str(container.get("image", "")), *command_of(container)))
     variables = {str(each["name"]): str(each) for each in container.get("env") or ()}
@@ -50,26 +52,26 @@ def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
 
 
 def line_of(text: str, name: str) -> str:
-    """Return a plain value of a configuration file; empty if it has none."""
+    """Return the scalar value of a top-level key in a configuration file; empty if it is not set."""
     found = re.search(rf"^{name}:[ \t]*(\S+)[ \t]*$", text, re.MULTILINE)
     return found[1].strip("\"'") if found else ""
 
 
 CLIENT, PEER = 2379, 2380
 MANAGED_BY, MANAGER = "app.kubernetes.io/managed-by", "etcdtui"
-"""The label for what manages an object, and its value for ours; also the manager of applied fields."""
+"""The managed-by label and etcdtui's value for it, which is also the field manager for server-side apply."""
 OF_SET = "etcdtui/helper"
-"""Label of helper pods, with the name of the StatefulSet."""
+"""The label that marks helper pods. Its value is the name of the StatefulSet."""
 
 
 def runs_etcd(data: Json) -> bool:
-    """Return whether a StatefulSet's containers run etcd, or expose its ports."""
+    """Return whether any container of a StatefulSet runs etcd or exposes etcd's ports."""
     containers = data["spec"]["template"]["spec"].get("containers") or []
     return etcd_container(containers) is not None
 
 
 def container_of(data: Json) -> Json:
-    """Return the container of a StatefulSet's template that runs etcd; the first one if none does."""
+    """Return the etcd container of a StatefulSet's template, or the first container if none runs etcd."""
     containers = data["spec"]["template"]["spec"].get("containers") or [{}]
     return etcd_container(containers) or dict(containers[0])
 
@@ -87,16 +89,16 @@ def etcd_container(containers: list[Json]) -> Json | None:
 
 
 _PROXY = re.compile(r"\b(grpc-proxy|gateway)\s+start\b")
-"""What etcd's program does in a container that has no member."""
+"""Matches the etcd subcommands that run a proxy instead of a member."""
 
 
 def names_etcd(container: Json) -> bool:
-    """Return whether anything in a container names etcd: other programs, such as TiDB's, use its ports."""
+    """Return whether a container mentions etcd. Ports are not enough: TiDB and others use the same ones."""
     return "etcd" in str(container).lower()
 
 
 def starts_etcd(container: Json) -> bool:
-    """Return whether a container's command is etcd, or a script in it that starts etcd."""
+    """Return whether a container's command is etcd or an inline script that starts etcd."""
     script = " ".join(command_of(container)[1:])
     return program_of(container) == "etcd" or bool(re.search(r"(^|[\s/;&])etcd(\s|$)", script))
 
@@ -106,7 +108,7 @@ def _numbers(container: Json) -> set[int]:
 
 
 def program_of(container: Json) -> str:
-    """Return the name of the program that a container's command starts; empty for that of its image."""
+    """Return the name of the binary in a container's command; empty if it uses the image's entrypoint."""
     command = command_of(container)
     return PurePosixPath(command[0]).name if command else ""
 
@@ -116,7 +118,7 @@ def _image_name(container: Json) -> str:
 
 
 def ports_of(container: Json) -> dict[str, int]:
-    """Return client and peer port: those that etcd listens on, else found by their usual names or numbers."""
+    """Return the client and peer ports from the listen URLs, or else from their usual names or numbers."""
     urls = {kind: options(container, f"listen-{kind}-urls") for kind in ("client", "peer")}
     found = {kind: port for kind, texts in urls.items() if (port := port_in(",".join(texts)))}
     for port in container.get("ports") or ():
@@ -129,14 +131,14 @@ def ports_of(container: Json) -> dict[str, int]:
 
 
 def port_in(urls: str) -> int:
-    """Return the port of the first of some URLs, by preference not that of a loopback address; 0 for none."""
+    """Return the port of the first URL in a list, preferring non-loopback addresses; 0 if there is none."""
     ports = re.findall(r"://(\[[^\]]*\]|[^:,/\s]+):(\d+)", urls)
     remote = [port for host, port in ports if not re.match(r"localhost|127\.|\[::1\]", host)]
     return int((remote or [port for _, port in ports] or ["0"])[0])
 
 
 def has_tls(container: Json) -> bool:
-    """Return whether a client URL in the flags or environment variables has TLS."""
+    """Return whether any client URL in the flags or environment variables uses TLS."""
     variables = environment(container)
     urls = [variables.get(f"ETCD_{kind}_CLIENT_URLS", "") for kind in ("ADVERTISE", "LISTEN")]
     urls += re.findall(r"--(?:advertise|listen)-client-urls[= ]+(\S+)", " ".join(command_of(container)))
@@ -148,22 +150,22 @@ CLAIM = "persistentVolumeClaim"
 
 @dataclass(frozen=True, slots=True)
 class Mount:
-    """A volume in etcd's container."""
+    """A volume mounted in the etcd container."""
 
     path: str
     volume: str
     kind: str
-    """As the field of a pod's volume, such as ``emptyDir``; `CLAIM` for a PVC template."""
+    """The volume source field, for example ``emptyDir``; `CLAIM` for a PVC template."""
 
 
 def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
-    """Return the volumes in a container of a StatefulSet."""
+    """Return the volumes mounted in a container of a StatefulSet."""
     spec = data["spec"]
     kinds = {
         volume["name"]: next((key for key in volume if key != "name"), "emptyDir")
         for volume in spec["template"]["spec"].get("volumes") or ()
     }
-    # A PVC template replaces a volume of its name.
+    # A PVC template overrides a volume with the same name.
     kinds |= {claim["metadata"]["name"]: CLAIM for claim in spec.get("volumeClaimTemplates") or ()}
     return tuple(
         Mount(mount["mountPath"], mount["name"], kinds.get(mount["name"], "emptyDir"))

@@ -28,13 +28,13 @@ from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
 
 _NAME, _CLUSTER, _STATE = "name", "initial-cluster", "initial-cluster-state"
 GONE = 60.0
-"""Seconds until a deleted PVC must be gone: it exists while a pod uses it, and controllers may be busy."""
+"""Timeout in seconds for a PVC's deletion. A PVC remains while a pod uses it, and controllers can be slow."""
 CREATED = 40.0
-"""Seconds beyond a pod's grace period until it must exist again with a new PVC."""
+"""Seconds beyond the grace period to wait for a pod to be recreated with a new PVC."""
 
 
 class Scaling:
-    """Adds and removes pods with their settings in a ConfigMap and their volumes."""
+    """Adds and removes pods, including their ConfigMap entries and volumes."""
 
     def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle) -> None:
         self._client = client
@@ -42,13 +42,13 @@ class Scaling:
         self._joining = Joining(client)
 
     def removal_order(self) -> tuple[str, ...]:
-        """Return the nodes, the highest ordinal first."""
+        """Return the nodes, highest ordinal first."""
         return tuple(reversed(self._client.state().node_names))
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return the nodes with the next ordinals, with URLs like those of existing pods.
+        """Return the nodes with the next ordinals, with URLs derived from the existing pods.
 
-        Raises ProviderError: nodes are stopped, or the settings of additional pods are not known.
+        Raises ProviderError if nodes are stopped or the settings for new pods are unknown.
         """
         state = self._client.refresh()
         require_creation(state)
@@ -63,7 +63,7 @@ class Scaling:
         return tuple(nodes)
 
     def describe_prepare(self, node: NewNode) -> str:
-        """Return the patch of the ConfigMap, or of the template. Raises ProviderError if no pod can join."""
+        """Describe the patch to the ConfigMap or pod template. Raises ProviderError if no pod can join."""
         etcd = self._client.state().etcd
         if not etcd.own_file:
             return self._joining.describe()
@@ -71,12 +71,12 @@ class Scaling:
         return short_call("PATCH", self._map_path(), f"data.{key}: {_STATE} existing")
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Write the settings with which a pod joins; its own file is that of another pod, with its own URLs.
+        """Write the settings that a pod needs to join. A per-pod file is copied from another pod's file.
 
-        Raises NodeError: its PVC still exists, with the data of a removed member.
+        Raises NodeError if the pod's PVC still exists with the data of a removed member.
         """
         state = self._client.refresh()
-        # Of a node that was stopped, the plan deletes the volume next.
+        # A stopped node may still have its PVC, because the plan deletes the volume in the next step.
         if node.name not in (*state.pods, *state.etcd.stopped) and (left := state.existing_pvcs(node.name)):
             raise NodeError(
                 f"{node.name}: its PVC {', '.join(left)} holds the data of a removed member",
@@ -99,9 +99,9 @@ class Scaling:
         return short_call("PATCH", self._map_path(), f"data.{key}: {_CLUSTER} {node} alone")
 
     def require_data(self, node: str) -> str:
-        """Keep a member that has joined from starting without its data, as after the loss of its volume.
+        """Prevent a member that has joined from starting without its data, for example after a volume loss.
 
-        It would vote again, although it has forgotten writes that it had acknowledged.
+        Otherwise it would vote again although it has lost writes that it had acknowledged.
         """
         state = self._client.refresh_all()
         if not state.etcd.own_file:
@@ -116,7 +116,7 @@ class Scaling:
         return f"{node}: does not start without its data any more"
 
     def describe_decommission(self, node: str) -> str:
-        """Return the patch of the StatefulSet, and what happens to the node's file and PVCs."""
+        """Describe the patch to the StatefulSet and the effect on the node's file and PVCs."""
         etcd = self._client.state().etcd
         pvcs = ", ".join(etcd.pvc_names(node)) or "none"
         left = self._client.count_with(node) - 1
@@ -129,9 +129,9 @@ class Scaling:
         return "; ".join((*parts, f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}"))
 
     def decommission_node(self, node: str) -> str:
-        """Decrease the replicas if necessary, and remove the node's file; the PVC remains.
+        """Scale down if necessary and remove the node's configuration file. The PVC is kept.
 
-        Raises NodeError: it is not the last node.
+        Raises NodeError if the node does not have the highest ordinal.
         """
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
         if count < etcd.size:
@@ -147,7 +147,7 @@ class Scaling:
         if state.etcd.own_file and key in state.config and not state.immutable:
             self.write_file(key, None)
         elif not state.etcd.own_file and not self.manages_members():
-            # If it has not joined, the others still have the settings with which it would have.
+            # If the node never joined, the pod template still has the join settings. Reset them.
             with contextlib.suppress(NotOffered):
                 self._joining.close_again()
         left = [] if etcd.deletes_pvcs else state.existing_pvcs(node)
@@ -170,9 +170,13 @@ class Scaling:
     # -- the files -------------------------------------------------------------------------
 
     def _file_of(self, state: StatefulSetState, pod: str, initial_cluster: Mapping[str, str]) -> str:
-        """Return a pod's file, derived from that of another pod, or its own. Raises NodeError without one."""
+        """Return a pod's configuration file, derived from another pod's file or else from its own.
+
+        Raises NodeError if there is no file to copy.
+        """
         etcd = state.etcd
-        # The only pod of a StatefulSet may be replaced while members in others are a quorum.
+        # Use the pod's own file last. It is needed when a StatefulSet's only pod is replaced while members in
+        # other StatefulSets keep quorum.
         for other in sorted(state.node_names, key=pod.__eq__):
             text = state.config.get(etcd.config_file.format(pod=other))
             if text is None:
@@ -186,7 +190,7 @@ class Scaling:
         raise NodeError(f"{pod}: ConfigMap {etcd.config_map} has no file to copy")
 
     def write_file(self, key: str, text: str | None) -> None:
-        """Write a file of the ConfigMap, or delete it with None. Raises ProviderError."""
+        """Write a file to the ConfigMap, or delete it if `text` is None. Raises ProviderError."""
         try:
             self._client.reader().api.patch(self._map_path(), {"data": {key: text}})
         except ApiError as error:
@@ -199,7 +203,7 @@ class Scaling:
         return f"{self._client.reader().core}/configmaps/{self._client.state().etcd.config_map}"
 
     def require_changeable(self) -> None:
-        """Raise NotOffered if the pods' own files cannot be changed."""
+        """Raise NotOffered if the ConfigMap with the per-pod files is immutable."""
         state = self._client.state()
         if state.etcd.own_file and state.immutable:
             text = f"ConfigMap {sanitize(state.etcd.config_map)} with the pods' files is immutable"
@@ -213,12 +217,15 @@ class Scaling:
         return etcd.scripted or etcd.joins_itself
 
     def registers_itself(self, node: str) -> bool:
-        """Return whether a pod's scripts change the member list for it."""
+        """Return whether a pod's scripts add and remove its member."""
         etcd, ordinal = self._client.state().etcd, self._client.ordinal_of(node)
         return self.manages_members() and (etcd.initial_size is None or ordinal >= etcd.initial_size)
 
     def next_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return the nodes with the next ordinals. Raises ProviderError if one would bootstrap a cluster."""
+        """Return the nodes with the next ordinals.
+
+        Raises ProviderError if one of them would bootstrap a new cluster instead of joining.
+        """
         etcd = self._client.refresh().etcd
         names = _next_names(etcd, count)
         for name in names:
@@ -231,13 +238,13 @@ class Scaling:
         )
 
     def describe_size(self, nodes: int) -> str:
-        """Return the patch of the StatefulSet."""
+        """Describe the patch to the StatefulSet."""
         return self._lifecycle.describe_replicas(nodes)
 
     def set_size(self, nodes: int) -> str:
-        """Raise or lower the replicas by one.
+        """Scale the StatefulSet up or down by one replica.
 
-        Raises ProviderError: somebody else has scaled meanwhile, so that it would be more than one.
+        Raises ProviderError if another client has scaled it, so that the change would be larger than one.
         """
         etcd = self._client.reader().read_set()
         if etcd.replicas == nodes:
@@ -253,18 +260,18 @@ class Scaling:
     # -- PVCs ------------------------------------------------------------------------------
 
     def describe_discard(self, node: str) -> str:
-        """Return the deletion of a removed pod's PVCs; empty if there are none."""
+        """Describe the deletion of a removed pod's PVCs; empty if there are none."""
         paths = [self._pvc_path(pvc) for pvc in _remaining_pvcs(self._client.state(), node)]
         if paths:
             self._client.require_permissions(permissions.DELETE_PVC)
         return "; ".join(short_call("DELETE", path) for path in paths)
 
     def discard_data(self, node: str) -> str:
-        """Delete a pod's PVCs, and wait until they are gone.
+        """Delete a pod's PVCs and wait until they are gone.
 
         Raises:
-            NodeError: the pod exists or is wanted, or a PVC is not deleted in time.
-            ProviderError: the PVCs cannot be listed, so that it is unknown which ones are left.
+            NodeError: if the pod exists or is still desired, or a PVC is not deleted in time.
+            ProviderError: if the PVCs cannot be listed.
         """
         reader = self._client.reader()
         self._client.ordinal_of(node)
@@ -276,7 +283,7 @@ class Scaling:
             raise ProviderError(f"{node}: its PVCs cannot be listed", "request that permission, or try again")
         pvcs = _remaining_pvcs(state, node)
         for pvc in pvcs:
-            # By UID: another console may create a PVC of that name meanwhile, for a new member.
+            # Delete by UID: another console may recreate a PVC with this name for a new member.
             uid = state.pvcs[pvc]["metadata"]["uid"]
             self._client.delete_object(f"{node}: PVC {pvc}", self._pvc_path(pvc), uid)
         self._wait_for_pvc_deletion(node, pvcs)
@@ -299,7 +306,7 @@ class Scaling:
     # -- replacing a volume ----------------------------------------------------------------
 
     def volume_uids(self, node: str) -> dict[str, str]:
-        """Return the UIDs of a pod's PVCs, or that of the pod if the StatefulSet has no PVCs."""
+        """Return the UIDs of a pod's PVCs, or the pod's own UID if the StatefulSet has no PVCs."""
         state = self._client.state()
         if state.etcd.pvcs:
             pvcs = state.pvcs or {}
@@ -320,11 +327,11 @@ class Scaling:
         return "; ".join((*calls, self._lifecycle.describe_creation(node)))
 
     def replace_volume(self, node: str, uids: Mapping[str, str]) -> str:
-        """Delete the PVCs with these UIDs and the pod, and wait until Kubernetes has created both again.
+        """Delete the pod and the PVCs with these UIDs, and wait until Kubernetes has recreated them.
 
         A stopped node is started.
 
-        Raises NodeError: the pod cannot be started, or it is not created again in time.
+        Raises NodeError if the pod cannot be started or is not recreated in time.
         """
         reader = self._client.reader()
         etcd = reader.read_set()
@@ -376,19 +383,20 @@ class Scaling:
             if time.monotonic() > deadline:
                 raise NodeError(f"{node}: was not created again with a new volume", "check its events")
             if uid != before and all(name not in existing for name in left):
-                # It was created while the old PVC was being deleted, and waits for one that nobody creates.
+                # The pod was created while the old PVC was terminating. It would wait forever, because the
+                # controller only creates a PVC together with its pod.
                 self._client.delete_pod(node)
                 before = uid
             time.sleep(POLL)
 
 
 def changed_file(node: str, text: str, changes: dict[str, str]) -> str:
-    """Return a pod's file with these settings; unchanged if it has them already. Raises NodeError."""
+    """Return a pod's file with these settings applied; unchanged if it already has them. Raises NodeError."""
     try:
         settings = read_yaml(text)
         new = {**settings, **changes}
         if _CLUSTER in changes and _names_other_sets(cluster := str(settings.get(_CLUSTER, "")), node):
-            # The file names none but its own member from now on, and the others must still be found.
+            # initial-cluster will list only this member, so record the other members for discovery.
             new[MEMBERS] = cluster
     except (ValueError, TypeError) as error:
         raise NodeError(f"{node}: its file in the ConfigMap: {' '.join(str(error).split())}") from None
@@ -396,7 +404,7 @@ def changed_file(node: str, text: str, changes: dict[str, str]) -> str:
 
 
 def _names_other_sets(initial_cluster: str, node: str) -> bool:
-    """Return whether an initial cluster has pods of other StatefulSets than that of a pod."""
+    """Return whether an initial-cluster value lists pods from a different StatefulSet than `node`."""
     pods = (host_of(pair).partition(".")[0] for pair in initial_cluster.split(",") if pair)
     return any(pod.rpartition("-")[0] != node.rpartition("-")[0] for pod in pods)
 
@@ -416,7 +424,7 @@ def _next_names(etcd: EtcdSet, count: int) -> list[str]:
 def _renamed(
     settings: Mapping[str, Any], other: str, pod: str, initial_cluster: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Return the settings of pod `other` for pod `pod`, with the cluster that it joins."""
+    """Adapt the settings of pod `other` to pod `pod`, so that it joins the given cluster."""
     name = re.compile(rf"(?<![\w-]){re.escape(other)}(?![\w-])")
     out = json.loads(name.sub(pod, json.dumps({k: v for k, v in settings.items() if k != _CLUSTER})))
     pairs = [f"{member}={url}" for member, urls in initial_cluster.items() for url in urls.split(",")]

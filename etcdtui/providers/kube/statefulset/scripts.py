@@ -1,4 +1,4 @@
-"""Scripts of a StatefulSet's pods that change the member list: in its template, its image and ConfigMaps."""
+"""Detects pod scripts that change the member list, in the pod template, the image or ConfigMaps."""
 
 from __future__ import annotations
 
@@ -12,48 +12,48 @@ from etcdtui.providers.kube.statefulset.resources import command_of, container_o
 
 Json = Mapping[str, Any]
 Files = Mapping[str, Mapping[str, str]]
-"""By ConfigMap: its files."""
+"""File contents by ConfigMap name and key."""
 _PATH = re.compile(r"(?<![\w.$}])/[\w./{}-]+")
 _BITNAMI = "/opt/bitnami/scripts/etcd/prestop.sh"
-"""A script of Bitnami's image that removes the member."""
+"""The script in Bitnami's image that removes the member."""
 
 
 @dataclass(frozen=True, slots=True)
 class MemberScripts:
-    """Which scripts change the member list."""
+    """The points in a pod's lifecycle at which scripts change the member list."""
 
     at_start: bool
-    """Those that are run before etcd, or with it."""
+    """Whether an init container, the command or the postStart hook changes it."""
     at_end: bool
-    """The preStop hook, by which a pod that ends removes its member."""
+    """Whether the preStop hook removes the member when the pod terminates."""
 
 
 def member_scripts(data: Json, files: Files | None = None) -> MemberScripts:
-    """Return which scripts of a StatefulSet's pods add or remove members.
+    """Detect whether a StatefulSet's pods run scripts that add or remove members.
 
     Args:
-        files: the content of `script_maps`; None if they were not read yet.
+        files: the contents of `script_maps`; None if they have not been read yet.
     """
     texts = {end: [*_texts(data, at_end=end)] for end in (False, True)}
     found = {False: False, True: False}
     for end, places in texts.items():
         for pod, container, text in places:
             scripts = [(files or {}).get(name, {}).get(key) for name, key in _files_in(text, pod, container)]
-            # What may not be read could remove the member of a pod that ends.
+            # Assume that an unreadable preStop script removes the member.
             unread = end and files is not None and None in scripts
             found[end] |= unread or any(map(changes_members, (text, *filter(None, scripts))))
     return MemberScripts(found[False], found[True])
 
 
 def script_maps(data: Json) -> tuple[str, ...]:
-    """Return the ConfigMaps with scripts that the pods run."""
+    """Return the ConfigMaps that contain scripts run by the pods."""
     places = (place for end in (False, True) for place in _texts(data, at_end=end))
     names = (name for pod, container, text in places for name, _ in _files_in(text, pod, container))
     return tuple(dict.fromkeys(names))
 
 
 def _texts(data: Json, *, at_end: bool) -> Iterator[tuple[Json, Json, str]]:
-    """Yield pod, container and command line of what is run when a pod ends, or else when it starts."""
+    """Yield the pod, container and command line of each command run at pod start, or at termination."""
     pod, etcd = data["spec"]["template"]["spec"], container_of(data)
     if at_end:
         yield pod, etcd, hook(etcd, "preStop")
@@ -64,14 +64,14 @@ def _texts(data: Json, *, at_end: bool) -> Iterator[tuple[Json, Json, str]]:
 
 
 def _files_in(text: str, pod: Json, container: Json) -> Iterator[tuple[str, str]]:
-    """Yield ConfigMap and key of each file of a ConfigMap that a command line names."""
+    """Yield the ConfigMap name and key of each ConfigMap file that a command line refers to."""
     for path in _PATH.findall(text):
         if all(found := file_at(path, pod, container)):
             yield found
 
 
 def file_at(path: str, pod: Json, container: Json) -> tuple[str, str]:
-    """Return the ConfigMap and the key of a file in a container; both empty if it is in none."""
+    """Return the ConfigMap name and key behind a path in a container; both empty if there is none."""
     volumes = {volume["name"]: volume for volume in pod.get("volumes") or ()}
     for mount in container.get("volumeMounts") or ():
         top, volume = PurePosixPath(mount.get("mountPath", "")), volumes.get(mount.get("name"), {})
@@ -87,15 +87,15 @@ def file_at(path: str, pod: Json, container: Json) -> tuple[str, str]:
 
 
 def joins_by_script(container: Json) -> bool:
-    """Return whether scripts of the image add the member of a pod without data, as Bitnami's do."""
+    """Return whether the image's scripts add the member when a pod has no data, as Bitnami's do."""
     variables = environment(container)
     words = (str(container.get("image", "")), *command_of(container), *variables.values())
-    # Others rename the image, and keep its directories.
+    # Repackaged images have another name but keep Bitnami's paths, so search the command and variables too.
     return "ETCD_ON_K8S" in variables or any("bitnami" in word for word in words)
 
 
 def hook(container: Json, name: str) -> str:
-    """Return the command line of a lifecycle hook; empty without."""
+    """Return the command line of a lifecycle hook; empty if there is no such hook."""
     found = (container.get("lifecycle") or {}).get(name) or {}
     return " ".join(str(word) for word in (found.get("exec") or {}).get("command") or ())
 

@@ -1,4 +1,4 @@
-"""Finds CA, client certificate and key in a Secret, whatever its keys are called."""
+"""Finds the CA, client certificate and key in a Secret, regardless of its key names."""
 
 from __future__ import annotations
 
@@ -19,17 +19,17 @@ _CERTIFICATE, _PRIVATE = (
     re.compile(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----"),
 )
 _OF_OTHERS = ("kubelet", "front-proxy", "peer")
-"""Words in the names of certificates that are hardly for etcd's clients."""
+"""Words in a certificate's name that suggest it is not an etcd client certificate."""
 
 
 def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
-    """Return CA, certificate and key of a Secret.
+    """Return the CA, certificate and key from a Secret.
 
     Args:
-        data: the Secret's own, in Base64.
-        what: the Secret, for messages.
+        data: the Secret's base64-encoded data.
+        what: the Secret's name, for error messages.
 
-    Raises ProviderError: there are none, or one is not Base64; the message says what there is.
+    Raises ProviderError if they are missing or a value is not base64.
     """
     found = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
     certificates = {key: text for key, text in found.items() if _CERTIFICATE.search(text)}
@@ -56,7 +56,7 @@ def _decoded(text: str, what: str) -> bytes:
 
 
 def _is_authority(name: str, data: bytes) -> bool:
-    """Return whether a certificate may issue others; by its name if that cannot be read."""
+    """Return whether a certificate is a CA. If that cannot be parsed, guess from its name."""
     from cryptography import x509
 
     if name in _CERT:
@@ -69,7 +69,7 @@ def _is_authority(name: str, data: bytes) -> bool:
 
 
 def _pair(certificates: Mapping[str, bytes], keys: Iterable[bytes]) -> tuple[bytes, bytes]:
-    """Return the certificate that is most likely for clients of etcd, and its key; both empty without one."""
+    """Return the most likely etcd client certificate and its key; both empty if no pair matches."""
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
 
