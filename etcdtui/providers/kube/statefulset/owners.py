@@ -47,51 +47,51 @@ class Autoscaler:
 
 def owners_of(meta: Json) -> tuple[Owner, ...]:
     """Return the owners that a StatefulSet's metadata identifies."""
-    labels, notes = meta.get("labels") or {}, meta.get("annotations") or {}
-    namespace, found = sanitize(meta.get("namespace", "")), []
+    labels, annotations = meta.get("labels") or {}, meta.get("annotations") or {}
+    namespace, owners = sanitize(meta.get("namespace", "")), []
     for owner in meta.get("ownerReferences") or ():
         kind, name = sanitize(owner["kind"]), sanitize(owner["name"])
         edit = f"kubectl -n {namespace} edit {kind.lower()} {name}"
-        found.append(Owner(f"{kind} {name}", f"change it there: {edit}"))
-    app = notes.get(f"{_ARGO}/tracking-id", "").partition(":")[0] or labels.get(f"{_ARGO}/instance", "")
+        owners.append(Owner(f"{kind} {name}", f"change it there: {edit}"))
+    app = annotations.get(f"{_ARGO}/tracking-id", "").partition(":")[0] or labels.get(f"{_ARGO}/instance", "")
     if app or _manages(meta, "argocd"):
         app = sanitize(app or labels.get("app.kubernetes.io/instance", "APPLICATION"))
-        way = f"change its source, or pause it: argocd app set {app} --sync-policy none"
-        found.append(Owner(f"Argo CD application {app}", way))
+        advice = f"change its source, or pause it: argocd app set {app} --sync-policy none"
+        owners.append(Owner(f"Argo CD application {app}", advice))
     for kind, prefix in (("Kustomization", "kustomize"), ("HelmRelease", "helm")):
         if name := sanitize(labels.get(f"{prefix}.{_FLUX}/name", "")):
-            where = sanitize(labels.get(f"{prefix}.{_FLUX}/namespace", namespace))
-            way = f"change its source, or pause it: flux -n {where} suspend {kind.lower()} {name}"
-            found.append(Owner(f"Flux {kind} {name}", way))
-    release = sanitize(notes.get("meta.helm.sh/release-name", ""))
-    if release and not found:
-        way = "change its values too, or the next `helm upgrade` does so"
-        found.append(Owner(f"Helm release {release}", way))
-    return tuple(found)
+            flux_namespace = sanitize(labels.get(f"{prefix}.{_FLUX}/namespace", namespace))
+            advice = f"change its source, or pause it: flux -n {flux_namespace} suspend {kind.lower()} {name}"
+            owners.append(Owner(f"Flux {kind} {name}", advice))
+    release = sanitize(annotations.get("meta.helm.sh/release-name", ""))
+    if release and not owners:
+        advice = "change its values too, or the next `helm upgrade` does so"
+        owners.append(Owner(f"Helm release {release}", advice))
+    return tuple(owners)
 
 
 def _manages(meta: Json, prefix: str) -> bool:
-    return any(str(each.get("manager", "")).startswith(prefix) for each in meta.get("managedFields") or ())
+    return any(str(entry.get("manager", "")).startswith(prefix) for entry in meta.get("managedFields") or ())
 
 
 def last_scaled_by(meta: Json) -> str:
     """Return the field manager that last set the replicas; empty if it is unknown or etcdtui."""
-    found = [
-        (str(each.get("time", "")), str(each.get("manager", "")))
-        for each in meta.get("managedFields") or ()
-        if "f:replicas" in ((each.get("fieldsV1") or {}).get("f:spec") or {})
+    updates = [
+        (str(entry.get("time", "")), str(entry.get("manager", "")))
+        for entry in meta.get("managedFields") or ()
+        if "f:replicas" in ((entry.get("fieldsV1") or {}).get("f:spec") or {})
     ]
-    who = max(found, default=("", ""))[1]
-    return "" if who == MANAGER else sanitize(who, 60)
+    manager = max(updates, default=("", ""))[1]
+    return "" if manager == MANAGER else sanitize(manager, 60)
 
 
 def autoscaler_of(found: Iterable[Json], name: str) -> Autoscaler | None:
     """Return the HorizontalPodAutoscaler that targets the named StatefulSet, if any."""
-    for each in found:
-        spec, meta = each["spec"], each["metadata"]
+    for autoscaler in found:
+        spec, meta = autoscaler["spec"], autoscaler["metadata"]
         target = spec.get("scaleTargetRef") or {}
         if (target.get("kind"), target.get("name")) == ("StatefulSet", name):
-            own, where = sanitize(meta["name"]), sanitize(meta["namespace"])
-            way = f"kubectl -n {where} delete hpa {own}"
-            return Autoscaler(own, spec.get("minReplicas") or 1, spec["maxReplicas"], way)
+            hpa_name, namespace = sanitize(meta["name"]), sanitize(meta["namespace"])
+            command = f"kubectl -n {namespace} delete hpa {hpa_name}"
+            return Autoscaler(hpa_name, spec.get("minReplicas") or 1, spec["maxReplicas"], command)
     return None

@@ -164,8 +164,8 @@ class EtcdSet:
 
     def ordinal(self, pod: str) -> int | None:
         """Return the ordinal of a pod, or None if the name does not belong to this StatefulSet."""
-        found = re.fullmatch(re.escape(self.name) + r"-(0|[1-9]\d*)", pod)
-        return int(found[1]) if found else None
+        match = re.fullmatch(re.escape(self.name) + r"-(0|[1-9]\d*)", pod)
+        return int(match[1]) if match else None
 
     def pod_at(self, host: str) -> str:
         """Return the pod that has this full or shortened DNS name; empty if no pod of the StatefulSet does."""
@@ -183,7 +183,7 @@ class EtcdSet:
         meta = pod["metadata"]
         if self.ordinal(meta["name"]) is None:
             return False
-        owners = [each for each in meta.get("ownerReferences") or () if each.get("controller")]
+        owners = [owner for owner in meta.get("ownerReferences") or () if owner.get("controller")]
         return not owners or not self.uid or owners[0].get("uid") == self.uid
 
     def host(self, pod: str) -> str:
@@ -269,16 +269,16 @@ def host_of(url: str) -> str:
 
 
 def _revision(meta: Json, status: Json) -> str:
-    seen = status.get("observedGeneration", 0) >= meta.get("generation", 0)
-    return status.get("updateRevision") or "" if seen else ""
+    observed = status.get("observedGeneration", 0) >= meta.get("generation", 0)
+    return status.get("updateRevision") or "" if observed else ""
 
 
 def _urls(data: Json, container: Json, flag: str, port: int) -> str:
     """Return the URL set by a flag, with ``{pod}`` for the pod name; empty if the flag is not set."""
     namespace = data["metadata"]["namespace"]
-    given = next((text for text in options(container, flag) if "://" in text), "")
-    if given and ("$" in given or POD not in given):
+    url = next((text for text in options(container, flag) if "://" in text), "")
+    if url and ("$" in url or POD not in url):
         # A script builds the URL from its own variables, so only the scheme is usable.
         service = data["spec"].get("serviceName") or data["metadata"]["name"]
-        return f"{given.partition('://')[0]}://{POD}.{service}.{namespace}.svc.cluster.local:{port}"
-    return given
+        return f"{url.partition('://')[0]}://{POD}.{service}.{namespace}.svc.cluster.local:{port}"
+    return url

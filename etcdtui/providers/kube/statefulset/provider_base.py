@@ -34,14 +34,14 @@ MARGIN = 90.0
 HELPER_TIMEOUT = 2 * MARGIN
 """Timeout in seconds for a helper pod's deletion. The kubelet may only finish on its retry a minute later."""
 POLL = 0.3
-SET_BACK = 2.0
+REVERT_CHECK_INTERVAL = 2.0
 """Seconds between checks that another client has not reverted the change being waited for."""
-REMEMBERED = 900.0
+SCALED_AWAY_TTL = 900.0
 """Seconds to keep showing a pod that etcdtui started and another client scaled away."""
-GRANTED = 30.0
-PROBE = 1.0
+PERMISSION_CACHE_TTL = 30.0
+API_PROBE_TIMEOUT = 1.0
 """Timeout in seconds for probing the API server when a member does not respond."""
-REVIEW = 3.0
+ACCESS_REVIEW_TIMEOUT = 3.0
 
 
 class KubeProviderBase(LoggedIn):
@@ -120,15 +120,15 @@ class KubeProviderBase(LoggedIn):
         Pods are only reachable through the API server, so this is called when a member does not respond or
         its connection breaks. Blocks for at most `API_PROBE_TIMEOUT` seconds.
         """
-        reader, asked = self._reader, time.monotonic()
+        reader, called_at = self._reader, time.monotonic()
         if reader is None:
             return ""
         with self._probing:
             # Only a probe that started after this call shows that the server is up now.
-            if not self._api_error and self._probed < asked:
+            if not self._api_error and self._probed < called_at:
                 self._probed = time.monotonic()
                 try:
-                    reader.api.get("/version", timeout=PROBE)
+                    reader.api.get("/version", timeout=API_PROBE_TIMEOUT)
                 except ProviderError as error:
                     self._api_error = error.message
             return self._api_error
@@ -139,12 +139,16 @@ class KubeProviderBase(LoggedIn):
         Raises ProviderError if any are missing. Passes if the permissions cannot be checked.
         """
         reader, now = self.reader(), time.monotonic()
-        asked = [each for each in wanted if now - self._granted.get(each, float("-inf")) > GRANTED]
-        if not asked or self._api_error:
+        unchecked = [
+            permission
+            for permission in wanted
+            if now - self._granted.get(permission, float("-inf")) > PERMISSION_CACHE_TTL
+        ]
+        if not unchecked or self._api_error:
             return
-        if lacking := missing_permissions(reader.api, reader.namespace, asked, REVIEW):
+        if lacking := missing_permissions(reader.api, reader.namespace, unchecked, ACCESS_REVIEW_TIMEOUT):
             raise ProviderError(f"may not {'; may not '.join(lacking)}", "request that permission")
-        self._granted |= dict.fromkeys(asked, now)
+        self._granted |= dict.fromkeys(unchecked, now)
 
     def state(self) -> StatefulSetState:
         """Return the cached state, reading it on first use. Raises ProviderError."""
@@ -160,8 +164,8 @@ class KubeProviderBase(LoggedIn):
             host, port = "", 0
         if pod := state.etcd.pod_at(host):
             return pod, port
-        for name, found in state.pods.items():
-            if host and (found.get("status") or {}).get("podIP") == host:
+        for name, pod_json in state.pods.items():
+            if host and (pod_json.get("status") or {}).get("podIP") == host:
                 return name, port
         raise ProviderError(f"{host or url}: not a pod of StatefulSet {state.etcd.name}")
 
@@ -183,11 +187,11 @@ class KubeProviderBase(LoggedIn):
         Raises NodeError if the StatefulSet is scaled up again or the pod still exists after `timeout`
         seconds.
         """
-        deadline, look = time.monotonic() + timeout, time.monotonic() + SET_BACK
+        deadline, next_check = time.monotonic() + timeout, time.monotonic() + REVERT_CHECK_INTERVAL
         while True:
             gone = node not in self.reader().pods()
-            if gone or time.monotonic() >= look:
-                look = time.monotonic() + SET_BACK
+            if gone or time.monotonic() >= next_check:
+                next_check = time.monotonic() + REVERT_CHECK_INTERVAL
                 if node in (etcd := self.reader().read_set()).wanted:
                     raise NodeError(f"{node} is wanted again: {etcd.set_back()}", "have that changed first")
             if gone:
@@ -243,7 +247,7 @@ class KubeProviderBase(LoggedIn):
 
     def scaled_away(self) -> tuple[str, ...]:
         """Return the pods that etcdtui recently started. If one is missing, another client scaled it away."""
-        since = time.monotonic() - REMEMBERED
+        since = time.monotonic() - SCALED_AWAY_TTL
         return tuple(pod for pod, when in self._started.items() if when > since)
 
     def pod_path(self, node: str) -> str:
@@ -259,8 +263,8 @@ class KubeProviderBase(LoggedIn):
     def helpers(self) -> dict[str, Any]:
         """Return the helper pods of this StatefulSet by name. Raises ProviderError."""
         reader = self.reader()
-        found = reader.api.get(f"{reader.core}/pods", {"labelSelector": f"{OF_SET}={reader.name}"})
-        return {pod["metadata"]["name"]: pod for pod in found["items"]}
+        response = reader.api.get(f"{reader.core}/pods", {"labelSelector": f"{OF_SET}={reader.name}"})
+        return {pod["metadata"]["name"]: pod for pod in response["items"]}
 
     def delete_helpers(self, name: str = "", *, wait: bool = True) -> None:
         """Delete the named helper pod, or all helper pods, and wait until they are gone.
@@ -268,14 +272,14 @@ class KubeProviderBase(LoggedIn):
         Raises ProviderError.
         """
         deadline = time.monotonic() + HELPER_TIMEOUT
-        asked: set[str] = set()
+        requested: set[str] = set()
         while True:
             left = {n: p for n, p in self.helpers().items() if name in ("", n)}
-            for each, pod in left.items():
-                if each not in asked:
+            for helper, pod in left.items():
+                if helper not in requested:
                     uid = pod["metadata"]["uid"]
-                    self.delete_object(each, self.pod_path(each), uid, gracePeriodSeconds=1)
-                    asked.add(each)
+                    self.delete_object(helper, self.pod_path(helper), uid, gracePeriodSeconds=1)
+                    requested.add(helper)
             if not left or not wait:
                 return
             if time.monotonic() > deadline:
@@ -303,8 +307,8 @@ class KubeProviderBase(LoggedIn):
         reader = self._reader
         if reader is not None and pod:
             with contextlib.suppress(ProviderError):
-                found = reader.pods().get(pod)
-                run = run_of(found, self._state.etcd.container) if found and self._state else ""
+                pod_json = reader.pods().get(pod)
+                run = run_of(pod_json, self._state.etcd.container) if pod_json and self._state else ""
                 if self._runs.get(pod, run) != run:
                     self._forwards.cut(pod)
                 self._runs[pod] = run

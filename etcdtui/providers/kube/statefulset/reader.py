@@ -89,12 +89,12 @@ class PodWatch:
     def _run(self) -> None:
         while not self._closed.is_set():
             try:
-                found = self._list()
+                pod_list = self._list()
                 with self._lock:
-                    self._pods = self._named(found["items"])
+                    self._pods = self._named(pod_list["items"])
                 self._live = True
                 self._changed("")
-                self._follow(found["metadata"]["resourceVersion"])
+                self._follow(pod_list["metadata"]["resourceVersion"])
             except (ProviderError, ValueError, KeyError, TypeError):
                 # After any failure, the cache may be outdated.
                 self._live = False
@@ -244,9 +244,9 @@ class StatefulSetReader:
 
     def read_set(self) -> EtcdSet:
         """Fetch the StatefulSet from the API server. Raises ProviderError."""
-        if (found := self.api.find(self.set_path)) is None:
+        if (data := self.api.find(self.set_path)) is None:
             raise ProviderError(f"StatefulSet {self.namespace}/{self.name} no longer exists")
-        return read_set(found, self._scripts)
+        return read_set(data, self._scripts)
 
     def owns(self, kind: str, name: str) -> bool:
         """Return whether an object belongs to the StatefulSet; see `StatefulSetState.owns`."""
@@ -269,11 +269,11 @@ class StatefulSetReader:
 
     def _renew(self, limit: float) -> StatefulSetState:
         """Read the state, unless another thread has done so meanwhile. Raises ProviderError."""
-        asked = time.monotonic()
+        called_at = time.monotonic()
         with self._reading:
-            if (known := self._known(limit)) is not None:
-                return known
-            if self._failed is not None and self._failed[0] >= asked and patience(0) == 0:
+            if (cached := self._known(limit)) is not None:
+                return cached
+            if self._failed is not None and self._failed[0] >= called_at and patience(0) == 0:
                 # Another thread's read failed while this thread waited for the lock. Reuse its error, unless
                 # this thread is allowed a longer timeout.
                 raise self._failed[1]
@@ -312,7 +312,7 @@ class StatefulSetReader:
                 etcd = self.read_set()
         extra = self._extra
         labels = [pod["metadata"].get("labels") or {} for pod in pods.values()] or [etcd.labels]
-        budgets = extra.budgets and tuple(each for each in extra.budgets if _covers(each, labels))
+        budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
         return StatefulSetState(
             replace(_with_config(etcd, extra.config), told_dir=self.told_dir or etcd.told_dir),
@@ -367,8 +367,10 @@ class StatefulSetReader:
         budgets = read("list poddisruptionbudgets", self.budgets_path)
         config: dict[str, str] = {}
         immutable = False
-        if etcd.config_map and (found := read("get configmaps", f"{self.core}/configmaps/{etcd.config_map}")):
-            config, immutable = found.get("data") or {}, bool(found.get("immutable"))
+        if etcd.config_map and (
+            config_map := read("get configmaps", f"{self.core}/configmaps/{etcd.config_map}")
+        ):
+            config, immutable = config_map.get("data") or {}, bool(config_map.get("immutable"))
         self._scripts = {
             name: (read("get configmaps", f"{self.core}/configmaps/{name}") or {}).get("data") or {}
             for name in etcd.script_maps
@@ -378,18 +380,18 @@ class StatefulSetReader:
             tuple(budgets["items"]) if budgets is not None else None,
             tuple(dict.fromkeys(notes)),
             config,
-            autoscaler_of(self._permitted(self.autoscalers_path).get("items") or (), self.name),
+            autoscaler_of(self._get_if_permitted(self.autoscalers_path).get("items") or (), self.name),
             self._ending(),
             immutable,
         )
 
     def _ending(self) -> str:
         """Return a note if the namespace is being deleted; empty if it is not or cannot be read."""
-        found = self._permitted(f"/api/v1/namespaces/{self.namespace}")
-        ends = "deletionTimestamp" in (found.get("metadata") or {})
-        return f"namespace {sanitize(self.namespace)} is being deleted" if ends else ""
+        namespace = self._get_if_permitted(f"/api/v1/namespaces/{self.namespace}")
+        terminating = "deletionTimestamp" in (namespace.get("metadata") or {})
+        return f"namespace {sanitize(self.namespace)} is being deleted" if terminating else ""
 
-    def _permitted(self, path: str) -> Mapping[str, Any]:
+    def _get_if_permitted(self, path: str) -> Mapping[str, Any]:
         """Return the object at an API path, or an empty mapping if it cannot be read."""
         try:
             return self.api.get(path)
@@ -400,7 +402,7 @@ class StatefulSetReader:
 def _covers(budget: dict[str, Any], labels: list[Mapping[str, str]]) -> bool:
     """Return whether a PodDisruptionBudget selects a pod with any of these label sets."""
     selector = (budget.get("spec") or {}).get("selector")
-    return any(matches(selector, each) for each in labels)
+    return any(matches(selector, pod_labels) for pod_labels in labels)
 
 
 def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:

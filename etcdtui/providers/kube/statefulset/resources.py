@@ -31,9 +31,9 @@ def options(container: Json, name: str) -> list[str]:
     Args:
         name: the flag without leading dashes, for example ``data-dir``.
     """
-    given = re.findall(rf"(?<![\w-])--?{name}(?:=|\s+)(\S+)", " ".join(command_of(container)))
+    values = re.findall(rf"(?<![\w-])--?{name}(?:=|\s+)(\S+)", " ".join(command_of(container)))
     variable = environment(container).get(f"ETCD_{name.upper().replace('-', '_')}")
-    return [text.strip("\"'") for text in given or ([variable] if variable else [])]
+    return [text.strip("\"'") for text in values or ([variable] if variable else [])]
 
 
 def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
@@ -43,7 +43,7 @@ def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
         joining: whether to include the settings that etcd reads only when it starts without data.
     """
     text = " ".join((str(container.get("image", "")), *command_of(container)))
-    variables = {str(each["name"]): str(each) for each in container.get("env") or ()}
+    variables = {str(variable["name"]): str(variable) for variable in container.get("env") or ()}
     if not joining:
         text = re.sub(r"(?<![\w-])--?initial-cluster(-state)?(=|\s+)\S+", "", text)
         for name in ("ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE"):
@@ -53,8 +53,8 @@ def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
 
 def line_of(text: str, name: str) -> str:
     """Return the scalar value of a top-level key in a configuration file; empty if it is not set."""
-    found = re.search(rf"^{name}:[ \t]*(\S+)[ \t]*$", text, re.MULTILINE)
-    return found[1].strip("\"'") if found else ""
+    match = re.search(rf"^{name}:[ \t]*(\S+)[ \t]*$", text, re.MULTILINE)
+    return match[1].strip("\"'") if match else ""
 
 
 CLIENT, PEER = 2379, 2380
@@ -79,12 +79,12 @@ def container_of(data: Json) -> Json:
 def etcd_container(containers: list[Json]) -> Json | None:
     """Return the container that runs etcd; None if none does."""
     tests: tuple[Callable[[Json], bool], ...] = (
-        lambda c: names_etcd(c) and {CLIENT, PEER} <= _numbers(c),
+        lambda c: names_etcd(c) and {CLIENT, PEER} <= _port_numbers(c),
         starts_etcd,
         lambda c: _image_name(c) == "etcd",
-        lambda c: names_etcd(c) and CLIENT in _numbers(c),
+        lambda c: names_etcd(c) and CLIENT in _port_numbers(c),
     )
-    members = [each for each in containers if not _PROXY.search(" ".join(command_of(each)))]
+    members = [container for container in containers if not _PROXY.search(" ".join(command_of(container)))]
     return next((c for test in tests for c in members if test(c)), None)
 
 
@@ -103,7 +103,7 @@ def starts_etcd(container: Json) -> bool:
     return program_of(container) == "etcd" or bool(re.search(r"(^|[\s/;&])etcd(\s|$)", script))
 
 
-def _numbers(container: Json) -> set[int]:
+def _port_numbers(container: Json) -> set[int]:
     return {port.get("containerPort", 0) for port in container.get("ports") or ()}
 
 
@@ -120,14 +120,14 @@ def _image_name(container: Json) -> str:
 def ports_of(container: Json) -> dict[str, int]:
     """Return the client and peer ports from the listen URLs, or else from their usual names or numbers."""
     urls = {kind: options(container, f"listen-{kind}-urls") for kind in ("client", "peer")}
-    found = {kind: port for kind, texts in urls.items() if (port := port_in(",".join(texts)))}
+    ports = {kind: port for kind, texts in urls.items() if (port := port_in(",".join(texts)))}
     for port in container.get("ports") or ():
         number, name = port.get("containerPort", 0), str(port.get("name", ""))
         if number == CLIENT or "client" in name:
-            found.setdefault("client", number)
+            ports.setdefault("client", number)
         elif number == PEER or "peer" in name or "server" in name:
-            found.setdefault("peer", number)
-    return found
+            ports.setdefault("peer", number)
+    return ports
 
 
 def port_in(urls: str) -> int:

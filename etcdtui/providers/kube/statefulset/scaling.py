@@ -27,9 +27,9 @@ from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
 
 _NAME, _CLUSTER, _STATE = "name", "initial-cluster", "initial-cluster-state"
-GONE = 60.0
+PVC_DELETE_TIMEOUT = 60.0
 """Timeout in seconds for a PVC's deletion. A PVC remains while a pod uses it, and controllers can be slow."""
-CREATED = 40.0
+POD_RECREATE_TIMEOUT = 40.0
 """Seconds beyond the grace period to wait for a pod to be recreated with a new PVC."""
 
 
@@ -186,7 +186,7 @@ class Scaling:
                 named = {**settings, _NAME: pod}
             except (ValueError, TypeError) as error:
                 raise NodeError(f"{other}: its file in ConfigMap {etcd.config_map}: {error}") from None
-            return as_yaml(_renamed(named, other, pod, initial_cluster))
+            return as_yaml(_settings_for_pod(named, other, pod, initial_cluster))
         raise NodeError(f"{pod}: ConfigMap {etcd.config_map} has no file to copy")
 
     def write_file(self, key: str, text: str | None) -> None:
@@ -290,14 +290,14 @@ class Scaling:
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
 
     def _wait_for_pvc_deletion(self, node: str, pvcs: list[str]) -> None:
-        deadline = time.monotonic() + GONE
+        deadline = time.monotonic() + PVC_DELETE_TIMEOUT
         while True:
             existing = self._client.refresh_all().pvcs
             left = [pvc for pvc in pvcs if existing is None or pvc in existing]
             if not left:
                 return
             if time.monotonic() > deadline:
-                raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {GONE:g} s")
+                raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
             time.sleep(POLL)
 
     def _pvc_path(self, pvc: str) -> str:
@@ -353,8 +353,8 @@ class Scaling:
         if pod is not None:
             self._client.delete_pod(node)
         self._wait_for_new_pod(etcd, node, before, old)
-        what = f"PVC {', '.join(old)} and pod" if old else "pod"
-        return f"{node}: {what} deleted and created again"
+        deleted = f"PVC {', '.join(old)} and pod" if old else "pod"
+        return f"{node}: {deleted} deleted and created again"
 
     def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
         count = self._client.count_with(node)
@@ -363,16 +363,16 @@ class Scaling:
                 f"{node}: its own scripts decide how it joins",
                 f"scale to {max(count - 1, 1)}, and up again: that gives it a new volume",
             )
-        says = self._client.failures.get(node, ("", ""))[1]
-        found_none = any(phrase in says for phrase in LOST)
-        if not found_none and (why := stays_with_volume(etcd, self._client.state().config, node)):
-            raise NotOffered(f"{node}: {why}", "delete that data first, so that etcd fails without it")
+        failure = self._client.failures.get(node, ("", ""))[1]
+        data_lost = any(phrase in failure for phrase in LOST)
+        if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):
+            raise NotOffered(f"{node}: {reason}", "delete that data first, so that etcd fails without it")
         if count > etcd.replicas + 1:
             first = etcd.pod(etcd.end)
             raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
 
     def _wait_for_new_pod(self, etcd: EtcdSet, node: str, before: str, old: Mapping[str, str]) -> None:
-        deadline = time.monotonic() + etcd.grace + MARGIN + CREATED
+        deadline = time.monotonic() + etcd.grace + MARGIN + POD_RECREATE_TIMEOUT
         while True:
             existing, pod = self._client.pvc_uids(), self._client.reader().pods().get(node)
             uid = pod["metadata"]["uid"] if pod is not None else before
@@ -421,7 +421,7 @@ def _next_names(etcd: EtcdSet, count: int) -> list[str]:
     return [etcd.pod(ordinal) for ordinal in range(etcd.end, etcd.end + count)]
 
 
-def _renamed(
+def _settings_for_pod(
     settings: Mapping[str, Any], other: str, pod: str, initial_cluster: Mapping[str, str]
 ) -> dict[str, Any]:
     """Adapt the settings of pod `other` to pod `pod`, so that it joins the given cluster."""

@@ -35,14 +35,14 @@ def member_scripts(data: Json, files: Files | None = None) -> MemberScripts:
         files: the contents of `script_maps`; None if they have not been read yet.
     """
     texts = {end: [*_texts(data, at_end=end)] for end in (False, True)}
-    found = {False: False, True: False}
+    changes = {False: False, True: False}
     for end, places in texts.items():
         for pod, container, text in places:
             scripts = [(files or {}).get(name, {}).get(key) for name, key in _files_in(text, pod, container)]
             # Assume that an unreadable preStop script removes the member.
             unread = end and files is not None and None in scripts
-            found[end] |= unread or any(map(changes_members, (text, *filter(None, scripts))))
-    return MemberScripts(found[False], found[True])
+            changes[end] |= unread or any(map(changes_members, (text, *filter(None, scripts))))
+    return MemberScripts(changes[False], changes[True])
 
 
 def script_maps(data: Json) -> tuple[str, ...]:
@@ -66,8 +66,8 @@ def _texts(data: Json, *, at_end: bool) -> Iterator[tuple[Json, Json, str]]:
 def _files_in(text: str, pod: Json, container: Json) -> Iterator[tuple[str, str]]:
     """Yield the ConfigMap name and key of each ConfigMap file that a command line refers to."""
     for path in _PATH.findall(text):
-        if all(found := file_at(path, pod, container)):
-            yield found
+        if all(source := file_at(path, pod, container)):
+            yield source
 
 
 def file_at(path: str, pod: Json, container: Json) -> tuple[str, str]:
@@ -96,8 +96,8 @@ def joins_by_script(container: Json) -> bool:
 
 def hook(container: Json, name: str) -> str:
     """Return the command line of a lifecycle hook; empty if there is no such hook."""
-    found = (container.get("lifecycle") or {}).get(name) or {}
-    return " ".join(str(word) for word in (found.get("exec") or {}).get("command") or ())
+    handler = (container.get("lifecycle") or {}).get(name) or {}
+    return " ".join(str(word) for word in (handler.get("exec") or {}).get("command") or ())
 
 
 def changes_members(text: str) -> bool:

@@ -18,7 +18,7 @@ _CERTIFICATE, _PRIVATE = (
     re.compile(rb"-----BEGIN CERTIFICATE-----"),
     re.compile(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----"),
 )
-_OF_OTHERS = ("kubelet", "front-proxy", "peer")
+_NON_CLIENT_WORDS = ("kubelet", "front-proxy", "peer")
 """Words in a certificate's name that suggest it is not an etcd client certificate."""
 
 
@@ -31,18 +31,18 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
 
     Raises ProviderError if they are missing or a value is not base64.
     """
-    found = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
-    certificates = {key: text for key, text in found.items() if _CERTIFICATE.search(text)}
-    keys = {key: text for key, text in found.items() if _PRIVATE.search(text)}
+    decoded = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
+    certificates = {key: text for key, text in decoded.items() if _CERTIFICATE.search(text)}
+    keys = {key: text for key, text in decoded.items() if _PRIVATE.search(text)}
     authorities = [key for key in certificates if _is_authority(key, certificates[key])]
     ca = b"".join(dict.fromkeys(map(clean_pem, map(certificates.__getitem__, authorities))))
-    cert, key = (next((found[name] for name in names if name in found), b"") for names in (_CERT, _KEY))
+    cert, key = (next((decoded[name] for name in names if name in decoded), b"") for names in (_CERT, _KEY))
     if not cert and not key:
         own = (name for name in certificates if name not in authorities)
-        cert, key = _pair({name: certificates[name] for name in own}, keys.values())
+        cert, key = _best_client_pair({name: certificates[name] for name in own}, keys.values())
     if not ca and not cert:
-        there = ", ".join(sanitize(name) for name in sorted(data)) or "nothing"
-        raise ProviderError(f"{what} holds {there}", f"expected ca.crt, {_CERT[0]} and {_KEY[0]}")
+        key_names = ", ".join(sanitize(name) for name in sorted(data)) or "nothing"
+        raise ProviderError(f"{what} holds {key_names}", f"expected ca.crt, {_CERT[0]} and {_KEY[0]}")
     if bool(cert) != bool(key):
         raise ProviderError(f"{what} holds a client {'certificate' if cert else 'key'} but not both")
     return ClientTls(ca, cert, key)
@@ -68,26 +68,26 @@ def _is_authority(name: str, data: bytes) -> bool:
         return re.search(r"(^|[^a-z])ca([^a-z]|$)", name) is not None
 
 
-def _pair(certificates: Mapping[str, bytes], keys: Iterable[bytes]) -> tuple[bytes, bytes]:
+def _best_client_pair(certificates: Mapping[str, bytes], keys: Iterable[bytes]) -> tuple[bytes, bytes]:
     """Return the most likely etcd client certificate and its key; both empty if no pair matches."""
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
 
-    known = []
+    parsed_keys = []
     for key in keys:
         try:
-            known.append((serialization.load_pem_private_key(clean_pem(key), None).public_key(), key))
+            parsed_keys.append((serialization.load_pem_private_key(clean_pem(key), None).public_key(), key))
         except (ValueError, TypeError):
             continue
 
     def unlikely(name: str) -> tuple[bool, bool, bool, str]:
-        return any(word in name for word in _OF_OTHERS), "client" not in name, "etcd" not in name, name
+        return any(word in name for word in _NON_CLIENT_WORDS), "client" not in name, "etcd" not in name, name
 
     for name in sorted(certificates, key=unlikely):
         try:
             public = x509.load_pem_x509_certificates(clean_pem(certificates[name]))[0].public_key()
         except ValueError:
             continue
-        if key := next((key for own, key in known if own == public), b""):
+        if key := next((key for own, key in parsed_keys if own == public), b""):
             return certificates[name], key
     return b"", b""
