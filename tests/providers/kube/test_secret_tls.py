@@ -51,5 +51,5 @@ def test_certificates_are_found_by_what_they_are(parts: dict[str, str], keys: st
 def test_a_secret_without_certificates_says_what_it_has(parts: dict[str, str]) -> None:
     with pytest.raises(ProviderError, match="Secret a/b holds password, user"):
         tls_in_secret({"user": "eA==", "password": "eA=="}, "Secret a/b")
-    with pytest.raises(ProviderError, match="a client certificate but not both"):
+    with pytest.raises(ProviderError, match="a client certificate but no key"):
         tls_in_secret({"tls.crt": parts["etcd/client"]}, "Secret a/b")

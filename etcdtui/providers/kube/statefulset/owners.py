@@ -23,7 +23,7 @@ class Owner:
 
     def sentence(self) -> str:
         """Return a warning for the review."""
-        return f"warning: {self.name} manages this StatefulSet and may set the change back: {self.way}"
+        return f"warning: {self.name} manages this StatefulSet and may revert the change: {self.way}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +65,7 @@ def owners_of(meta: Json) -> tuple[Owner, ...]:
             owners.append(Owner(f"Flux {kind} {name}", advice))
     release = sanitize(annotations.get("meta.helm.sh/release-name", ""))
     if release and not owners:
-        advice = "change its values too, or the next `helm upgrade` does so"
+        advice = "change its values too, or the next `helm upgrade` reverts the change"
         owners.append(Owner(f"Helm release {release}", advice))
     return tuple(owners)
 

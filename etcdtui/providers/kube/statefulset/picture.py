@@ -168,7 +168,7 @@ class EtcdSet:
         return int(match[1]) if match else None
 
     def pod_at(self, host: str) -> str:
-        """Return the pod that has this full or shortened DNS name; empty if no pod of the StatefulSet does."""
+        """Return the pod with this full or shortened DNS name; empty for any other host."""
         name, *domain = host.split(".")
         full = (self.service, self.namespace, "svc")
         ours = all(given == own for given, own in zip(domain, full, strict=False))

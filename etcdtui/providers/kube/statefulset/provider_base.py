@@ -193,7 +193,9 @@ class KubeProviderBase(LoggedIn):
             if gone or time.monotonic() >= next_check:
                 next_check = time.monotonic() + REVERT_CHECK_INTERVAL
                 if node in (etcd := self.reader().read_set()).wanted:
-                    raise NodeError(f"{node} is wanted again: {etcd.set_back()}", "have that changed first")
+                    raise NodeError(
+                        f"{node} was scaled up again: {etcd.set_back()}", "disable that scaling first"
+                    )
             if gone:
                 return
             if time.monotonic() > deadline:
@@ -210,7 +212,7 @@ class KubeProviderBase(LoggedIn):
             left = names & self.reader().pods().keys()
             if (etcd := self.reader().read_set()).replicas:
                 raise NodeError(
-                    f"{etcd.name}: {etcd.set_back()} while it was stopped", "have that changed first"
+                    f"{etcd.name}: {etcd.set_back()} while it was stopped", "disable that scaling first"
                 )
             if not left or time.monotonic() > deadline:
                 return

@@ -87,7 +87,7 @@ class Scaling:
         key = state.etcd.config_file.format(pod=node.name)
         text = self._file_of(state, node.name, initial_cluster)
         if state.config.get(key) == text:
-            return f"{node.name}: file {key} exists already"
+            return f"{node.name}: file {key} already exists"
         self.write_file(key, text)
         return f"{node.name}: wrote {key} into ConfigMap {state.etcd.config_map}"
 
@@ -111,9 +111,9 @@ class Scaling:
         own = initial_cluster_flag({node: line_of(text, "initial-advertise-peer-urls")})
         changed = changed_file(node, text, {_CLUSTER: own, _STATE: "existing"})
         if changed == text:
-            return f"{node}: file {key} requires its data already"
+            return f"{node}: file {key} already prevents a start without data"
         self.write_file(key, changed)
-        return f"{node}: does not start without its data any more"
+        return f"{node}: no longer starts without its data"
 
     def describe_decommission(self, node: str) -> str:
         """Describe the patch to the StatefulSet and the effect on the node's file and PVCs."""
@@ -207,7 +207,7 @@ class Scaling:
         state = self._client.state()
         if state.etcd.own_file and state.immutable:
             text = f"ConfigMap {sanitize(state.etcd.config_map)} with the pods' files is immutable"
-            raise NotOffered(f"{state.etcd.name}: {text}", "have its pods use another one")
+            raise NotOffered(f"{state.etcd.name}: {text}", "switch the pods to a mutable ConfigMap")
 
     # -- pods that register themselves -----------------------------------------------------
 
@@ -248,10 +248,10 @@ class Scaling:
         """
         etcd = self._client.reader().read_set()
         if etcd.replicas == nodes:
-            return f"{etcd.name}: replicas are {nodes} already"
+            return f"{etcd.name}: replicas are already {nodes}"
         if abs(etcd.replicas - nodes) != 1:
             raise ProviderError(
-                f"{etcd.name}: replicas are {etcd.replicas} now; {nodes} is not one more or less",
+                f"{etcd.name}: cannot scale from {etcd.replicas} to {nodes} replicas in one step",
                 "another client is scaling it: try again",
             )
         self._lifecycle.scale_to(etcd, nodes, stopped_from=None)
@@ -347,21 +347,21 @@ class Scaling:
         pod = reader.pods().get(node)
         before = pod["metadata"]["uid"] if pod is not None else ""
         if (etcd.pvcs and uids and not old) or (not etcd.pvcs and uids.get(node) != before):
-            return f"{node}: volume replaced already"
+            return f"{node}: volume was already replaced"
         for name, uid in old.items():
             self._client.delete_object(f"{node}: PVC {name}", self._pvc_path(name), uid)
         if pod is not None:
             self._client.delete_pod(node)
         self._wait_for_new_pod(etcd, node, before, old)
         deleted = f"PVC {', '.join(old)} and pod" if old else "pod"
-        return f"{node}: {deleted} deleted and created again"
+        return f"{node}: {deleted} deleted and recreated"
 
     def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
         count = self._client.count_with(node)
         if etcd.scripted:
             raise NotOffered(
-                f"{node}: its own scripts decide how it joins",
-                f"scale to {max(count - 1, 1)}, and up again: that gives it a new volume",
+                f"{node}: the pod's own scripts control how it joins",
+                f"scale to {max(count - 1, 1)} and up again to give it a new volume",
             )
         failure = self._client.failures.get(node, ("", ""))[1]
         data_lost = any(phrase in failure for phrase in LOST)
@@ -381,7 +381,7 @@ class Scaling:
                 self._client.reader().invalidate()
                 return
             if time.monotonic() > deadline:
-                raise NodeError(f"{node}: was not created again with a new volume", "check its events")
+                raise NodeError(f"{node}: was not recreated with a new volume", "check its events")
             if uid != before and all(name not in existing for name in left):
                 # The pod was created while the old PVC was terminating. It would wait forever, because the
                 # controller only creates a PVC together with its pod.

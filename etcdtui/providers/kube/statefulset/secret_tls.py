@@ -44,7 +44,9 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
         key_names = ", ".join(sanitize(name) for name in sorted(data)) or "nothing"
         raise ProviderError(f"{what} holds {key_names}", f"expected ca.crt, {_CERT[0]} and {_KEY[0]}")
     if bool(cert) != bool(key):
-        raise ProviderError(f"{what} holds a client {'certificate' if cert else 'key'} but not both")
+        raise ProviderError(
+            f"{what} holds a client {'certificate but no key' if cert else 'key but no certificate'}"
+        )
     return ClientTls(ca, cert, key)
 
 
