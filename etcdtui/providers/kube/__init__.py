@@ -1,1 +1,1 @@
-"""etcd in Kubernetes: a StatefulSet's pods, reached through the API server."""
+"""Providers for etcd in Kubernetes. Pods are reached through the API server."""

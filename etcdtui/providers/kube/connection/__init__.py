@@ -1,1 +1,1 @@
-"""The connection to the API server; nothing else imports kubernetes, websocket or urllib3."""
+"""The connection to the API server. Only this package imports kubernetes, websocket and urllib3."""

@@ -1,4 +1,4 @@
-"""What is known of an API server, and the credentials for it, renewed when they expire."""
+"""Holds the API server's connection settings and renews the credentials when they expire."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.login import Login
 
 RENEWAL_INTERVAL = 5.0
-"""Seconds between two attempts to renew credentials: an exec plugin may open a browser."""
+"""Minimum interval in seconds between credential renewals, because an exec plugin may open a browser."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Opened:
-    """A context as the kubeconfig describes it at one moment."""
+    """A kubeconfig context, as read at one point in time."""
 
     configuration: Any
     """`kubernetes.client.Configuration`: server, CA, client certificate and proxy."""
@@ -27,34 +27,34 @@ class Opened:
     namespace: str
     impersonation: tuple[tuple[str, str], ...]
     log_in: Callable[[Login | None], Login] = field(repr=False)
-    """Takes the login that was refused, if one was."""
+    """Obtains credentials. The argument is the login that the server rejected, if any."""
     private: bool
     """Whether credentials may be sent to the server."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """What a request shows. Equal for two requests with the same credentials and CA."""
+    """The credentials sent with a request. Two instances are equal if the credentials and the CA match."""
 
     headers: list[tuple[str, str]] = field(repr=False)
     files: tuple[bytes, ...] = field(repr=False)
-    """Content of client certificate and CA."""
+    """Contents of the client certificate and the CA file."""
 
 
 class Access:
-    """The way to an API server; thread-safe.
+    """Connection settings and current credentials for an API server. Thread-safe.
 
     Args:
         opened: the context to use.
-        read: reads the kubeconfig again, where the credentials have expired or are refused.
+        read: rereads the kubeconfig when the credentials have expired or were rejected.
 
-    Raises ProviderError: the exec plugin failed.
+    Raises ProviderError if the exec plugin fails.
     """
 
     def __init__(self, opened: Opened, read: Callable[[], Opened]) -> None:
         self._read = read
         self._renewing = threading.Lock()
-        """Held while credentials are renewed, so that the exec plugin runs once for all that wait."""
+        """Held during a renewal, so that the exec plugin runs only once for all waiting threads."""
         self._renewed_at = float("-inf")
         self._failure: ProviderError | None = None
         self._opened = opened
@@ -73,21 +73,21 @@ class Access:
 
     @property
     def namespace(self) -> str:
-        """The context's namespace; empty when it names none."""
+        """The context's namespace, or an empty string if it sets none."""
         return self._opened.namespace
 
     def shown(self) -> Shown:
-        """Return what the next request shows, with a login that has not expired. Raises ProviderError."""
+        """Return the credentials for the next request, renewing them if expired. Raises ProviderError."""
         with self._renewing:
             if self._login.expires <= time.time():
                 self._replace_expired()
             return self._shown
 
     def renew(self, refused: Shown) -> bool:
-        """Take over the credentials that the kubeconfig has now, and return whether they are new.
+        """Reload the credentials from the kubeconfig and return whether they have changed.
 
         Args:
-            refused: what the server did not accept.
+            refused: the credentials that the server rejected.
         """
         with self._renewing:
             if self._shown != refused:
@@ -100,7 +100,7 @@ class Access:
             return self._shown != refused
 
     def _replace_expired(self) -> None:
-        """Log in again after the login has expired. Raises ProviderError, for a while the same one."""
+        """Replace an expired login. A ProviderError is cached and re-raised for `RENEWAL_INTERVAL`."""
         if self._failure is not None and time.monotonic() - self._renewed_at < RENEWAL_INTERVAL:
             raise self._failure
         try:
@@ -112,9 +112,10 @@ class Access:
             self._login = replace(self._login, expires=time.time() + RENEWAL_INTERVAL)
 
     def _log_in(self, refused: Login | None) -> None:
-        """Log in as the kubeconfig says now: the user may have logged in again, or changed it.
+        """Reread the kubeconfig and log in, because the user may have refreshed the login or edited the file.
 
-        Nothing is sent to the old server if the context names another one by now.
+        If the context now points to a different server, the old settings are kept. This prevents sending the
+        new server's credentials to the old server.
         """
         opened = self._opened
         with contextlib.suppress(ProviderError):
@@ -124,7 +125,7 @@ class Access:
         self._shown = self._show()
 
     def _show(self) -> Shown:
-        """Return what requests show from now on, and set the client certificate of connections."""
+        """Build the credentials for future requests and set the client certificate for new connections."""
         login, opened = self._login, self._opened
         opened.configuration.cert_file = login.cert_file or None
         opened.configuration.key_file = login.key_file or None

@@ -1,6 +1,7 @@
-"""REST requests to the API server.
+"""REST requests to the Kubernetes API server.
 
-Objects are plain JSON, not the library's classes: only fields that every version of Kubernetes has are read.
+Objects are plain JSON rather than the client library's model classes. Only fields that exist in every
+Kubernetes version are read.
 """
 
 from __future__ import annotations
@@ -28,37 +29,37 @@ from etcdtui.providers.kube.connection.transport import (
 from etcdtui.providers.patience import patience
 
 TIMEOUT = 5.0
-"""Seconds that a request that only reads may take; see also `patience`."""
+"""Timeout for read requests, in seconds. `patience` can extend it."""
 CHANGE = 30.0
-"""Seconds that a request that changes something may take: it waits for webhooks and for the disk."""
+"""Timeout for write requests, in seconds. Writes wait for admission webhooks and for the disk."""
 STOP_INTERVAL = 0.3
-"""Seconds between two calls of the `stop` of a streamed response."""
+"""Interval in seconds between calls to the `stop` callback of a streamed response."""
 MAX_RETRIES = 10
-"""How often a request is sent again where the server asks for that (``maxRetries`` in client-go)."""
+"""Maximum number of retries after a Retry-After response (``maxRetries`` in client-go)."""
 MAX_WAIT = 60.0
-"""Seconds that the server may have one request wait in all."""
+"""Maximum total time in seconds to wait for Retry-After responses to one request."""
 MAX_LINE = 4 << 20
-"""Maximum bytes of one line: each line of a watch is a whole object."""
+"""Maximum line length in bytes. Each line of a watch contains a whole object."""
 MERGE_PATCH = "application/merge-patch+json"
 STRATEGIC_PATCH = "application/strategic-merge-patch+json"
 APPLY_PATCH = "application/apply-patch+yaml"
 ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
-"""A POST to this path changes nothing: it asks whether a permission is granted."""
+"""Path for permission checks. A POST to it changes nothing."""
 
 Json = dict[str, Any]
 Query = Mapping[str, str | int] | None
 
 
 class ApiError(ProviderError):
-    """The API server refused a request, or was not reached.
+    """The API server rejected a request or was unreachable.
 
     Args:
-        status: the HTTP status; 0 without a response.
-        causes: field and message of each cause in the response.
+        status: the HTTP status, or 0 if there was no response.
+        causes: the field and message of each cause in the response.
     """
 
     retry_after: float | None = None
-    """Seconds after which the server wants the request again; None if it does not."""
+    """Value of the Retry-After header in seconds, or None if the server did not ask for a retry."""
 
     def __init__(
         self, message: str, hint: str = "", status: int = 0, causes: tuple[tuple[str, str], ...] = ()
@@ -68,12 +69,12 @@ class ApiError(ProviderError):
         self.causes = causes
 
     def about(self, what: str) -> ApiError:
-        """Return the same error with a prefix that names its subject, such as a node."""
+        """Return a copy of the error with a prefix, such as a node name, added to the message."""
         return type(self)(f"{what}: {self.message}", self.hint, self.status, self.causes)
 
 
 class ApiChangeUnknown(ApiError, OutcomeUnknown):
-    """A change was sent and the response was lost: it may have happened."""
+    """A write request was sent but its response was lost, so the change may have been applied."""
 
 
 class ApiUntrusted(ApiError):
@@ -81,16 +82,16 @@ class ApiUntrusted(ApiError):
 
 
 class ApiInterrupted(ApiError):
-    """The connection ended before the answer to a request that changes nothing."""
+    """The connection closed before the response to a read request arrived."""
 
 
 class Attempts:
-    """Decides whether a request that failed is sent again, by the rules of client-go.
+    """Decides whether to retry a failed request, following the rules of client-go.
 
-    A request that changes something is sent again only where the server has not begun with it.
+    A write request is retried only if the server has not started to process it.
 
     Args:
-        changes: whether the request changes something.
+        changes: True for a write request.
     """
 
     def __init__(self, access: Access, *, changes: bool) -> None:
@@ -101,13 +102,13 @@ class Attempts:
         self._left = MAX_WAIT
 
     def again(self, error: ApiError, shown: Shown) -> bool:
-        """Wait for as long as the server asks, or renew the credentials; return whether to send it again.
+        """Return whether to retry, after renewing the credentials or waiting for Retry-After.
 
         Args:
-            shown: what the request has shown to the server.
+            shown: the credentials that the failed request used.
         """
         if error.status == 401 or isinstance(error, ApiUntrusted):
-            # Nothing was done, and the kubeconfig may have another login or CA by now.
+            # The request was not processed, and the kubeconfig may now have new credentials or a new CA.
             renewed, self._renewed = self._renewed, True
             return not renewed and self._access.renew(shown)
         if isinstance(error, ApiInterrupted):
@@ -125,13 +126,13 @@ class Attempts:
 
 
 def retry_after(status: int, header: str | None) -> float | None:
-    """Return the seconds after which the server wants a request again; None if it does not."""
+    """Return the Retry-After delay in seconds, or None if the response does not ask for a retry."""
     asks = (status == 429 or status >= 500) and header is not None and header.strip().isdecimal()
     return float(header) if asks and header else None
 
 
 class Api:
-    """One API server; thread-safe."""
+    """Thread-safe client for one API server."""
 
     def __init__(self, access: Access) -> None:
         import urllib3
@@ -142,11 +143,11 @@ class Api:
         self._name = urlsplit(self.host).netloc.rpartition("@")[2]
         self._lock = threading.Lock()
         self._pools: tuple[Any, tuple[bytes, ...]] | None = None
-        """Connection pools, and the certificates that they are for."""
+        """The connection pools, and the certificates they were created with."""
 
     @property
     def where(self) -> str:
-        """The server, for messages."""
+        """Description of the server and context for error messages."""
         return f"API server {sanitize(self.host, 100)} (context {sanitize(self.access.context, 80)})"
 
     def get(self, path: str, query: Query = None, timeout: float = TIMEOUT) -> Json:
@@ -171,22 +172,22 @@ class Api:
         return self._json("PATCH", path, query, body, kind, CHANGE)
 
     def apply(self, path: str, body: Json, manager: str, *, dry_run: bool = False) -> Json:
-        """Send a server-side apply; `manager` then owns the fields of `body`. Raises ApiError.
+        """Send a server-side apply, which makes `manager` the owner of the fields in `body`.
 
-        A field that would change and has another manager is a conflict, status 409.
+        Raises ApiError, with status 409 if a changed field is owned by another manager.
 
         Args:
-            dry_run: have the server validate the object, admission included, and change nothing.
+            dry_run: only validate the object on the server, including admission control.
         """
         query = {"fieldManager": manager, **({"dryRun": "All"} if dry_run else {})}
         return self._json("PATCH", path, query, body, APPLY_PATCH, CHANGE)
 
     def delete(self, path: str, uid: str = "", **options: Any) -> None:
-        """Delete an object, if it exists. Raises ApiError: 409 if it has another UID.
+        """Delete an object if it exists. Raises ApiError, with status 409 if the UID does not match.
 
         Args:
-            uid: keeps a newer object with the same name from being deleted; empty for any.
-            options: further DeleteOptions.
+            uid: if set, prevents deleting a newer object with the same name.
+            options: additional DeleteOptions.
         """
         body = {"kind": "DeleteOptions", "apiVersion": "v1", **options}
         if uid:
@@ -203,8 +204,8 @@ class Api:
         """Yield the lines of a streamed response, such as a watch or a log, as they arrive. Raises ApiError.
 
         Args:
-            timeout: seconds of silence after which the connection counts as lost.
-            stop: returns whether to end the stream; called repeatedly in another thread, also during silence.
+            timeout: idle timeout in seconds, after which the connection is considered lost.
+            stop: returns True to close the stream. Polled from another thread, even while the stream is idle.
         """
         answer = self._send("GET", path, query, None, "", timeout)
         reader, ended = LineReader(MAX_LINE), threading.Event()
@@ -255,7 +256,7 @@ class Api:
         return found
 
     def _read_body(self, answer: Any, deadline: float) -> bytes:
-        """Return a body of limited size. Raises ApiError, also for one that arrives too slowly."""
+        """Read the response body. Raises ApiError if it is too large or is not complete by the deadline."""
         data = bytearray()
         try:
             while chunk := answer.read1(65536):
@@ -281,7 +282,7 @@ class Api:
                     raise
 
     def _connections(self, shown: Shown) -> Any:
-        """Return the connection pools for the certificates of the moment."""
+        """Return the connection pools, recreating them if the certificates have changed."""
         with self._lock:
             if self._pools is None or self._pools[1] != shown.files:
                 configuration = self.access.configuration
@@ -304,7 +305,8 @@ class Api:
         url = f"{self.host}{path}" + (f"?{urlencode(query)}" if query else "")
         # http.client encodes headers as Latin-1, kubectl as UTF-8.
         own = [(name, value.encode().decode("latin-1")) for name, value in shown.headers]
-        # Through a proxy, http.client of some versions of Python damages the brackets of an IPv6 address.
+        # Set Host explicitly: behind a proxy, http.client in some Python versions mangles the brackets of an
+        # IPv6 address.
         own += [("Host", self._name), ("Accept", "application/json"), ("User-Agent", "etcdtui")]
         headers = urllib3.HTTPHeaderDict(own)
         if body is not None:
@@ -336,7 +338,7 @@ class Api:
         refusal = self._refusal(answer.status, refused)
         refusal.retry_after = retry_after(answer.status, answer.headers.get("Retry-After"))
         if answer.status == 504 and _changes(method, path, query):
-            # The server's own etcd, or a webhook, did not respond in time.
+            # The API server's own etcd or a webhook timed out, so the change may still be applied.
             raise ApiChangeUnknown(refusal.message, refusal.hint, refusal.status)
         raise refusal
 
@@ -357,7 +359,7 @@ class Api:
 
 
 def _hang_up(answer: Any, stop: Callable[[], bool], ended: threading.Event) -> None:
-    """Close the connection of a streamed response once `stop()` is true, which unblocks its reader."""
+    """Shut down the socket of a streamed response when `stop()` returns True, to unblock the reader."""
     while not ended.wait(STOP_INTERVAL):
         if stop():
             if (wire := getattr(answer.connection, "wire", None)) is not None:
@@ -373,7 +375,7 @@ def _causes(body: Json) -> tuple[tuple[str, str], ...]:
 
 
 def _forbidden(reason: str) -> tuple[str, str]:
-    """Return message and hint for a refusal: 403 also means an exceeded quota or a violated policy."""
+    """Return the message and hint for HTTP 403, which can mean RBAC, a quota or an admission policy."""
     if "quota" in reason:
         return f"quota exceeded: {reason}", "raise the quota, or request less"
     policy = reason.partition("is forbidden:")[2].strip()
@@ -383,5 +385,5 @@ def _forbidden(reason: str) -> tuple[str, str]:
 
 
 def _changes(method: str, path: str, query: Query) -> bool:
-    """Return whether a request changes something, unlike a dry run or an access review."""
+    """Return whether a request modifies anything. Dry runs and access reviews do not."""
     return method != "GET" and "dryRun" not in (query or {}) and path != ACCESS_REVIEWS

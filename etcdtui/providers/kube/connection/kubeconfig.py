@@ -1,4 +1,4 @@
-"""Reads the kubeconfig as kubectl does: contexts, the API server's address and the credentials for it."""
+"""Reads contexts, API server addresses and credentials from the kubeconfig, the same way as kubectl."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 def open_access(
     context: str = "", kubeconfig: Path | None = None, *, keys: Path, environ: Mapping[str, str] = os.environ
 ) -> Access:
-    """Read the kubeconfig. This may run an exec plugin; the API server is not contacted.
+    """Read the kubeconfig. This may run an exec plugin, but does not contact the API server.
 
     Args:
-        context: name of the context; empty for the current one.
-        kubeconfig: a file; None for ``KUBECONFIG`` (several files, joined by colons), then
-            ``~/.kube/config``, then the service account of the pod in which etcdtui runs.
-        keys: directory of mode 0700 for keys that the kubeconfig holds inline.
+        context: name of the context, or empty for the current context.
+        kubeconfig: the file to read. If None, tries ``KUBECONFIG`` (a colon-separated list), then
+            ``~/.kube/config``, then the service account of the pod that runs etcdtui.
+        keys: directory with mode 0700, to which inline keys from the kubeconfig are written.
 
-    Raises ProviderError: a file, context, cluster or user is missing or invalid, or the plugin failed.
+    Raises ProviderError if a file, context, cluster or user is missing or invalid, or the plugin fails.
     """
     files = _files(kubeconfig, environ)
     found = read_stanzas(files)
@@ -55,9 +55,9 @@ def open_access(
 
 
 def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, str] = os.environ) -> str:
-    """Return the namespace of a context, read from the files alone; empty if it names none.
+    """Return the namespace of a context, or an empty string. Does not run exec plugins.
 
-    Takes the arguments of `open_access`.
+    The arguments are the same as for `open_access`.
     """
     found = read_stanzas(_files(kubeconfig, environ), lenient=True)
     stanza = found.contexts.get(context or found.current)
@@ -65,9 +65,9 @@ def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, st
 
 
 def contexts(environ: Mapping[str, str] = os.environ) -> dict[str, str]:
-    """Return all contexts, read from the files alone, each with the exec plugin that its login would run.
+    """Map each context name to the exec plugin that a login would run. Does not run any plugin.
 
-    The plugin is empty for the current context: its user is most likely logged in.
+    The current context maps to an empty string, because its user is most likely logged in already.
     """
     found = read_stanzas(_files(None, environ), lenient=True)
 
@@ -88,7 +88,7 @@ def _files(kubeconfig: Path | None, environ: Mapping[str, str]) -> list[Path]:
 
 
 def _in_cluster(environ: Mapping[str, str], keys: Path) -> Opened:
-    """Return what a pod's service account leads to."""
+    """Build a context from the service account of the pod that runs etcdtui."""
     host, port = environ["KUBERNETES_SERVICE_HOST"], environ.get("KUBERNETES_SERVICE_PORT") or "443"
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
     cluster = {"server": server, "certificate-authority": "ca.crt"}
@@ -118,7 +118,7 @@ def _open(found: Stanzas, wanted: str, keys: Path) -> Opened:
     user = _named(found.users, context, "user") if context.text("user") else anonymous
     for each in (context, cluster, user):
         if each.ambiguous:
-            # kubectl refuses the file.
+            # kubectl also rejects such a file.
             reason = "there are several with this name and different settings"
             raise ProviderError(f"{each}: {reason}", "rename or remove one")
     configuration = _server(cluster, keys)
@@ -133,7 +133,7 @@ def _open(found: Stanzas, wanted: str, keys: Path) -> Opened:
 
 
 def _named(stanzas: Mapping[str, Stanza], context: Stanza, key: str) -> Stanza:
-    """Return the cluster or user that a context names. Raises ProviderError."""
+    """Return the cluster or user that a context refers to. Raises ProviderError if it is missing."""
     if (found := stanzas.get(context.text(key))) is None:
         raise context.error(key, f"there is no {sanitize(context.text(key), 80)!r}")
     return found
@@ -168,19 +168,19 @@ def _server(cluster: Stanza, keys: Path) -> Any:
 
 
 def _is_private(server: str) -> bool:
-    """Return whether credentials may be sent to a server: with TLS, or to this machine."""
+    """Return whether it is safe to send credentials: the server uses TLS or is on localhost."""
     parts = urlsplit(server)
     host = parts.hostname or ""
     return parts.scheme == "https" or host in ("localhost", "::1") or host.startswith("127.")
 
 
 def _impersonation(user: Stanza) -> tuple[tuple[str, str], ...]:
-    """Return the headers of a user's ``as``, ``as-uid``, ``as-groups`` and ``as-user-extra``."""
+    """Return the impersonation headers for ``as``, ``as-uid``, ``as-groups`` and ``as-user-extra``."""
     extra = user.table("as-user-extra")
     if not user.text("as"):
         for key in ("as-uid", "as-groups", "as-user-extra"):
             if user.settings.get(key):
-                # Without them, the request would have all rights of the user.
+                # Ignoring these keys would send the request with the user's full permissions.
                 raise user.error(key, "has no effect without as")
         return ()
     found = [("as", "User", user.text("as")), ("as-uid", "Uid", user.text("as-uid"))]

@@ -1,4 +1,4 @@
-"""Gets what a user of a kubeconfig shows to the API server: a token, a password or a certificate."""
+"""Obtains the credentials of a kubeconfig user: a token, a password or a client certificate."""
 
 from __future__ import annotations
 
@@ -23,35 +23,35 @@ from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import decode_text, read_user_file
 
 REREAD = 50.0
-"""Seconds after which a token file is read again, as by kubectl: the kubelet renews such files."""
+"""Interval in seconds for rereading a token file, as in kubectl. The kubelet rotates these files."""
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----\n?", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True)
 class Login:
-    """What every request shows, until it expires."""
+    """Credentials that are sent with every request until they expire."""
 
     authorization: str = field(default="", repr=False)
-    """Value of the header ``Authorization``; empty for none."""
+    """Value of the ``Authorization`` header, or an empty string."""
     cert_file: str = ""
     key_file: str = ""
     expires: float = math.inf
-    """As `time.time`."""
+    """Expiry in Unix time."""
     outlasts: bool = False
-    """Whether it may be used after that, where no other one can be had."""
+    """Whether the login may still be used after `expires` if it cannot be renewed."""
     credential: Credential | None = None
-    """What a plugin or an issuer gave."""
+    """The credential returned by an exec plugin or an OIDC issuer."""
 
 
 class _Shared:
-    """What a plugin or an issuer gave last, for all connections of this process."""
+    """Caches the latest credential from an exec plugin or OIDC issuer for all connections in this process."""
 
     def __init__(self) -> None:
         self._asking = threading.Lock()
         self._found: Credential | None = None
 
     def get(self, ask: Callable[[], Credential], refused: Credential | None) -> Credential:
-        """Return a credential that has not expired, and is not the refused one. Raises as `ask`."""
+        """Return the cached credential, or call `ask` for a new one if it has expired or was rejected."""
         with self._asking:
             found = self._found
             if found is not None and found is not refused and found.expires > time.time():
@@ -64,15 +64,16 @@ _SHARED: dict[str, _Shared] = {}
 
 
 def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = None) -> Login:
-    """Return what the user shows now. This may run an exec plugin, or ask an OIDC issuer.
+    """Return the user's current credentials. This may run an exec plugin or contact an OIDC issuer.
 
-    As with kubectl, a token comes before a password, and either of them or a certificate before a plugin.
+    As in kubectl, a token takes precedence over a password, and a token, password or certificate takes
+    precedence over a plugin.
 
     Args:
-        keys: directory for certificates and keys that are not in files of their own.
-        refused: what the server did not accept, so that another one is asked for.
+        keys: directory to which inline certificates and keys are written.
+        refused: a login that the server rejected and that must not be reused.
 
-    Raises ProviderError: the message names the file and the setting.
+    Raises ProviderError with the file and the setting in the message.
     """
     cert_file = pem_file(user, "client-certificate", keys)
     key_file = pem_file(user, "client-key", keys) if cert_file else ""
@@ -111,7 +112,7 @@ def _check_pair(cert_file: str, key_file: str, user: Stanza, key: str) -> None:
     if not key_file:
         raise user.error(key, "missing, and needed for the client-certificate")
     try:
-        # With a password, as the library would ask for one on the terminal.
+        # Pass an empty password. Otherwise OpenSSL prompts on the terminal for an encrypted key.
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_cert_chain(cert_file, key_file, password="")
     except ssl.SSLError as error:
         if error.reason == "KEY_VALUES_MISMATCH":
@@ -122,13 +123,13 @@ def _check_pair(cert_file: str, key_file: str, user: Stanza, key: str) -> None:
 
 
 def pem_file(stanza: Stanza, key: str, keys: Path) -> str:
-    """Return the path of a PEM file that every TLS library reads; empty if the setting is missing.
+    """Return the path of a normalized PEM file for a setting, or an empty string if it is not set.
 
     Args:
-        key: a setting such as ``client-key``; that with the ending ``-data`` counts first.
-        keys: directory for what is not such a file already.
+        key: a setting such as ``client-key``. Its ``-data`` variant takes precedence.
+        keys: directory for a copy, if the data is inline or has to be normalized.
 
-    Raises ProviderError: it cannot be read.
+    Raises ProviderError if the data cannot be read.
     """
     path = stanza.path(key)
     if data := stanza.text(f"{key}-data"):
@@ -141,14 +142,14 @@ def pem_file(stanza: Stanza, key: str, keys: Path) -> str:
     clean = clean_pem(raw)
     if b"-----BEGIN " not in clean:
         raise stanza.error(key, f"{path or 'the data'}: expected PEM")
-    # A pipe can be read once.
+    # Copy anything that is not a regular file, because a pipe can only be read once.
     return path if path and clean == raw and Path(path).is_file() else write_key(clean, keys)
 
 
 def ca_file(cluster: Stanza, keys: Path) -> str:
-    """Return the path of a cluster's trusted certificates, less those that cannot be read; empty for none.
+    """Return the path of a cluster's CA bundle without invalid certificates, or "" if none is set.
 
-    Raises ProviderError: none of them can be read.
+    Raises ProviderError if the bundle has no usable certificate.
     """
     path = pem_file(cluster, "certificate-authority", keys)
     try:
@@ -170,7 +171,7 @@ def _is_usable(certificate: str) -> bool:
 
 
 def decode_data(stanza: Stanza, key: str, text: str) -> bytes:
-    """Return what a setting holds in Base64, which may be wrapped. Raises ProviderError."""
+    """Decode a Base64 setting, ignoring line breaks. Raises ProviderError if it is invalid."""
     try:
         return base64.b64decode("".join(text.split()), validate=True)
     except ValueError:
@@ -178,9 +179,9 @@ def decode_data(stanza: Stanza, key: str, text: str) -> bytes:
 
 
 def write_key(data: bytes, keys: Path) -> str:
-    """Write a certificate or key to a file that only its owner can read, and return the path.
+    """Write a certificate or key to a file that only the owner can read, and return the path.
 
-    Raises ProviderError: it cannot be written.
+    Raises ProviderError if the file cannot be written.
     """
     file = keys / f"{hashlib.sha256(data).hexdigest()[:32]}.pem"
     if not file.exists():
@@ -199,7 +200,7 @@ def _read(stanza: Stanza, key: str, path: str) -> bytes:
 
 
 def _token(text: str, user: Stanza, key: str) -> str:
-    """Return a token as a header can have it. Raises ProviderError."""
+    """Strip a token and check that it is valid in an HTTP header. Raises ProviderError if not."""
     token = text.strip()
     if not token:
         raise user.error(key, "the token is empty")

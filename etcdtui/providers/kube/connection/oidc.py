@@ -1,4 +1,4 @@
-"""Keeps the OIDC tokens of a kubeconfig valid."""
+"""Renews the OIDC tokens in a kubeconfig."""
 
 from __future__ import annotations
 
@@ -23,19 +23,20 @@ from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import read_user_file
 
 EARLY = 10.0
-"""Seconds before its end at which a token is renewed, as by kubectl."""
+"""A token is renewed this many seconds before it expires, as in kubectl."""
 TIMEOUT = 10.0
-"""Seconds that each request to the issuer may take."""
+"""Timeout in seconds for each request to the issuer."""
 MAX_RESPONSE = 1024 * 1024
-"""Maximum bytes that are read of a response."""
+"""Maximum number of bytes to read from a response."""
 
 
 def valid_token(user: Stanza) -> Credential:
-    """Return the user's ID token, renewed if it has expired.
+    """Return the user's ID token, renewing it if it has expired.
 
-    The kubeconfig keeps renewed tokens, as with kubectl: the old refresh token may be invalid now.
+    Like kubectl, this saves renewed tokens in the kubeconfig, because a renewal can invalidate the old
+    refresh token.
 
-    Raises ProviderError: there is none, or it could not be renewed.
+    Raises ProviderError if there is no valid token and it cannot be renewed.
     """
     if (name := text_of(user.table("auth-provider").get("name"))) != "oidc":
         reason = f"{sanitize(name, 60)} is not supported, and no longer by kubectl"
@@ -64,7 +65,7 @@ def valid_token(user: Stanza) -> Credential:
 
 
 def _expiry(token: str) -> float:
-    """Return when a JSON Web Token expires, as `time.time`; infinity if it does not say so."""
+    """Return the Unix time at which to renew a JWT, or infinity if it has no readable expiry."""
     try:
         part = token.split(".")[1]
         claims = read_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
@@ -86,11 +87,11 @@ def _save(config: Mapping[str, Any], user: Stanza) -> None:
 
 
 def _renew(config: dict[str, Any], user: Stanza) -> None:
-    """Request a new ID token, as kubectl does, and store it in the configuration of the auth provider.
+    """Request a new ID token as kubectl does, and store it in the auth provider's configuration.
 
     Raises:
-        OSError: the issuer was not reached, or refused.
-        ValueError: its response has no ID token.
+        OSError: if the issuer is unreachable or rejects the request.
+        ValueError: if the response contains no ID token.
     """
     data = base64.b64decode(text_of(config.get("idp-certificate-authority-data")))
     if not data and (path := text_of(config.get("idp-certificate-authority"))):
@@ -118,10 +119,10 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
 
 
 class _NoRedirect(HTTPRedirectHandler):
-    """A redirect would send the secrets in the headers to another server."""
+    """Disables redirects, which would send the secrets in the headers to another server."""
 
     def redirect_request(self, *_args: Any) -> None:
-        """Follow nothing."""
+        """Do not follow the redirect."""
 
 
 def _ask(

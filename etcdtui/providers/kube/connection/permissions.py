@@ -16,22 +16,22 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ACCESS_REVIEWS, TIMEOUT, Api, ApiError
 
 PARALLEL = 6
-"""Reviews that are requested at the same time."""
+"""Maximum number of concurrent access reviews."""
 
 
 @dataclass(frozen=True, slots=True)
 class Permission:
-    """One verb on one resource, and what etcdtui needs it for."""
+    """An RBAC verb on a resource, and the feature that needs it."""
 
     verb: str
     group: str
     resource: str
-    """Such as ``pods``, or ``pods/log`` with a subresource."""
+    """The resource with an optional subresource, e.g. ``pods`` or ``pods/log``."""
     purpose: str
     needed: bool = False
-    """Whether the cluster cannot be shown without it."""
+    """Whether etcdtui cannot show the cluster without this permission."""
     name: str = ""
-    """Name of the only object that it is needed for; empty for all objects."""
+    """Restricts the permission to the object with this name. Empty for all objects."""
 
     def describe(self, namespace: str) -> str:
         """Return a description, such as ``list pods in namespace etcd``."""
@@ -47,7 +47,7 @@ EXECUTING = (
     Permission("get", "", "pods/exec", "ask etcdctl in the pods instead"),
     Permission("create", "", "pods/exec", "ask etcdctl in the pods instead"),
 )
-"""Needed only where port-forwards are not permitted."""
+"""Only needed if port forwarding is not permitted."""
 READING = (
     Permission("get", "apps", "statefulsets", "see the StatefulSet", needed=True),
     Permission("list", "", "pods", "see the pods", needed=True),
@@ -96,7 +96,7 @@ RESTORING = (
 
 
 def for_certificate(secret: str) -> tuple[Permission, ...]:
-    """Return the permission to read a client certificate in a Secret; none for an empty name."""
+    """Return the permission to read the Secret with the client certificate, if a Secret is named."""
     permission = Permission(
         "get", "", "secrets", "reach etcd with the certificate there", needed=True, name=secret
     )
@@ -153,7 +153,7 @@ def is_granted(api: Api, permission: Permission, namespace: str, timeout: float 
 def _review(
     api: Api, permissions: Sequence[Permission], namespace: str, timeout: float = TIMEOUT
 ) -> dict[Permission, bool]:
-    """Return whether each permission is granted; the reviews run in parallel. Raises ApiError."""
+    """Check the permissions in parallel and return whether each is granted. Raises ApiError."""
     with ThreadPoolExecutor(max_workers=PARALLEL) as pool:
         answers = pool.map(lambda each: is_granted(api, each, namespace, timeout), permissions)
         return dict(zip(permissions, answers, strict=True))
@@ -166,10 +166,10 @@ def check_permissions(
     reading: Sequence[Permission] = READING,
     additional: Sequence[Permission] = (),
 ) -> tuple[Finding, ...]:
-    """Return a finding for each permission, granted or not; only those for reading if `read_only`.
+    """Return a finding for each permission, granted or not. With `read_only`, skip the write permissions.
 
     Args:
-        additional: further permissions that changes need.
+        additional: extra permissions that actions need.
     """
     acting = (*ACTING, *RESTORING)
     known = {(each.verb, each.group, each.resource) for each in (*reading, *acting)}
@@ -197,7 +197,7 @@ def check_permissions(
 def missing_permissions(
     api: Api, namespace: str, wanted: Sequence[Permission], timeout: float = TIMEOUT
 ) -> tuple[str, ...]:
-    """Return descriptions of the permissions that are not granted; none if they cannot be checked."""
+    """Describe the permissions that are not granted. Returns nothing if they cannot be checked."""
     try:
         answers = _review(api, wanted, namespace, timeout)
     except ProviderError:

@@ -1,4 +1,4 @@
-"""Finds the etcd that a profile means: StatefulSets that run it, and static pods of kubeadm."""
+"""Selects the etcd cluster for a profile from StatefulSets that run etcd and kubeadm static pods."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from etcdtui.providers.kube.statefulset.picture import read_set
 from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container, runs_etcd
 
 SYSTEM = "kube-system"
-"""Where static pods of the control plane are."""
+"""Namespace of the control plane's static pods."""
 SELECTOR = "component=etcd"
 """Label of kubeadm's static pods."""
 _MIRROR = "kubernetes.io/config.mirror"
@@ -22,33 +22,33 @@ _MIRROR = "kubernetes.io/config.mirror"
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """An etcd cluster that the profile could mean."""
+    """An etcd cluster that matches the profile."""
 
     namespace: str
     statefulset: str
-    """Empty for static pods."""
+    """Name of the StatefulSet. Empty for static pods."""
     summary: str
-    """Such as ``StatefulSet, 3 of 3 ready, etcd:v3.5.9``."""
+    """Short description, e.g. ``StatefulSet, 3 of 3 ready, etcd:v3.5.9``."""
 
     @property
     def static(self) -> bool:
-        """Whether static pods run it."""
+        """Whether the cluster runs in static pods."""
         return not self.statefulset
 
     @property
     def label(self) -> str:
-        """``namespace/name``."""
+        """Display name in the form ``namespace/name``."""
         return f"{sanitize(self.namespace)}/{sanitize(self.statefulset) or 'static pods'}"
 
     @property
     def flags(self) -> str:
-        """The flags that select it on the command line."""
+        """The command-line flags that select this cluster."""
         how = f"--statefulset {sanitize(self.statefulset)}" if self.statefulset else "--static-pods"
         return f"-n {sanitize(self.namespace)} {how}"
 
 
 class AmbiguousTarget(ProviderError):
-    """The profile could mean several clusters, or static pods, which need another provider.
+    """The profile matches several clusters, or only static pods, which need a different provider.
 
     Args:
         candidates: the clusters to choose from.
@@ -60,16 +60,16 @@ class AmbiguousTarget(ProviderError):
 
     @property
     def question(self) -> str:
-        """The question for the user."""
+        """The prompt that asks the user to choose."""
         return "Select an etcd cluster" if len(self.candidates) > 1 else "Open this cluster?"
 
 
 def choose(api: Api, profile: KubeProfile, of_context: str) -> tuple[str, str]:
-    """Return namespace and name of the selected StatefulSet.
+    """Return the namespace and name of the StatefulSet that the profile selects.
 
     Raises:
-        AmbiguousTarget: there are several clusters, or only static pods.
-        ProviderError: there is none.
+        AmbiguousTarget: if there are several clusters, or only static pods.
+        ProviderError: if no cluster is found.
     """
     namespace = profile.namespace or of_context or "default"
     if profile.statefulset:
@@ -99,7 +99,7 @@ def _require_set(api: Api, namespace: str, name: str) -> None:
 
 
 def candidates(api: Api, namespace: str) -> list[Candidate]:
-    """Return what runs etcd in a namespace, StatefulSets first; in all namespaces for an empty one."""
+    """Return the etcd clusters in a namespace, StatefulSets first. An empty namespace searches all."""
     found = _sets(api, namespace)
     if namespace in ("", SYSTEM):
         found += _static(api)
@@ -129,14 +129,14 @@ def _static(api: Api) -> list[Candidate]:
 
 
 def is_static(pod: Mapping[str, Any]) -> bool:
-    """Return whether a pod is the mirror of a kubelet's static pod that runs etcd."""
+    """Return whether a pod is the mirror pod of a static pod that runs etcd."""
     container = etcd_container(pod["spec"].get("containers") or [])
     mirrored = _MIRROR in (pod["metadata"].get("annotations") or {})
     return mirrored and container is not None and "etcd" in " ".join(command_of(container))
 
 
 def everywhere(api: Api) -> list[Candidate]:
-    """Return what runs etcd in all namespaces that may be read."""
+    """Return the etcd clusters in all namespaces, or only static pods if listing all is forbidden."""
     try:
         return candidates(api, "")
     except ApiError as error:

@@ -1,4 +1,4 @@
-"""Label selectors, as the API server and the disruption controller apply them."""
+"""Formats and evaluates Kubernetes label selectors."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ Json = Mapping[str, Any]
 
 
 def selector_text(selector: Json | None) -> str:
-    """Return a selector as the API server expects it in a query, such as ``app=etcd,tier in (a,b)``."""
+    """Format a selector for the ``labelSelector`` query parameter, e.g. ``app=etcd,tier in (a,b)``."""
     selector = selector or {}
     parts = [f"{key}={value}" for key, value in (selector.get("matchLabels") or {}).items()]
     for rule in selector.get("matchExpressions") or ():
@@ -20,7 +20,7 @@ def selector_text(selector: Json | None) -> str:
 
 
 def matches(selector: Json | None, labels: Mapping[str, str]) -> bool:
-    """Return whether a selector takes an object with these labels; an empty one takes all, a missing none."""
+    """Return whether labels match a selector. An empty selector matches everything, None matches nothing."""
     if selector is None:
         return False
     wanted, rules = selector.get("matchLabels") or {}, selector.get("matchExpressions") or ()
@@ -29,7 +29,7 @@ def matches(selector: Json | None, labels: Mapping[str, str]) -> bool:
 
 
 def _holds(rule: Json, value: str | None) -> bool:
-    """Return whether a label's value matches an expression of a selector."""
+    """Return whether a label value satisfies one ``matchExpressions`` entry."""
     listed = value in (rule.get("values") or ())
     match rule.get("operator"):
         case "In":

@@ -18,7 +18,9 @@ from etcdtui.providers.kube.statefulset.volumes import loss_with_pod
 
 Json = Mapping[str, Any]
 MEMBERS = "etcdtui-members"
-"""Key in a pod's file, which etcd ignores: all members, if `initial-cluster` names its own alone by now."""
+"""Key in a pod's configuration file that lists all members after `initial-cluster` has been reduced to the
+pod's own member. etcd ignores this key.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,15 +29,15 @@ class PodState:
 
     run_state: RunState
     summary: str
-    """Such as ``Running, ready``."""
+    """Short description, e.g. ``Running, ready``."""
     ready: bool
     restarts: int
     last_exit: str
-    """Why the previous run ended, such as ``Error 137``; empty for the first run."""
+    """Exit reason of the previous container, e.g. ``Error 137``. Empty if it has never restarted."""
 
 
 def pod_state(pod: Json, container: str) -> PodState:
-    """Return the state of the etcd in a pod."""
+    """Return the state of the etcd container in a pod."""
     status = pod.get("status") or {}
     phase = str(status.get("phase", "Unknown"))
     ready = _is_ready(pod)
@@ -44,7 +46,7 @@ def pod_state(pod: Json, container: str) -> PodState:
     state, summary = _container_state(found.get("state") or {}, phase, status)
     if pod["metadata"].get("deletionTimestamp"):
         summary = f"terminating ({summary})"
-        # Not a failure: the pod is replaced, or no longer wanted.
+        # A terminating pod has not failed: it is being replaced or scaled away.
         state = RunState.STARTING if state is RunState.FAILED else state
     elif state is RunState.RUNNING:
         summary += ", ready" if ready else ", not ready"
@@ -82,7 +84,7 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
 
 
 def _texts(status: Json) -> Iterator[str]:
-    """Yield reason and message of a pod, such as ``Evicted``."""
+    """Yield the pod's status reason (e.g. ``Evicted``) and message."""
     for key in ("reason", "message"):
         if status.get(key):
             yield str(status[key])
@@ -104,7 +106,7 @@ def _exit_of(ended: Json | None) -> str:
 
 
 def waiting_reason(pod: Json, container: str) -> str:
-    """Return Kubernetes' reason why etcd does not run in a pod, such as ``ImagePullBackOff``."""
+    """Return the reason why the etcd container is not running, e.g. ``ImagePullBackOff``."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if (condition.get("type"), condition.get("status")) == ("PodScheduled", "False"):
             return str(condition.get("reason") or "Unschedulable")
@@ -118,42 +120,42 @@ def has_started(pod: Json, container: str) -> bool:
 
 
 def run_of(pod: Json, container: str) -> str:
-    """Return an ID of the present run of etcd: the UID of the pod and the restarts of its container."""
+    """Return an ID that changes whenever etcd restarts: the pod UID and the container's restart count."""
     restarts = _container_status(pod, container).get("restartCount", 0)
     return f"{pod['metadata'].get('uid', '')}/{restarts}"
 
 
 @dataclass(frozen=True, slots=True)
 class StatefulSetState:
-    """The StatefulSet, its pods and what belongs to them."""
+    """The observed StatefulSet with its pods, PVCs, PodDisruptionBudgets and ConfigMap."""
 
     kind: ClassVar[str] = "StatefulSet"
     etcd: EtcdSet
     pods: Mapping[str, Json]
-    """By name."""
+    """Pods by name."""
     pvcs: Mapping[str, Json] | None = None
-    """By name; None when they may not be listed."""
+    """PVCs by name. None without permission to list them."""
     budgets: tuple[Json, ...] | None = None
-    """The PodDisruptionBudgets that cover the pods; None when they may not be listed."""
+    """The PodDisruptionBudgets that cover the pods. None without permission to list them."""
     notes: tuple[str, ...] = ()
-    """Descriptions of what could not be read."""
+    """Messages about resources that could not be read."""
     config: Mapping[str, str] = field(default_factory=dict)
-    """The files in the ConfigMap, if each pod has one."""
+    """Contents of the ConfigMap, if each pod has its own configuration file."""
     autoscaler: Autoscaler | None = None
     ending: str = ""
-    """What is being deleted, so that Kubernetes creates no pod any more: namespace or StatefulSet."""
+    """Names the namespace or StatefulSet if it is being deleted. Kubernetes then creates no more pods."""
     immutable: bool = False
-    """Whether Kubernetes lets nobody change `config`."""
+    """Whether the ConfigMap behind `config` is marked immutable."""
 
     @property
     def node_names(self) -> tuple[str, ...]:
-        """The names of all pods, by ordinal: those that are wanted, were stopped or still exist."""
+        """The names of all desired, stopped and still existing pods, sorted by ordinal."""
         names = {*self.etcd.wanted, *self.etcd.stopped, *self.pods}
         return tuple(sorted(names, key=lambda name: self.etcd.ordinal(name) or 0))
 
     @property
     def peers(self) -> tuple[str, ...]:
-        """The hosts of all members that the settings of its pods name."""
+        """The host names of all members listed in the pods' settings."""
         texts = (
             self.etcd.initial_cluster,
             *(line_of(text, key) for text in self.config.values() for key in ("initial-cluster", MEMBERS)),
@@ -163,7 +165,7 @@ class StatefulSetState:
 
     @property
     def outdated(self) -> tuple[str, ...]:
-        """The pods with an older template, if it differs in more than the settings for a new member."""
+        """The pods that run an old template revision. Differences only in the join settings are ignored."""
         wanted = self.etcd.revision
         revisions = {
             name: (pod["metadata"].get("labels") or {}).get("controller-revision-hash")
@@ -173,7 +175,7 @@ class StatefulSetState:
         return tuple(sorted(name for name in old if not self._only_joined(self.pods[name])))
 
     def _only_joined(self, pod: Json) -> bool:
-        """Return whether a pod was started with other settings for a new member, and no others."""
+        """Return whether a pod differs from the template only in the settings for joining a cluster."""
         own: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
         every, rest = (
             start_of(own, joining=joining) == start_of(self.etcd.template, joining=joining)
@@ -182,15 +184,15 @@ class StatefulSetState:
         return rest and not every
 
     def existing_pvcs(self, pod: str) -> list[str]:
-        """Return the names of a pod's PVCs that exist, as far as PVCs may be listed."""
+        """Return the names of a pod's existing PVCs. Empty without permission to list PVCs."""
         return [name for name in self.etcd.pvc_names(pod) if name in (self.pvcs or {})]
 
     def loss_with_pod(self, pod: str) -> str:
-        """Return why a pod's data may be gone once the pod is; empty if it outlives the pod."""
+        """Return the reason why deleting the pod may lose its data, or an empty string if the data persists."""
         return loss_with_pod(self.etcd, self.config, pod)
 
     def lost_data(self, pod: str) -> str:
-        """Return why an absent pod would start without data; empty if it has some, or may have."""
+        """Return the reason why a missing pod would start without data, or "" if its data may still exist."""
         if pod in self.pods:
             return ""
         gone = self.pvcs is not None and not self.pvcs.keys() >= set(self.etcd.pvc_names(pod))
@@ -198,17 +200,17 @@ class StatefulSetState:
 
     @property
     def all_lost(self) -> bool:
-        """Whether no pod has data, and no member in another StatefulSet either."""
+        """Whether all pods have lost their data and the cluster has no members in other StatefulSets."""
         alone = all(map(self.etcd.pod_at, self.peers))
         return alone and all(map(self.lost_data, (*self.etcd.wanted, *self.etcd.stopped)))
 
     def waits_for(self, pod: str) -> tuple[str, ...]:
-        """Return the pods that must be ready before Kubernetes creates this one again."""
+        """Return the pods that must be ready before Kubernetes recreates this pod."""
         earlier = self.etcd.wanted[: self.etcd.count_with(pod) - 1] if self.etcd.in_order else ()
         return tuple(name for name in earlier if name not in self.pods or not _is_ready(self.pods[name]))
 
     def owns(self, kind: str, name: str) -> bool:
-        """Return whether an object is the set, one of its pods or PVCs, or a budget that covers them."""
+        """Return whether an object is the StatefulSet or one of its pods, PVCs or PodDisruptionBudgets."""
         if kind == "PodDisruptionBudget":
             return name in (budget["metadata"]["name"] for budget in self.budgets or ())
         if kind == "PersistentVolumeClaim":
@@ -219,7 +221,7 @@ class StatefulSetState:
         return (kind, name) == (self.kind, self.etcd.name)
 
     def nodes(self, *, tls: bool, more: Iterable[str] = ()) -> tuple[Node, ...]:
-        """Return a node for each of `node_names`, and for others that were wanted."""
+        """Return a node for each name in `node_names` and in `more`."""
         return tuple(self._node(name, tls) for name in dict.fromkeys((*self.node_names, *more)))
 
     def _node(self, name: str, tls: bool) -> Node:
@@ -251,7 +253,7 @@ class StatefulSetState:
         )
 
     def _peer_urls(self, name: str) -> tuple[str, ...]:
-        """Return the peer URLs in the pod's file or command line, or else both possible ones."""
+        """Return the peer URLs from the pod's settings, or else the default URL with both http and https."""
         text = self.config.get(self.etcd.config_file.format(pod=name), "")
         given = line_of(text, "initial-advertise-peer-urls") or self.etcd.peer_urls.replace(POD, name)
         if given:
@@ -288,7 +290,7 @@ class StatefulSetState:
         return tuple((title, value) for title, value in rows if value)
 
     def _cells(self, name: str, pod: Json, state: PodState) -> tuple[tuple[str, str], ...]:
-        """Return the additional columns of the tables."""
+        """Return the values of the Kubernetes-specific table columns."""
         last = f" ({state.last_exit})" if state.last_exit else ""
         return (
             ("restarts", f"{state.restarts}{last}"),
@@ -317,7 +319,7 @@ class StatefulSetState:
         return f"{e.name}: {e.replicas} wanted{stopped}, {e.ready} ready, {e.updated} updated"
 
     def budget_text(self) -> str:
-        """Return how many disruptions each PodDisruptionBudget allows."""
+        """Describe the number of disruptions that each PodDisruptionBudget allows."""
         out = []
         for budget in self.budgets or ():
             allowed = (budget.get("status") or {}).get("disruptionsAllowed", 0)
@@ -337,7 +339,7 @@ class StatefulSetState:
 
 
 def _brief(pod: Json, container: str, state: PodState) -> str:
-    """Return such as ``ready``, ``not ready``, ``terminating`` or ``CrashLoopBackOff ↻3``."""
+    """Return a short pod status, e.g. ``ready``, ``terminating`` or ``CrashLoopBackOff ↻3``."""
     summary = waiting_reason(pod, container) or " ".join(
         re.split(r"[:,(]", state.summary, maxsplit=1)[0].split()[:2]
     )
@@ -352,7 +354,7 @@ _UNITS = {"k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 2**10, "Mi": 2**20, "Gi
 
 
 def _memory_limit(pod: Json, container: str) -> int | None:
-    """Return the memory limit of a container in bytes; None for none."""
+    """Return the memory limit of a container in bytes, or None if it has no limit."""
     found: Json = next((c for c in pod["spec"]["containers"] if c.get("name") == container), {})
     text = str(((found.get("resources") or {}).get("limits") or {}).get("memory") or "")
     number = re.fullmatch(r"(\d+(?:\.\d+)?)([kMGT]i?|Ki)?", text)
@@ -360,7 +362,7 @@ def _memory_limit(pod: Json, container: str) -> int | None:
 
 
 def timestamp_of(word: object) -> float | None:
-    """Return the Unix seconds of one of Kubernetes' timestamps; None for anything else."""
+    """Convert a Kubernetes timestamp to Unix time. Returns None if the value is not a timestamp."""
     try:
         return datetime.fromisoformat(str(word).replace("Z", "+00:00")).timestamp()
     except ValueError:
@@ -368,7 +370,7 @@ def timestamp_of(word: object) -> float | None:
 
 
 def _age(pod: Json) -> str:
-    """Return the age of a pod in a single unit, so that it rarely changes."""
+    """Format the age of a pod in a single unit, so that the displayed value rarely changes."""
     if (born := timestamp_of(pod["metadata"].get("creationTimestamp"))) is None:
         return ""
     seconds = int(time.time() - born)

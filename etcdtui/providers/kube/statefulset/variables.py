@@ -1,4 +1,4 @@
-"""The variables of etcd's container, with the values that Kubernetes or a shell inserts for them."""
+"""Expands the environment variables of the etcd container as Kubernetes or a shell would."""
 
 from __future__ import annotations
 
@@ -15,9 +15,10 @@ _LABELED = re.compile(r"metadata\.(annotations|labels)\['(.+)'\]")
 
 
 def resolved(data: Json) -> Json:
-    """Return etcd's container in the template of a StatefulSet, with the values of its variables.
+    """Return the etcd container of a StatefulSet template with its variables expanded.
 
-    The pod's name is ``{pod}``. What only a pod knows, such as its address, stays a reference.
+    The pod name becomes the placeholder ``{pod}``. Values that are only known at run time, such as the pod
+    IP, stay unexpanded.
     """
     container = container_of(data)
     variables: list[Json] = []
@@ -32,14 +33,14 @@ def resolved(data: Json) -> Json:
 
 
 def inserted(text: str, container: Json) -> str:
-    """Return a text with the values of a container's variables, as `resolved` returns it."""
+    """Expand the variable references in a text. `container` must be a result of `resolved`."""
     values = {"HOSTNAME": POD, **environment(container)}
     text = _HOSTNAME.sub(POD, text)
     return _REFERENCE.sub(lambda found: values.get(found[found.lastgroup or 0], found[0]), text)
 
 
 def _value_of(entry: Json, data: Json) -> str | None:
-    """Return the value of a variable; None if only the pod has it."""
+    """Return the value of a variable, or None if it is only known inside the pod."""
     if entry.get("value") is not None:
         return str(entry["value"])
     path = ((entry.get("valueFrom") or {}).get("fieldRef") or {}).get("fieldPath", "")

@@ -1,4 +1,4 @@
-"""Where the data directory of a StatefulSet's pod is, and whether it outlives the pod."""
+"""Locates the data directory of a StatefulSet pod and checks whether it survives the pod's deletion."""
 
 from __future__ import annotations
 
@@ -23,23 +23,23 @@ HOST_PATH = "hostPath"
 _ENDS_WITH_POD = frozenset(
     {"emptyDir", "ephemeral", "csi", "configMap", "secret", "downwardAPI", "projected", "gitRepo", "image"}
 )
-"""Kinds of volumes that Kubernetes creates for each pod, and deletes with it."""
+"""Volume types that Kubernetes creates for each pod and deletes with the pod."""
 
 _FOR_DATA = ("emptyDir", "ephemeral", HOST_PATH)
-"""Kinds among them, and one more, on which etcd can keep data."""
+"""Volume types that can hold etcd data but may lose it when the pod is recreated."""
 
 
 def mount_above(mounts: tuple[Mount, ...], path: str) -> Mount | None:
-    """Return the volume that a path is on; None if it is in the container itself."""
+    """Return the mount that contains a path, or None if the path is on the container's file system."""
     above = [mount for mount in mounts if PurePosixPath(path).is_relative_to(mount.path)]
     return max(above, key=lambda mount: len(mount.path.rstrip("/")), default=None)
 
 
 def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
-    """Return the data directory of a pod; empty if only the pod knows it, and has not told it.
+    """Return the data directory of a pod, or an empty string if it is not known yet.
 
     Args:
-        config: the files in the ConfigMap of the StatefulSet.
+        config: the files in the StatefulSet's ConfigMap.
     """
     # With a configuration file etcd ignores flags and environment variables.
     text = line_of(config.get(etcd.config_file.format(pod=pod), ""), "data-dir") if etcd.config_file else ""
@@ -49,7 +49,7 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
 
 
 def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
-    """Return the volume of a pod's data directory, or else that which was most likely made for data."""
+    """Return the mount that holds the data directory. If `path` is empty, return the most likely mount."""
     if path:
         return mount_above(etcd.mounts, path)
     kept = [each for each in etcd.mounts if each.kind not in _ENDS_WITH_POD and each.kind != HOST_PATH]
@@ -57,10 +57,10 @@ def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
 
 
 def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
-    """Return why a pod's data may be gone once the pod is; empty if it outlives the pod.
+    """Return the reason why deleting the pod may lose its data, or an empty string if the data persists.
 
     Args:
-        config: as for `data_dir_of`.
+        config: the files in the StatefulSet's ConfigMap.
     """
     path = data_dir_of(etcd, config, pod)
     mount, where = data_mount(etcd, path), f"{path or 'the data directory'} is"
@@ -74,10 +74,12 @@ def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
 
 
 def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
-    """Return why a new pod may get the old data again; empty if it does not, or if that is on its own PVC.
+    """Return the reason why a recreated pod may still see its old data.
+
+    Returns an empty string if the data is deleted with the pod or is on the pod's own PVC.
 
     Args:
-        config: as for `data_dir_of`.
+        config: the files in the StatefulSet's ConfigMap.
     """
     path = data_dir_of(etcd, config, pod)
     mount = data_mount(etcd, path)
@@ -89,27 +91,27 @@ def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str
 
 @dataclass(frozen=True, slots=True)
 class DataPlace:
-    """The data directory of one pod, on a PVC of its own."""
+    """The location of a pod's data directory on the pod's own PVC."""
 
     data_dir: str
     mount: str
-    """Mount path of the PVC: the data directory or one above it."""
+    """Mount path of the PVC, which is the data directory or one of its parents."""
     mounts: tuple[Json, ...]
     """The volume mounts of all PVCs of the pod."""
 
     def beside(self, name: str) -> str:
-        """Return a path beside the data directory, or within it if it is the mount itself."""
+        """Return a path next to the data directory, or inside it if the directory is the mount point."""
         return f"{self.data_dir}/{name}" if self.data_dir == self.mount else f"{self.data_dir}.{name}"
 
 
 def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> DataPlace:
-    """Return the data directory of a pod.
+    """Return the location of a pod's data directory.
 
     Args:
-        data: the StatefulSet's JSON.
-        config: as for `data_dir_of`.
+        data: the StatefulSet as JSON.
+        config: the files in the StatefulSet's ConfigMap.
 
-    Raises NotOffered: it is unknown, or not on a PVC of the pod's own.
+    Raises NotOffered if the directory is unknown or not on the pod's own PVC.
     """
     container, data_dir = resolved(data), data_dir_of(etcd, config, pod)
     if not data_dir:
@@ -134,7 +136,7 @@ def _has_wal_dir(container: Json, etcd: EtcdSet, config: Mapping[str, str], pod:
 
 
 def _mount_of(mount: Json, container: Json, pod: str) -> Json:
-    """Return a volume mount with the pod's name inserted, since the helper pod has another one."""
+    """Return a volume mount with ``subPathExpr`` expanded, because the helper pod has a different name."""
     out = dict(mount)
     if expression := out.pop("subPathExpr", ""):
         path = inserted(expression, container).replace(POD, pod)
