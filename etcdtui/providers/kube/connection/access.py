@@ -119,8 +119,8 @@ class Access:
         """
         opened = self._opened
         with contextlib.suppress(ProviderError):
-            found = self._read()
-            opened = found if found.configuration.host == self.configuration.host else opened
+            current = self._read()
+            opened = current if current.configuration.host == self.configuration.host else opened
         self._login, self._opened, self._failure = opened.log_in(refused), opened, None
         self._shown = self._show()
 

@@ -30,7 +30,7 @@ from etcdtui.providers.patience import patience
 
 TIMEOUT = 5.0
 """Timeout for read requests, in seconds. `patience` can extend it."""
-CHANGE = 30.0
+API_WRITE_TIMEOUT = 30.0
 """Timeout for write requests, in seconds. Writes wait for admission webhooks and for the disk."""
 STOP_INTERVAL = 0.3
 """Interval in seconds between calls to the `stop` callback of a streamed response."""
@@ -163,13 +163,13 @@ class Api:
                 return None
             raise
 
-    def post(self, path: str, body: Json, timeout: float = CHANGE) -> Json:
+    def post(self, path: str, body: Json, timeout: float = API_WRITE_TIMEOUT) -> Json:
         """Send an object with POST. Raises ApiError."""
         return self._json("POST", path, None, body, timeout=timeout)
 
     def patch(self, path: str, body: Json, query: Query = None, kind: str = MERGE_PATCH) -> Json:
         """Send a patch, by default a JSON merge patch. Raises ApiError."""
-        return self._json("PATCH", path, query, body, kind, CHANGE)
+        return self._json("PATCH", path, query, body, kind, API_WRITE_TIMEOUT)
 
     def apply(self, path: str, body: Json, manager: str, *, dry_run: bool = False) -> Json:
         """Send a server-side apply, which makes `manager` the owner of the fields in `body`.
@@ -180,7 +180,7 @@ class Api:
             dry_run: only validate the object on the server, including admission control.
         """
         query = {"fieldManager": manager, **({"dryRun": "All"} if dry_run else {})}
-        return self._json("PATCH", path, query, body, APPLY_PATCH, CHANGE)
+        return self._json("PATCH", path, query, body, APPLY_PATCH, API_WRITE_TIMEOUT)
 
     def delete(self, path: str, uid: str = "", **options: Any) -> None:
         """Delete an object if it exists. Raises ApiError, with status 409 if the UID does not match.
@@ -193,7 +193,7 @@ class Api:
         if uid:
             body["preconditions"] = {"uid": uid}
         try:
-            self._json("DELETE", path, None, body, timeout=CHANGE)
+            self._json("DELETE", path, None, body, timeout=API_WRITE_TIMEOUT)
         except ApiError as error:
             if error.status != 404:
                 raise
@@ -248,12 +248,12 @@ class Api:
         except connection_errors() as error:
             raise ApiError(f"{self.where}: {reason_of(error)}") from None
         try:
-            found = read_json(data)
+            parsed = read_json(data)
         except ValueError:
             raise ApiError(f"{self.where}: {sanitize(path, 120)} did not return JSON") from None
-        if not isinstance(found, dict):
+        if not isinstance(parsed, dict):
             raise ApiError(f"{self.where}: {sanitize(path, 120)} did not return an object")
-        return found
+        return parsed
 
     def _read_body(self, answer: Any, deadline: float) -> bytes:
         """Read the response body. Raises ApiError if it is too large or is not complete by the deadline."""

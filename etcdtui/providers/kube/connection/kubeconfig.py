@@ -37,21 +37,23 @@ def open_access(
     Raises ProviderError if a file, context, cluster or user is missing or invalid, or the plugin fails.
     """
     files = _files(kubeconfig, environ)
-    found = read_stanzas(files)
-    if not found.contexts and not context and kubeconfig is None and environ.get("KUBERNETES_SERVICE_HOST"):
+    stanzas = read_stanzas(files)
+    if not stanzas.contexts and not context and kubeconfig is None and environ.get("KUBERNETES_SERVICE_HOST"):
         return Access(_in_cluster(environ, keys), partial(_in_cluster, environ, keys))
     names = os.pathsep.join(map(str, files))
     if not any(file.exists() for file in files):
         raise ProviderError(f"no kubeconfig: {names}", "set KUBECONFIG, or kubeconfig in the profile")
-    wanted = context or found.current
-    available = ", ".join(sanitize(word, 80) for word in found.contexts) or "none"
-    if not wanted:
+    selected = context or stanzas.current
+    available = ", ".join(sanitize(word, 80) for word in stanzas.contexts) or "none"
+    if not selected:
         raise ProviderError(
             f"kubeconfig {names}: no current context", f"set --context; available: {available}"
         )
-    if wanted not in found.contexts:
-        raise ProviderError(f"kubeconfig {names}: no context {sanitize(wanted)!r}", f"available: {available}")
-    return Access(_open(found, wanted, keys), lambda: _open(read_stanzas(files), wanted, keys))
+    if selected not in stanzas.contexts:
+        raise ProviderError(
+            f"kubeconfig {names}: no context {sanitize(selected)!r}", f"available: {available}"
+        )
+    return Access(_open(stanzas, selected, keys), lambda: _open(read_stanzas(files), selected, keys))
 
 
 def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, str] = os.environ) -> str:
@@ -59,8 +61,8 @@ def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, st
 
     The arguments are the same as for `open_access`.
     """
-    found = read_stanzas(_files(kubeconfig, environ), lenient=True)
-    stanza = found.contexts.get(context or found.current)
+    stanzas = read_stanzas(_files(kubeconfig, environ), lenient=True)
+    stanza = stanzas.contexts.get(context or stanzas.current)
     return stanza.text("namespace") if stanza else ""
 
 
@@ -69,15 +71,15 @@ def contexts(environ: Mapping[str, str] = os.environ) -> dict[str, str]:
 
     The current context maps to an empty string, because its user is most likely logged in already.
     """
-    found = read_stanzas(_files(None, environ), lenient=True)
+    stanzas = read_stanzas(_files(None, environ), lenient=True)
 
     def plugin(stanza: Stanza) -> str:
-        user = found.users.get(stanza.text("user"))
+        user = stanzas.users.get(stanza.text("user"))
         spec = user.settings.get("exec") if user else None
         return text_of(spec.get("command")) if isinstance(spec, Mapping) else ""
 
-    named = {name: stanza for name, stanza in found.contexts.items() if name}
-    return {name: "" if name == found.current else plugin(stanza) for name, stanza in named.items()}
+    named = {name: stanza for name, stanza in stanzas.contexts.items() if name}
+    return {name: "" if name == stanzas.current else plugin(stanza) for name, stanza in named.items()}
 
 
 def _files(kubeconfig: Path | None, environ: Mapping[str, str]) -> list[Path]:
@@ -93,7 +95,7 @@ def _in_cluster(environ: Mapping[str, str], keys: Path) -> Opened:
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
     cluster = {"server": server, "certificate-authority": "ca.crt"}
     file = SERVICE_ACCOUNT / "namespace"
-    found = Stanzas()
+    stanzas = Stanzas()
     context = {
         "cluster": IN_CLUSTER,
         "user": IN_CLUSTER,
@@ -104,39 +106,39 @@ def _in_cluster(environ: Mapping[str, str], keys: Path) -> Opened:
         "users": [{"name": IN_CLUSTER, "user": {"tokenFile": "token"}}],
         "contexts": [{"name": IN_CLUSTER, "context": context}],
     }
-    found.add(content, file)
-    return _open(found, IN_CLUSTER, keys)
+    stanzas.add(content, file)
+    return _open(stanzas, IN_CLUSTER, keys)
 
 
-def _open(found: Stanzas, wanted: str, keys: Path) -> Opened:
+def _open(stanzas: Stanzas, name: str, keys: Path) -> Opened:
     """Return server, credentials and namespace of a context. Raises ProviderError."""
-    if (context := found.contexts.get(wanted)) is None:
-        raise ProviderError(f"kubeconfig: no context {sanitize(wanted)!r}")
-    cluster = _named(found.clusters, context, "cluster")
+    if (context := stanzas.contexts.get(name)) is None:
+        raise ProviderError(f"kubeconfig: no context {sanitize(name)!r}")
+    cluster = _named(stanzas.clusters, context, "cluster")
     # Without a user, the request is anonymous.
     anonymous = Stanza("user", "", {}, context.file)
-    user = _named(found.users, context, "user") if context.text("user") else anonymous
-    for each in (context, cluster, user):
-        if each.ambiguous:
+    user = _named(stanzas.users, context, "user") if context.text("user") else anonymous
+    for stanza in (context, cluster, user):
+        if stanza.ambiguous:
             # kubectl also rejects such a file.
             reason = "there are several with this name and different settings"
-            raise ProviderError(f"{each}: {reason}", "rename or remove one")
+            raise ProviderError(f"{stanza}: {reason}", "rename or remove one")
     configuration = _server(cluster, keys)
     return Opened(
         configuration=configuration,
-        context=wanted,
+        context=name,
         namespace=context.text("namespace"),
         impersonation=_impersonation(user),
         log_in=lambda refused: log_in(user, cluster, keys, refused),
-        private=_is_private(configuration.host),
+        private=_may_send_credentials(configuration.host),
     )
 
 
 def _named(stanzas: Mapping[str, Stanza], context: Stanza, key: str) -> Stanza:
     """Return the cluster or user that a context refers to. Raises ProviderError if it is missing."""
-    if (found := stanzas.get(context.text(key))) is None:
+    if (stanza := stanzas.get(context.text(key))) is None:
         raise context.error(key, f"there is no {sanitize(context.text(key), 80)!r}")
-    return found
+    return stanza
 
 
 def _server(cluster: Stanza, keys: Path) -> Any:
@@ -167,7 +169,7 @@ def _server(cluster: Stanza, keys: Path) -> Any:
     return configuration
 
 
-def _is_private(server: str) -> bool:
+def _may_send_credentials(server: str) -> bool:
     """Return whether it is safe to send credentials: the server uses TLS or is on localhost."""
     parts = urlsplit(server)
     host = parts.hostname or ""
@@ -183,13 +185,13 @@ def _impersonation(user: Stanza) -> tuple[tuple[str, str], ...]:
                 # Ignoring these keys would send the request with the user's full permissions.
                 raise user.error(key, "has no effect without as")
         return ()
-    found = [("as", "User", user.text("as")), ("as-uid", "Uid", user.text("as-uid"))]
-    found += [("as-groups", "Group", text_of(group)) for group in user.items("as-groups")]
+    headers = [("as", "User", user.text("as")), ("as-uid", "Uid", user.text("as-uid"))]
+    headers += [("as-groups", "Group", text_of(group)) for group in user.items("as-groups")]
     for name, values in extra.items():
         header = "Extra-" + quote(text_of(name), safe="!#$&'*+^`|")
-        each = values if isinstance(values, list) else [values]
-        found += [("as-user-extra", header, text_of(value)) for value in each]
-    for key, _, value in found:
+        value_list = values if isinstance(values, list) else [values]
+        headers += [("as-user-extra", header, text_of(value)) for value in value_list]
+    for key, _, value in headers:
         if not value.isprintable():
             raise user.error(key, "expected one line")
-    return tuple((f"Impersonate-{name}", value) for _, name, value in found if value or name != "Uid")
+    return tuple((f"Impersonate-{name}", value) for _, name, value in headers if value or name != "Uid")

@@ -43,7 +43,7 @@ class Login:
     """The credential returned by an exec plugin or an OIDC issuer."""
 
 
-class _Shared:
+class _CredentialCache:
     """Caches the latest credential from an exec plugin or OIDC issuer for all connections in this process."""
 
     def __init__(self) -> None:
@@ -53,14 +53,14 @@ class _Shared:
     def get(self, ask: Callable[[], Credential], refused: Credential | None) -> Credential:
         """Return the cached credential, or call `ask` for a new one if it has expired or was rejected."""
         with self._asking:
-            found = self._found
-            if found is not None and found is not refused and found.expires > time.time():
-                return found
+            cached = self._found
+            if cached is not None and cached is not refused and cached.expires > time.time():
+                return cached
             self._found = ask()
             return self._found
 
 
-_SHARED: dict[str, _Shared] = {}
+_CREDENTIAL_CACHES: dict[str, _CredentialCache] = {}
 
 
 def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = None) -> Login:
@@ -97,14 +97,14 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = No
         ask = partial(valid_token, user)
     else:
         return Login("", cert_file, key_file)
-    shared = _SHARED.setdefault(repr((user, user.settings, cluster.settings)), _Shared())
-    found = shared.get(ask, refused.credential if refused else None)
-    if found.certificate:
-        cert_file = write_key(found.certificate.encode(), keys)
-        key_file = write_key(found.key.encode(), keys)
+    cache = _CREDENTIAL_CACHES.setdefault(repr((user, user.settings, cluster.settings)), _CredentialCache())
+    credential = cache.get(ask, refused.credential if refused else None)
+    if credential.certificate:
+        cert_file = write_key(credential.certificate.encode(), keys)
+        key_file = write_key(credential.key.encode(), keys)
         _check_pair(cert_file, key_file, user, "exec")
-    token = f"Bearer {_token(found.token, user, 'exec')}" if found.token else ""
-    return Login(token, cert_file, key_file, found.expires, credential=found)
+    token = f"Bearer {_token(credential.token, user, 'exec')}" if credential.token else ""
+    return Login(token, cert_file, key_file, credential.expires, credential=credential)
 
 
 def _check_pair(cert_file: str, key_file: str, user: Stanza, key: str) -> None:

@@ -22,7 +22,7 @@ from etcdtui.providers.kube.connection.stanzas import Stanza, read_content, text
 from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import read_user_file
 
-EARLY = 10.0
+RENEWAL_WINDOW = 10.0
 """A token is renewed this many seconds before it expires, as in kubectl."""
 TIMEOUT = 10.0
 """Timeout in seconds for each request to the issuer."""
@@ -69,7 +69,7 @@ def _expiry(token: str) -> float:
     try:
         part = token.split(".")[1]
         claims = read_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
-        return float(claims["exp"]) - EARLY
+        return float(claims["exp"]) - RENEWAL_WINDOW
     except (ValueError, KeyError, TypeError, IndexError):
         return math.inf
 
@@ -98,7 +98,7 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
         data = read_user_file(user.resolve(path))
     context = client_context(data=clean_pem(data).decode("ascii"))
     issuer = str(config.get("idp-issuer-url")).rstrip("/")
-    endpoint = str(_ask(f"{issuer}/.well-known/openid-configuration", context).get("token_endpoint"))
+    endpoint = str(_request_json(f"{issuer}/.well-known/openid-configuration", context).get("token_endpoint"))
     if issuer.startswith("https:") and not endpoint.startswith("https:"):
         raise ValueError(f"the issuer's token endpoint {endpoint} has no TLS")
     form = {"grant_type": "refresh_token", "refresh_token": str(config.get("refresh-token") or "")}
@@ -108,10 +108,10 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
     }
     login = base64.b64encode(":".join(map(quote_plus, client.values())).encode()).decode()
     try:
-        fresh = _ask(endpoint, context, form, {"Authorization": f"Basic {login}"})
+        fresh = _request_json(endpoint, context, form, {"Authorization": f"Basic {login}"})
     except HTTPError:
         # Some issuers accept the client secret only in the form.
-        fresh = _ask(endpoint, context, form | client)
+        fresh = _request_json(endpoint, context, form | client)
     if not fresh.get("id_token"):
         raise ValueError("the issuer gave no ID token")
     config["id-token"] = fresh["id_token"]
@@ -125,7 +125,7 @@ class _NoRedirect(HTTPRedirectHandler):
         """Do not follow the redirect."""
 
 
-def _ask(
+def _request_json(
     url: str, context: ssl.SSLContext, form: Mapping[str, str] | None = None, headers: Mapping[str, str] = {}
 ) -> dict[str, Any]:
     if not url.startswith(("https://", "http://")):
@@ -134,12 +134,12 @@ def _ask(
     opener = build_opener(HTTPSHandler(context=context), _NoRedirect)
     try:
         with opener.open(request, timeout=TIMEOUT) as answer:
-            found = read_json(answer.read(MAX_RESPONSE))
+            parsed = read_json(answer.read(MAX_RESPONSE))
     except HTTPError as error:
         with contextlib.suppress(ValueError, KeyError, TypeError):
             body = read_json(error.read(MAX_RESPONSE))
             error.msg = f"({body['error']}) {body.get('error_description', '')}"
         raise
-    if not isinstance(found, dict):
+    if not isinstance(parsed, dict):
         raise ValueError(f"{url} did not return an object")
-    return found
+    return parsed

@@ -155,7 +155,7 @@ def _review(
 ) -> dict[Permission, bool]:
     """Check the permissions in parallel and return whether each is granted. Raises ApiError."""
     with ThreadPoolExecutor(max_workers=PARALLEL) as pool:
-        answers = pool.map(lambda each: is_granted(api, each, namespace, timeout), permissions)
+        answers = pool.map(lambda permission: is_granted(api, permission, namespace, timeout), permissions)
         return dict(zip(permissions, answers, strict=True))
 
 
@@ -172,26 +172,26 @@ def check_permissions(
         additional: extra permissions that actions need.
     """
     acting = (*ACTING, *RESTORING)
-    known = {(each.verb, each.group, each.resource) for each in (*reading, *acting)}
-    more = [each for each in additional if (each.verb, each.group, each.resource) not in known]
-    permissions = (*reading, *EXECUTING, *(() if read_only else (*acting, *more)))
+    listed = {(entry.verb, entry.group, entry.resource) for entry in (*reading, *acting)}
+    extra = [entry for entry in additional if (entry.verb, entry.group, entry.resource) not in listed]
+    permissions = (*reading, *EXECUTING, *(() if read_only else (*acting, *extra)))
     try:
         answers = _review(api, permissions, namespace)
     except ApiError as error:
         return (Finding("rights", Severity.WARNING, f"permissions cannot be checked: {error.message}"),)
-    forwards, executes = (all(answers[each] for each in way) for way in (FORWARDING, EXECUTING))
-    found = []
+    forwards, executes = (all(answers[entry] for entry in way) for way in (FORWARDING, EXECUTING))
+    findings = []
     for permission, granted in answers.items():
         if permission in EXECUTING and forwards:
             continue
         text = permission.describe(namespace)
         if granted:
-            found.append(Finding("rights", Severity.OK, f"may {text}"))
+            findings.append(Finding("rights", Severity.OK, f"may {text}"))
         else:
             replaceable = permission in FORWARDING and executes
             severity = Severity.CRITICAL if permission.needed and not replaceable else Severity.WARNING
-            found.append(Finding("rights", severity, f"may not {text}: needed to {permission.purpose}"))
-    return tuple(found)
+            findings.append(Finding("rights", severity, f"may not {text}: needed to {permission.purpose}"))
+    return tuple(findings)
 
 
 def missing_permissions(

@@ -75,38 +75,41 @@ def choose(api: Api, profile: KubeProfile, of_context: str) -> tuple[str, str]:
     if profile.statefulset:
         _require_set(api, namespace, profile.statefulset)
         return namespace, profile.statefulset
-    found = candidates(api, namespace)
-    if not found and not profile.namespace:
-        found = everywhere(api)
-    if not found:
+    clusters = candidates(api, namespace)
+    if not clusters and not profile.namespace:
+        clusters = everywhere(api)
+    if not clusters:
         text = f"no StatefulSet in namespace {sanitize(namespace)} runs etcd"
         raise ProviderError(text, "set its namespace with -n, or its name with --statefulset")
-    if len(found) == 1 and not found[0].static:
-        return found[0].namespace, found[0].statefulset
-    if len(found) == 1:
-        text = f"etcd runs in {found[0].label}: {found[0].summary}"
-        raise AmbiguousTarget(text, f"use {found[0].flags}", found)
-    several = "; ".join(f"{c.label} ({c.summary})" for c in found)
-    how = " or ".join(c.flags for c in found[:2])
-    raise AmbiguousTarget(f"several run etcd: {several}", f"choose one, such as {how}", found)
+    if len(clusters) == 1 and not clusters[0].static:
+        return clusters[0].namespace, clusters[0].statefulset
+    if len(clusters) == 1:
+        text = f"etcd runs in {clusters[0].label}: {clusters[0].summary}"
+        raise AmbiguousTarget(text, f"use {clusters[0].flags}", clusters)
+    several = "; ".join(f"{c.label} ({c.summary})" for c in clusters)
+    flags = " or ".join(c.flags for c in clusters[:2])
+    raise AmbiguousTarget(f"several run etcd: {several}", f"choose one, such as {flags}", clusters)
 
 
 def _require_set(api: Api, namespace: str, name: str) -> None:
     if api.find(f"/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}") is None:
-        available = ", ".join(sanitize(c.statefulset) for c in _sets(api, namespace)) or "none that runs etcd"
+        available = (
+            ", ".join(sanitize(c.statefulset) for c in _statefulset_candidates(api, namespace))
+            or "none that runs etcd"
+        )
         text = f"no StatefulSet {sanitize(name)!r} in namespace {sanitize(namespace)}"
         raise ProviderError(text, f"available: {available}")
 
 
 def candidates(api: Api, namespace: str) -> list[Candidate]:
     """Return the etcd clusters in a namespace, StatefulSets first. An empty namespace searches all."""
-    found = _sets(api, namespace)
+    clusters = _statefulset_candidates(api, namespace)
     if namespace in ("", SYSTEM):
-        found += _static(api)
-    return found
+        clusters += _static_pod_candidates(api)
+    return clusters
 
 
-def _sets(api: Api, namespace: str) -> list[Candidate]:
+def _statefulset_candidates(api: Api, namespace: str) -> list[Candidate]:
     within = f"/namespaces/{namespace}" if namespace else ""
     items = [s for s in api.get(f"/apis/apps/v1{within}/statefulsets")["items"] if runs_etcd(s)]
     out = []
@@ -117,7 +120,7 @@ def _sets(api: Api, namespace: str) -> list[Candidate]:
     return out
 
 
-def _static(api: Api) -> list[Candidate]:
+def _static_pod_candidates(api: Api) -> list[Candidate]:
     try:
         items = api.get(f"/api/v1/namespaces/{SYSTEM}/pods", {"labelSelector": SELECTOR})["items"]
     except ApiError as error:
@@ -141,5 +144,5 @@ def everywhere(api: Api) -> list[Candidate]:
         return candidates(api, "")
     except ApiError as error:
         if error.status == 403:
-            return _static(api)
+            return _static_pod_candidates(api)
         raise

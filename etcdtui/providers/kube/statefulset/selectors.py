@@ -25,10 +25,10 @@ def matches(selector: Json | None, labels: Mapping[str, str]) -> bool:
         return False
     wanted, rules = selector.get("matchLabels") or {}, selector.get("matchExpressions") or ()
     same = all(labels.get(key) == value for key, value in wanted.items())
-    return same and all(_holds(rule, labels.get(rule.get("key", ""))) for rule in rules)
+    return same and all(_matches_expression(rule, labels.get(rule.get("key", ""))) for rule in rules)
 
 
-def _holds(rule: Json, value: str | None) -> bool:
+def _matches_expression(rule: Json, value: str | None) -> bool:
     """Return whether a label value satisfies one ``matchExpressions`` entry."""
     listed = value in (rule.get("values") or ())
     match rule.get("operator"):

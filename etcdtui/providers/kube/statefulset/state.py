@@ -41,9 +41,12 @@ def pod_state(pod: Json, container: str) -> PodState:
     status = pod.get("status") or {}
     phase = str(status.get("phase", "Unknown"))
     ready = _is_ready(pod)
-    found = _container_status(pod, container)
-    restarts, last = found.get("restartCount", 0), _exit_of((found.get("lastState") or {}).get("terminated"))
-    state, summary = _container_state(found.get("state") or {}, phase, status)
+    container_status = _container_status(pod, container)
+    restarts, last = (
+        container_status.get("restartCount", 0),
+        _exit_reason((container_status.get("lastState") or {}).get("terminated")),
+    )
+    state, summary = _container_state(container_status.get("state") or {}, phase, status)
     if pod["metadata"].get("deletionTimestamp"):
         summary = f"terminating ({summary})"
         # A terminating pod has not failed: it is being replaced or scaled away.
@@ -64,26 +67,26 @@ def _container_status(pod: Json, container: str) -> Json:
     return next((status for status in statuses if status.get("name") == container), {})
 
 
-_NO_IMAGE = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+_IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
 
 
 def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, str]:
     if "running" in state:
         return RunState.RUNNING, phase
     if "terminated" in state:
-        return RunState.FAILED, f"ended: {_exit_of(state['terminated'])}"
+        return RunState.FAILED, f"ended: {_exit_reason(state['terminated'])}"
     reason = str((state.get("waiting") or {}).get("reason") or "")
     if reason in ("", "ContainerCreating", "PodInitializing"):
         if phase in ("Failed", "Succeeded"):
-            return RunState.FAILED, " ".join((phase, *_texts(status)))
+            return RunState.FAILED, " ".join((phase, *_reason_and_message(status)))
         return RunState.STARTING, " ".join((phase, *(_unscheduled(status) or (reason,)))).strip()
     message = str((state.get("waiting") or {}).get("message") or "")
-    if reason in _NO_IMAGE:
+    if reason in _IMAGE_PULL_ERRORS:
         return RunState.FAILED, f"image pull failed: {reason}: {message}"
     return RunState.FAILED, f"{reason}: {message}" if message and reason != "CrashLoopBackOff" else reason
 
 
-def _texts(status: Json) -> Iterator[str]:
+def _reason_and_message(status: Json) -> Iterator[str]:
     """Yield the pod's status reason (e.g. ``Evicted``) and message."""
     for key in ("reason", "message"):
         if status.get(key):
@@ -98,7 +101,7 @@ def _unscheduled(status: Json) -> tuple[str, ...]:
     return ()
 
 
-def _exit_of(ended: Json | None) -> str:
+def _exit_reason(ended: Json | None) -> str:
     if not ended:
         return ""
     code = ended.get("exitCode")
@@ -172,16 +175,16 @@ class StatefulSetState:
             for name, pod in self.pods.items()
         }
         old = (name for name, its in revisions.items() if wanted and its and its != wanted)
-        return tuple(sorted(name for name in old if not self._only_joined(self.pods[name])))
+        return tuple(sorted(name for name in old if not self._differs_only_in_join_settings(self.pods[name])))
 
-    def _only_joined(self, pod: Json) -> bool:
+    def _differs_only_in_join_settings(self, pod: Json) -> bool:
         """Return whether a pod differs from the template only in the settings for joining a cluster."""
-        own: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
-        every, rest = (
-            start_of(own, joining=joining) == start_of(self.etcd.template, joining=joining)
+        container: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
+        all_equal, others_equal = (
+            start_of(container, joining=joining) == start_of(self.etcd.template, joining=joining)
             for joining in (True, False)
         )
-        return rest and not every
+        return others_equal and not all_equal
 
     def existing_pvcs(self, pod: str) -> list[str]:
         """Return the names of a pod's existing PVCs. Empty without permission to list PVCs."""
@@ -304,11 +307,11 @@ class StatefulSetState:
             return ""
         out = []
         for pvc in self.etcd.pvc_names(name):
-            found = self.pvcs.get(pvc)
-            status = (found or {}).get("status") or {}
+            claim = self.pvcs.get(pvc)
+            status = (claim or {}).get("status") or {}
             size = (status.get("capacity") or {}).get("storage", "")
             phase = status.get("phase", "")
-            parts = [pvc, size, *([] if phase == "Bound" else [phase])] if found else [f"no {pvc}"]
+            parts = [pvc, size, *([] if phase == "Bound" else [phase])] if claim else [f"no {pvc}"]
             out.append(" ".join(w for w in parts if w))
         return ", ".join(out)
 
@@ -355,8 +358,8 @@ _UNITS = {"k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 2**10, "Mi": 2**20, "Gi
 
 def _memory_limit(pod: Json, container: str) -> int | None:
     """Return the memory limit of a container in bytes, or None if it has no limit."""
-    found: Json = next((c for c in pod["spec"]["containers"] if c.get("name") == container), {})
-    text = str(((found.get("resources") or {}).get("limits") or {}).get("memory") or "")
+    spec: Json = next((c for c in pod["spec"]["containers"] if c.get("name") == container), {})
+    text = str(((spec.get("resources") or {}).get("limits") or {}).get("memory") or "")
     number = re.fullmatch(r"(\d+(?:\.\d+)?)([kMGT]i?|Ki)?", text)
     return round(float(number[1]) * _UNITS.get(number[2], 1)) if number else None
 

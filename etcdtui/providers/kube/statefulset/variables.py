@@ -24,8 +24,8 @@ def resolved(data: Json) -> Json:
     variables: list[Json] = []
     for entry in container.get("env") or ():
         value = _value_of(entry, data)
-        known = {**entry, "value": inserted(value, {"env": variables})} if value is not None else entry
-        variables.append(known)
+        expanded = {**entry, "value": inserted(value, {"env": variables})} if value is not None else entry
+        variables.append(expanded)
     out = {**container, "env": variables}
     for key in ("command", "args"):
         out[key] = [inserted(str(word), out) for word in container.get(key) or ()]
@@ -46,7 +46,7 @@ def _value_of(entry: Json, data: Json) -> str | None:
     path = ((entry.get("valueFrom") or {}).get("fieldRef") or {}).get("fieldPath", "")
     if path in ("metadata.name", "metadata.namespace"):
         return POD if path == "metadata.name" else str(data["metadata"]["namespace"])
-    if (found := _LABELED.fullmatch(path)) is None:
+    if (match := _LABELED.fullmatch(path)) is None:
         return None
     meta = data["spec"]["template"].get("metadata") or {}
-    return str((meta.get(found[1]) or {}).get(found[2], ""))
+    return str((meta.get(match[1]) or {}).get(match[2], ""))

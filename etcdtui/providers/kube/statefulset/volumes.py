@@ -20,12 +20,12 @@ from etcdtui.providers.kube.statefulset.variables import inserted, resolved
 
 Json = Mapping[str, Any]
 HOST_PATH = "hostPath"
-_ENDS_WITH_POD = frozenset(
+_POD_LIFETIME_VOLUMES = frozenset(
     {"emptyDir", "ephemeral", "csi", "configMap", "secret", "downwardAPI", "projected", "gitRepo", "image"}
 )
 """Volume types that Kubernetes creates for each pod and deletes with the pod."""
 
-_FOR_DATA = ("emptyDir", "ephemeral", HOST_PATH)
+_UNSAFE_DATA_VOLUMES = ("emptyDir", "ephemeral", HOST_PATH)
 """Volume types that can hold etcd data but may lose it when the pod is recreated."""
 
 
@@ -43,17 +43,25 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     """
     # With a configuration file etcd ignores flags and environment variables.
     text = line_of(config.get(etcd.config_file.format(pod=pod), ""), "data-dir") if etcd.config_file else ""
-    found = text if etcd.config_file else etcd.data_dir.replace(POD, pod)
-    known = found if found.startswith("/") and "$" not in found else etcd.told_dir.replace(POD, pod)
-    return known if known.startswith("/") else ""
+    configured = text if etcd.config_file else etcd.data_dir.replace(POD, pod)
+    path = (
+        configured
+        if configured.startswith("/") and "$" not in configured
+        else etcd.told_dir.replace(POD, pod)
+    )
+    return path if path.startswith("/") else ""
 
 
 def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
     """Return the mount that holds the data directory. If `path` is empty, return the most likely mount."""
     if path:
         return mount_above(etcd.mounts, path)
-    kept = [each for each in etcd.mounts if each.kind not in _ENDS_WITH_POD and each.kind != HOST_PATH]
-    return next(iter((*kept, *(each for each in etcd.mounts if each.kind in _FOR_DATA))), None)
+    persistent = [
+        mount for mount in etcd.mounts if mount.kind not in _POD_LIFETIME_VOLUMES and mount.kind != HOST_PATH
+    ]
+    return next(
+        iter((*persistent, *(mount for mount in etcd.mounts if mount.kind in _UNSAFE_DATA_VOLUMES))), None
+    )
 
 
 def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
@@ -66,7 +74,7 @@ def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     mount, where = data_mount(etcd, path), f"{path or 'the data directory'} is"
     if mount is None:
         return f"{where} in its container and not on a volume: the data is lost with the pod"
-    if mount.kind in _ENDS_WITH_POD:
+    if mount.kind in _POD_LIFETIME_VOLUMES:
         return f"{where} on {mount.kind} volume {sanitize(mount.volume)}: the data is lost with the pod"
     if mount.kind == HOST_PATH and not etcd.pinned:
         return f"{where} on the disk of its machine (hostPath): another machine does not have the data"
@@ -83,7 +91,7 @@ def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str
     """
     path = data_dir_of(etcd, config, pod)
     mount = data_mount(etcd, path)
-    if mount is None or mount.kind in _ENDS_WITH_POD or mount.volume in etcd.pvcs:
+    if mount is None or mount.kind in _POD_LIFETIME_VOLUMES or mount.volume in etcd.pvcs:
         return ""
     where = f"{mount.kind} volume {sanitize(mount.volume)}"
     return f"{path or 'its data'} is on {where}, and a new pod may get the old data again"
