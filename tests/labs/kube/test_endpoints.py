@@ -213,10 +213,11 @@ def test_several_candidates_are_listed_in_one_line(place: Place) -> None:
         place.apply(objects)
     text = _refused(place)
     words = "StatefulSet, 0 of 0 ready, etcd"
-    assert text.startswith(f"several run etcd: {place.name}/one ({words}")
+    assert text.startswith(f"found several etcd clusters: {place.name}/one ({words}")
     assert f"; {place.name}/two ({words}" in text
     assert (
-        f"choose one, such as -n {place.name} --statefulset one or -n {place.name} --statefulset two" in text
+        f"choose one, for example -n {place.name} --statefulset one or -n {place.name} --statefulset two"
+        in text
     )
 
 
@@ -286,7 +287,11 @@ def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: P
             provider.restart_node("etcd-1")
         # A plan that would lack a right in its middle is not begun.
         for action, row, lacking in (
-            ("scale", "", r"may not patch statefulsets .*; may not patch configmaps .*a file each"),
+            (
+                "scale",
+                "",
+                r"may not patch statefulsets .*; may not patch configmaps .*per-pod configuration files",
+            ),
             ("restart-node", "etcd-1", "may not delete pods .*restart and kill nodes"),
             ("stop-node", "etcd-2", "may not patch statefulsets"),
         ):

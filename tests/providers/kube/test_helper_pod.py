@@ -53,7 +53,7 @@ def test_the_data_directory_is_found_in_scripts_and_files() -> None:
 def test_data_that_cannot_be_restored_is_told() -> None:
     data = the_set("config-files")
     for text, why in (
-        ("name: etcd-1\n", "neither its settings nor a running pod tell an absolute data-dir"),
+        ("name: etcd-1\n", "found no absolute data-dir in its settings or in a running pod"),
         (FILE + "wal-dir: /wal\n", "its write-ahead log is in another directory"),
         (
             FILE.replace("/var/lib/etcd/data", "/etc/etcd/data"),

@@ -161,7 +161,7 @@ def test_an_answer_without_end_is_given_up(tmp_path: Path) -> None:
         with pytest.raises(ProviderError, match="sent more than 16 MiB"):
             api.get("/version", timeout=60)
         asked.body, asked.pause = b" ", 0.02
-        with pytest.raises(ProviderError, match="no complete answer in time"):
+        with pytest.raises(ProviderError, match="timed out while reading the response"):
             api.get("/version", timeout=0.5)
         asked.body = b"{}"
 

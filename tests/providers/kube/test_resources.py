@@ -188,7 +188,7 @@ READY = [{"type": "Ready", "status": "True"}]
         (
             pod(container={"state": {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}}),
             RunState.FAILED,
-            "ended: OOMKilled 137",
+            "exited: OOMKilled 137",
         ),
         (
             pod(

@@ -264,7 +264,7 @@ class Api:
                 if len(data) > MOST_JSON:
                     raise ApiError(f"{self.where}: sent more than {MOST_JSON >> 20} MiB")
                 if time.monotonic() > deadline:
-                    raise ApiError(f"{self.where}: no complete answer in time")
+                    raise ApiError(f"{self.where}: timed out while reading the response")
         finally:
             answer.release_conn()
         return bytes(data)

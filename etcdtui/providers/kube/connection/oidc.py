@@ -39,7 +39,7 @@ def valid_token(user: Stanza) -> Credential:
     Raises ProviderError if there is no valid token and it cannot be renewed.
     """
     if (name := text_of(user.table("auth-provider").get("name"))) != "oidc":
-        reason = f"{sanitize(name, 60)} is not supported, and no longer by kubectl"
+        reason = f"{sanitize(name, 60)} is not supported (kubectl has also dropped it)"
         raise user.error("auth-provider", reason, "use its exec plugin")
     config = user.table("auth-provider").get("config")
     if not isinstance(config, dict):
@@ -100,7 +100,7 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
     issuer = str(config.get("idp-issuer-url")).rstrip("/")
     endpoint = str(_request_json(f"{issuer}/.well-known/openid-configuration", context).get("token_endpoint"))
     if issuer.startswith("https:") and not endpoint.startswith("https:"):
-        raise ValueError(f"the issuer's token endpoint {endpoint} has no TLS")
+        raise ValueError(f"the issuer's token endpoint {endpoint} does not use TLS")
     form = {"grant_type": "refresh_token", "refresh_token": str(config.get("refresh-token") or "")}
     client = {
         "client_id": str(config.get("client-id")),
@@ -113,7 +113,7 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
         # Some issuers accept the client secret only in the form.
         fresh = _request_json(endpoint, context, form | client)
     if not fresh.get("id_token"):
-        raise ValueError("the issuer gave no ID token")
+        raise ValueError("the issuer returned no ID token")
     config["id-token"] = fresh["id_token"]
     config["refresh-token"] = fresh.get("refresh_token") or config.get("refresh-token")
 
@@ -129,7 +129,7 @@ def _request_json(
     url: str, context: ssl.SSLContext, form: Mapping[str, str] | None = None, headers: Mapping[str, str] = {}
 ) -> dict[str, Any]:
     if not url.startswith(("https://", "http://")):
-        raise ValueError(f"{url} is no URL of an issuer")
+        raise ValueError(f"{url} is not a valid issuer URL")
     request = Request(url, urlencode(form).encode() if form else None, dict(headers))  # noqa: S310
     opener = build_opener(HTTPSHandler(context=context), _NoRedirect)
     try:

@@ -44,8 +44,8 @@ FORWARDING = (
     Permission("create", "", "pods/portforward", "reach etcd", needed=True),
 )
 EXECUTING = (
-    Permission("get", "", "pods/exec", "ask etcdctl in the pods instead"),
-    Permission("create", "", "pods/exec", "ask etcdctl in the pods instead"),
+    Permission("get", "", "pods/exec", "run etcdctl in the pods instead"),
+    Permission("create", "", "pods/exec", "run etcdctl in the pods instead"),
 )
 """Only needed if port forwarding is not permitted."""
 READING = (
@@ -69,19 +69,19 @@ STATIC = (
 """Replaces `READING` for static pods."""
 DELETE_POD = Permission("delete", "", "pods", "restart and kill nodes")
 PATCH_SET = Permission("patch", "apps", "statefulsets", "stop, start and scale")
-PATCH_FILES = Permission("patch", "", "configmaps", "scale a StatefulSet whose pods have a file each")
+PATCH_FILES = Permission("patch", "", "configmaps", "scale a StatefulSet with per-pod configuration files")
 DELETE_PVC = Permission("delete", "", "persistentvolumeclaims", "delete the PVC of a removed node")
 PATCH_BUDGET = Permission(
     "patch", "policy", "poddisruptionbudgets", "keep the disruption budget at the quorum"
 )
-_LOCK = "keep other consoles out while etcd is down"
+_LOCK = "lock out other consoles while etcd is down"
 ACTING = (
     Permission("get", "coordination.k8s.io", "leases", _LOCK),
     Permission("create", "coordination.k8s.io", "leases", _LOCK),
     Permission("patch", "coordination.k8s.io", "leases", _LOCK),
     DELETE_POD,
     PATCH_SET,
-    Permission("get", "", "configmaps", "scale a StatefulSet whose pods have a file each"),
+    Permission("get", "", "configmaps", "scale a StatefulSet with per-pod configuration files"),
     PATCH_FILES,
     DELETE_PVC,
     PATCH_BUDGET,
@@ -90,7 +90,7 @@ RESTORING = (
     Permission("create", "", "pods", "restore snapshots and recover a quorum"),
     Permission("get", "", "pods/exec", "restore snapshots and recover a quorum"),
     Permission("create", "", "pods/exec", "restore snapshots and recover a quorum"),
-    Permission("create", "", "persistentvolumeclaims", "restore on a PVC that is gone"),
+    Permission("create", "", "persistentvolumeclaims", "recreate a deleted PVC for a restore"),
 )
 """Needed for restores, in addition to `ACTING`."""
 
@@ -98,7 +98,7 @@ RESTORING = (
 def for_certificate(secret: str) -> tuple[Permission, ...]:
     """Return the permission to read the Secret with the client certificate, if a Secret is named."""
     permission = Permission(
-        "get", "", "secrets", "reach etcd with the certificate there", needed=True, name=secret
+        "get", "", "secrets", "read the etcd client certificate", needed=True, name=secret
     )
     return (permission,) if secret else ()
 

@@ -88,7 +88,9 @@ def choose(api: Api, profile: KubeProfile, of_context: str) -> tuple[str, str]:
         raise AmbiguousTarget(text, f"use {clusters[0].flags}", clusters)
     several = "; ".join(f"{c.label} ({c.summary})" for c in clusters)
     flags = " or ".join(c.flags for c in clusters[:2])
-    raise AmbiguousTarget(f"several run etcd: {several}", f"choose one, such as {flags}", clusters)
+    raise AmbiguousTarget(
+        f"found several etcd clusters: {several}", f"choose one, for example {flags}", clusters
+    )
 
 
 def _require_set(api: Api, namespace: str, name: str) -> None:

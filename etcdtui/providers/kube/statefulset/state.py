@@ -74,7 +74,7 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
     if "running" in state:
         return RunState.RUNNING, phase
     if "terminated" in state:
-        return RunState.FAILED, f"ended: {_exit_reason(state['terminated'])}"
+        return RunState.FAILED, f"exited: {_exit_reason(state['terminated'])}"
     reason = str((state.get("waiting") or {}).get("reason") or "")
     if reason in ("", "ContainerCreating", "PodInitializing"):
         if phase in ("Failed", "Succeeded"):
@@ -191,11 +191,11 @@ class StatefulSetState:
         return [name for name in self.etcd.pvc_names(pod) if name in (self.pvcs or {})]
 
     def loss_with_pod(self, pod: str) -> str:
-        """Return the reason why deleting the pod may lose its data, or an empty string if the data persists."""
+        """Return the reason why deleting the pod may lose its data. Empty if the data persists."""
         return loss_with_pod(self.etcd, self.config, pod)
 
     def lost_data(self, pod: str) -> str:
-        """Return the reason why a missing pod would start without data, or "" if its data may still exist."""
+        """Return the reason why a missing pod would start without data. Empty if its data may exist."""
         if pod in self.pods:
             return ""
         gone = self.pvcs is not None and not self.pvcs.keys() >= set(self.etcd.pvc_names(pod))
@@ -277,7 +277,7 @@ class StatefulSetState:
         return " · ".join(parts)
 
     def _details(self, name: str, pod: Json, state: PodState) -> tuple[tuple[str, str], ...]:
-        last = f", the last one: {state.last_exit}" if state.last_exit else ""
+        last = f", last exit: {state.last_exit}" if state.last_exit else ""
         image = next((c["image"] for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), "")
         rows = (
             ("pod", state.summary),

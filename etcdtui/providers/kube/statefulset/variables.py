@@ -36,7 +36,7 @@ def inserted(text: str, container: Json) -> str:
     """Expand the variable references in a text. `container` must be a result of `resolved`."""
     values = {"HOSTNAME": POD, **environment(container)}
     text = _HOSTNAME.sub(POD, text)
-    return _REFERENCE.sub(lambda found: values.get(found[found.lastgroup or 0], found[0]), text)
+    return _REFERENCE.sub(lambda match: values.get(match[match.lastgroup or 0], match[0]), text)
 
 
 def _value_of(entry: Json, data: Json) -> str | None:

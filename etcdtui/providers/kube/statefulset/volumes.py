@@ -123,7 +123,7 @@ def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> 
     """
     container, data_dir = resolved(data), data_dir_of(etcd, config, pod)
     if not data_dir:
-        text = f"{pod}: neither its settings nor a running pod tell an absolute data-dir"
+        text = f"{pod}: found no absolute data-dir in its settings or in a running pod"
         raise NotOffered(text, "start the pods, or set data-dir")
     if _has_wal_dir(container, etcd, config, pod):
         raise NotOffered(
