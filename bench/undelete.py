@@ -25,7 +25,7 @@ _VALUE = 4000
 _LIST = """
 import re, sys, time
 from pathlib import Path
-from etcdtui.providers.snapshot_file import SnapshotFile
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 began = time.perf_counter()
 file = SnapshotFile(Path(sys.argv[1]))
 assert sum(1 for _ in file.keys(b"/registry/secrets/")) == int(sys.argv[2])

@@ -1,4 +1,4 @@
-"""The command `snapshot save`."""
+"""The commands `snapshot save`, `list`, `verify` and `delete`."""
 
 from __future__ import annotations
 
@@ -13,25 +13,28 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
-from etcdtui.cli.results import Output, print_outcome
+from etcdtui.cli.printing import confirm, table
+from etcdtui.cli.results import Output, print_json, print_outcome
 from etcdtui.cli.session import opened, wait_for_snapshot
-from etcdtui.cli.target import choose_several, read_config
+from etcdtui.cli.target import by_name, choose_several, read_config
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.quorum import quorum_status
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.versions import minor_version
+from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups.address import is_address
+from etcdtui.ops.backups.files import located
+from etcdtui.ops.backups.snapshots import directory_for, snapshot_status
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
-from etcdtui.ops.maintenance import save_snapshot
-from etcdtui.ops.maintenance.snapshots import directory_for
 from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
     from etcdtui.config.profiles import Config
-    from etcdtui.ops.backups.kept import Kept
 
 
 def save(args: argparse.Namespace) -> int:
@@ -116,7 +119,7 @@ def _save(
     return _Saved(snapshot, origin.version, text, deleted, figures)
 
 
-def _kept(args: argparse.Namespace, config: Config, profile: str) -> Kept | None:
+def _kept(args: argparse.Namespace, config: Config, profile: str) -> SnapshotStore | None:
     """Return where the snapshots are kept; None for a file or a directory without encryption.
 
     What the profile says of them holds unless the arguments say something else.
@@ -129,14 +132,13 @@ def _kept(args: argparse.Namespace, config: Config, profile: str) -> Kept | None
         return None
     if args.file:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
-    from etcdtui.ops.backups.kept import Kept
 
-    return Kept.at(to or args.directory or str(directory_for(profile)))
+    return SnapshotStore.at(to or args.directory or str(directory_for(profile)))
 
 
 def _save_there(
     args: argparse.Namespace,
-    kept: Kept,
+    kept: SnapshotStore,
     session: Session,
     snapshot: ClusterSnapshot,
     row: EndpointRow,
@@ -204,3 +206,71 @@ def _progress_printer(expected: int) -> Callable[[int], None]:
             print(f"\r{si_bytes(size)} of about {si_bytes(expected)} ", end="", file=sys.stderr, flush=True)
 
     return progress
+
+
+def list_snapshots(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot list`."""
+    kept = SnapshotStore.at(_place(args))
+    saved, damaged = kept.listed()
+    if args.output == "json":
+        names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
+        print_json([
+            {"file": f"{kept.place}{each.path.name}", "encrypted": bool(each.origin.stored)}
+            | {name: getattr(each.origin, name) for name in names}
+            for each in saved
+        ])  # fmt: skip
+        return 0
+    if saved:
+        rows = (
+            (
+                sanitize(each.path.name),
+                time.strftime("%Y-%m-%d %H:%M", time.localtime(each.origin.time)),
+                str(each.origin.revision or ""),
+                si_bytes(each.origin.size),
+                sanitize(each.origin.cluster, 40),
+                sanitize(each.origin.member, 40),
+            )
+            for each in saved
+        )
+        print(table(("snapshot", "saved at", "revision", "size", "cluster", "member"), rows))
+    print(f"{kept.place}: {plural(len(saved), 'snapshot')}")
+    print("".join(f"{line}\n" for line in damaged), end="")
+    return 0
+
+
+def _place(args: argparse.Namespace) -> str:
+    """Return the place that was named, else that of a profile."""
+    word, config = args.place or "", read_config(args)
+    if is_address(word) or "/" in word or word in (".", ".."):
+        return word
+    profile = by_name(word, config) if (word := word or config.default) else None
+    if profile is None:
+        raise UsageError("no profile or place named", "etcdtui snapshot list PROFILE")
+    return profile.snapshots.to or str(directory_for(profile.name))
+
+
+def verify(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot verify`."""
+    identity = Path(args.identity) if args.identity else None
+    kept, name = located(args.file)
+    if is_address(args.file) or name.endswith(".age"):
+        print(f"{kept.place}{sanitize(name)}: {kept.verify(name, identity).sentence()}")
+        return 0
+    path = Path(args.file).expanduser()
+    print(f"{path}: {snapshot_status(path).sentence()}")
+    return 0
+
+
+def delete(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot delete`."""
+    found = [located(word) for word in args.files]
+    for kept, name in found:
+        if kept.record(name) is None:
+            hint = "only what etcdtui has saved can be deleted so"
+            raise UsageError(f"{kept.place}{sanitize(name)}: no snapshot with a record", hint)
+    for kept, name in found:
+        if not args.yes:
+            confirm(f"Delete {kept.place}{sanitize(name)}", "--yes", "nothing was deleted")
+        kept.delete(name)
+        print(f"{kept.place}{sanitize(name)}: deleted")
+    return 0

@@ -7,20 +7,18 @@ tool of etcd and writes nothing.
 from __future__ import annotations
 
 import contextlib
-import re
-import struct
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
-from itertools import islice
 from pathlib import Path
 from typing import Protocol
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File, Parts, read_database
+from etcdtui.etcd.storage.wal import read_wal
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.database import BLOCK, CHUNK, DAMAGED, File, Parts, read_database
 
 DATABASE = "snap/db"
 _SETTLING = 5
@@ -154,7 +152,7 @@ def inspect(node: str, files: DataFiles) -> StoredData:
     if not logs:
         return StoredData(files.path)
     try:
-        log, committed = _read_log(_open(files, logs[-1], found[logs[-1]][0]), logs[-1])
+        log, committed = read_wal(_open(files, logs[-1], found[logs[-1]][0]), logs[-1])
         if DATABASE not in found:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = found[DATABASE]
@@ -260,100 +258,3 @@ class ShellFiles:
             out.append(output[at : at + length])
             at += length
         return out
-
-
-# -- the write-ahead log: frames of a length and a record (server/storage/wal) ----------------------
-
-_METADATA, _ENTRY, _STATE, _CRC, _SNAPSHOT = range(1, 6)
-_RECORD = re.compile(rb"\x08[\x01-\x05]\x10")
-"""The beginning of every record: its kind, and the tag of its checksum."""
-
-
-def _read_log(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
-    """Return cluster ID, member ID, and term and index of the last entry; then the last committed index."""
-    head = {kind: data for kind, data in islice(_frames(file, 0), 3) if kind == _METADATA}
-    ids = _fields(head[_METADATA]) if _METADATA in head else {}
-    # The file's name has the index of its first entry.
-    term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
-    start = _boundary(file, file.filled())
-    for kind, data in _frames(file, start):
-        fields = _fields(data)
-        if kind == _ENTRY:
-            term, index = fields.get(2, 0), fields.get(3, 0)
-        elif kind == _SNAPSHOT and fields.get(1, 0) > index:
-            term, index = fields.get(2, 0), fields.get(1, 0)
-        elif kind == _STATE:
-            term, committed = term or fields.get(1, 0), fields.get(3, 0)
-    while start and not committed:
-        # After the last state, many entries may have come.
-        start = _boundary(file, start)
-        committed = max(
-            (_fields(data).get(3, 0) for kind, data in _frames(file, start) if kind == _STATE), default=0
-        )
-    if not ids.get(1):
-        raise ValueError(f"{name} names no member")
-    return (ids.get(2, 0), ids[1], term, max(index, 0)), committed
-
-
-def _boundary(file: File, near: int) -> int:
-    """Return the offset of a frame before `near` that entries follow; 0 if there is none."""
-    back = CHUNK
-    while near > back:
-        for found in _RECORD.finditer(file.read(near - back, back)):
-            at = near - back + found.start() - 8
-            if at % 8 == 0 and any(kind == _ENTRY for kind, _ in islice(_frames(file, at), 8)):
-                return at
-        back *= 8
-    return 0
-
-
-def _frames(file: File, at: int) -> Iterator[tuple[int, bytes]]:
-    """Yield kind and first bytes of each record, from the frame at an offset on."""
-    while frame := _frame(file, at):
-        kind, data, length = frame
-        yield kind, data
-        at += length
-
-
-def _frame(file: File, at: int) -> tuple[int, bytes, int] | None:
-    """Return kind and first bytes of the record at an offset, and its frame's length; None without one."""
-    if at + 8 > file.size:
-        return None
-    (head,) = struct.unpack("<Q", file.read(at, 8))
-    length, padding = head & (1 << 56) - 1, head >> 56
-    if (
-        not 4 <= length <= file.size - at - 8
-        or (padding and padding & ~7 != 0x80)
-        or (length + (padding & 7)) % 8
-    ):
-        return None
-    record = file.read(at + 8, min(length, 128))
-    if not _RECORD.match(record):
-        return None
-    _, at_data = _varint(record, 3)
-    data = b""
-    if at_data < length:
-        size, begin = _varint(record, at_data + 1)
-        if record[at_data] != 0x1A or begin + size != length:
-            return None
-        data = record[begin:]
-    return record[1], data, 8 + length + (padding & 7)
-
-
-def _varint(data: bytes, at: int) -> tuple[int, int]:
-    value = shift = 0
-    while True:
-        byte = data[at]
-        value |= (byte & 127) << shift
-        at, shift = at + 1, shift + 7
-        if byte < 128:
-            return value, at
-
-
-def _fields(data: bytes) -> dict[int, int]:
-    """Return the integer fields at the beginning of a protobuf message, up to the first of another type."""
-    out: dict[int, int] = {}
-    at = 0
-    while at < len(data) and data[at] & 7 == 0:
-        out[data[at] >> 3], at = _varint(data, at + 1)
-    return out

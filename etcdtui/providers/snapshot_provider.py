@@ -12,7 +12,7 @@ from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
-    from etcdtui.providers.snapshot_file import SnapshotFile
+    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 
 _MEMBER = 1
 _URL = "file:"

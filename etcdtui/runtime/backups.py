@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from etcdtui.config.profiles import Snapshots
     from etcdtui.etcd.api import EtcdReader
     from etcdtui.ops.backups.claims import Claim
-    from etcdtui.ops.backups.kept import Kept
+    from etcdtui.ops.backups.store import SnapshotStore
 
 _LOOK = 600.0
 """Seconds between two looks at what others have saved."""
@@ -99,7 +99,7 @@ class Backups:
         """When a snapshot was first seen here, monotonic; its own time is that of another clock."""
         self._last = -math.inf
         """When the last one was saved, monotonic, as far as this machine can tell."""
-        self._kept: Kept | None = None
+        self._kept: SnapshotStore | None = None
         self._claim: Claim | None = None
         self._trouble = ""
         self._looked = self._failed = -math.inf
@@ -137,12 +137,12 @@ class Backups:
     def _look(self, cluster_id: str) -> None:
         """Find out what has been saved of the cluster, by whomever. Raises EtcdtuiError."""
         from etcdtui.ops.backups.claims import Claim
-        from etcdtui.ops.backups.kept import Kept
-        from etcdtui.ops.maintenance.snapshots import directory_for
+        from etcdtui.ops.backups.snapshots import directory_for
+        from etcdtui.ops.backups.store import SnapshotStore
 
         self._looked = time.monotonic()
         if self._kept is None:
-            self._kept = Kept.at(self._settings.to or str(directory_for(self._session.profile)))
+            self._kept = SnapshotStore.at(self._settings.to or str(directory_for(self._session.profile)))
         name = f"{cluster_id}.saving"
         if self._claim is None or self._claim.name != name:
             self._claim = Claim(self._kept.place, name)
@@ -157,7 +157,7 @@ class Backups:
 
     def _save(self, cluster_id: str) -> None:
         """Save one, unless another recorder does. Raises EtcdtuiError."""
-        from etcdtui.ops.maintenance import save_snapshot
+        from etcdtui.ops.backups import save_snapshot
 
         assert self._kept is not None and self._claim is not None  # noqa: S101  # after a look
         with self._claim.held() as ours:

@@ -35,8 +35,8 @@ MODULES = (
     "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log", "ops.engine.resume",
     "ops.engine.one_plan", "ops.engine.last_seen", "ops.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
-    "ops.recovery.steps", "ops.recovery.undo", "ops.maintenance.lineage", "ops.maintenance.room",
-    "ops.maintenance.retention", "ops.maintenance.compare", "ops.undelete.plan",
+    "ops.recovery.steps", "ops.recovery.undo", "ops.backups.lineage", "ops.recovery.disk_space",
+    "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")
 """Of these, all that start no process."""

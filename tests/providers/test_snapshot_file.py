@@ -10,9 +10,9 @@ import pytest
 from etcdtui.errors import NodeError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.providers.endpoints import target
-from etcdtui.providers.snapshot_file import SnapshotFile
 from tests.support.etcd import running
 from tests.support.patience import patience
 

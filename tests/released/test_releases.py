@@ -25,6 +25,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import Member, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.tables import member_objects, printed_columns, status_objects
+from etcdtui.ops.backups.snapshots import Origin
 from etcdtui.ops.engine import plan as plans
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
@@ -32,7 +33,6 @@ from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
 from etcdtui.ops.engine.store import PlanStore, StepState, StoredPlan
-from etcdtui.ops.maintenance.snapshots import Origin
 from etcdtui.providers.local.cluster_file import SpecFile
 from etcdtui.runtime.history import History
 from etcdtui.ui.keymap import keymap_problems

@@ -17,7 +17,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.ops.backups import claims
 from etcdtui.ops.backups.claims import Claim
-from etcdtui.ops.backups.kept import Kept
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime import backups
 from etcdtui.runtime.backups import Backups, last_state
 from etcdtui.runtime.session import Session
@@ -85,7 +85,7 @@ def test_one_of_two_recorders_saves_and_a_console_knows(start: Any, saved: Path,
     assert all(each.known.wait(patience(20)) for each in recorders)
     start(console, tmp_path / "kept", saves=False)
     assert console.known.wait(patience(20))
-    assert len(Kept.at(str(tmp_path / "kept")).listed().saved) == 1
+    assert len(SnapshotStore.at(str(tmp_path / "kept")).listed().saved) == 1
     assert [line.startswith("snapshot saved: ") for line in (*lines[0], *lines[1])] == [True]
     state = console.state[0]
     assert said(state) == [("ok", "the last one was saved 0s ago")]
@@ -101,13 +101,15 @@ def test_what_was_missed_is_caught_up_whatever_the_clock_says(
 ) -> None:
     def saved_after(*ages: float) -> int:
         """Return how many there are after a new recorder has looked, where those there are so old."""
-        records = (tmp_path / f"{each.path.name}.json" for each in Kept.at(str(tmp_path)).listed().saved)
+        records = (
+            tmp_path / f"{each.path.name}.json" for each in SnapshotStore.at(str(tmp_path)).listed().saved
+        )
         for record, age in zip(records, ages, strict=True):
             record.write_text(json.dumps({**json.loads(record.read_text()), "time": time.time() - age}))
         watched = Watched(saved.read_bytes())
         start(watched, tmp_path)
         assert watched.known.wait(patience(20))
-        return len(Kept.at(str(tmp_path)).listed().saved)
+        return len(SnapshotStore.at(str(tmp_path)).listed().saved)
 
     assert saved_after() == 1
     assert saved_after(HOUR / 2) == 1
@@ -133,12 +135,12 @@ def test_without_a_quorum_nothing_replaces_a_good_one(start: Any, saved: Path, t
     lines = start(watched, tmp_path / "kept")
     assert watched.known.wait(patience(20))
     assert "quorum lost" in lines[0]
-    assert not Kept.at(str(tmp_path / "kept")).listed().saved
+    assert not SnapshotStore.at(str(tmp_path / "kept")).listed().saved
 
 
 def test_the_claim_of_a_dead_recorder_is_free_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(claims, "_SETTLE", 0.05)
-    place = Kept.at(str(tmp_path)).place
+    place = SnapshotStore.at(str(tmp_path)).place
     first, second = (Claim(place, "c1.saving", beat=0.1) for _ in range(2))
     with first.held() as ours:
         deadline = time.monotonic() + 1

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from etcdtui.etcd.rpc import dial
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.providers.endpoints import target
-from etcdtui.providers.snapshot_file import SnapshotFile
 from etcdtui.providers.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.browse import BrowserApp

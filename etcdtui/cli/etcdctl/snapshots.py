@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from etcdtui.cli.etcdctl.lines import ERROR, LineError
-from etcdtui.ops.maintenance.snapshots import find
+from etcdtui.ops.backups.snapshots import find
 
 
 def delegate(args: argparse.Namespace) -> int:

@@ -1,1 +1,1 @@
-"""Snapshots in object storage and in directories, encrypted if wanted."""
+"""Saves, lists, verifies and deletes snapshots in files, directories and object storage."""

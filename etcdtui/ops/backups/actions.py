@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.address import is_address, parse
 from etcdtui.ops.backups.executors import SAVE
+from etcdtui.ops.backups.save_snapshot import behind_sentence, revisions_behind, status_of
+from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.maintenance import save_snapshot
-from etcdtui.ops.maintenance.save_snapshot import behind_sentence, revisions_behind, status_of
-from etcdtui.ops.maintenance.snapshots import directory_for
 
 
 def plan_save(request: Request) -> Plan:

@@ -12,8 +12,8 @@ import threading
 import time
 from collections.abc import Iterator
 
+from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Storage
-from etcdtui.ops.maintenance.snapshots import SnapshotError
 
 BEAT = 60.0
 """Seconds between two changes of a claim."""

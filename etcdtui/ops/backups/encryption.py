@@ -9,8 +9,8 @@ from typing import Any
 
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
+from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Write
-from etcdtui.ops.maintenance.snapshots import SnapshotError
 from etcdtui.paths import installing
 from etcdtui.providers.tls import clean_pem
 from etcdtui.user_files import decode_text, read_user_file

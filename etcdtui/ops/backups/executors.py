@@ -5,10 +5,10 @@ from __future__ import annotations
 from etcdtui.errors import Unreachable
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import si_bytes
+from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.maintenance import save_snapshot
-from etcdtui.ops.maintenance.save_snapshot import status_of
 
 SAVE = "backup.save"
 
@@ -19,9 +19,9 @@ def _save(args: Args, context: Context) -> str:
 
     Args: ``member`` (ID), ``place``, ``cluster`` (name), ``recipient``; ``keep``, ``days`` to prune.
     """
-    from etcdtui.ops.backups.kept import Kept
+    from etcdtui.ops.backups.store import SnapshotStore
 
-    snapshot, kept = context.snapshot(), Kept.at(args["place"])
+    snapshot, kept = context.snapshot(), SnapshotStore.at(args["place"])
     row = snapshot.row_of_member(args["member"])
     if row is None or not row.endpoint:
         raise Unreachable(f"member {args['member']:x} has no endpoint to save from")

@@ -11,25 +11,24 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from etcdtui import paths
-from etcdtui.ops.backups import encryption
+from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
-from etcdtui.ops.backups.kept import Kept
 from etcdtui.ops.backups.storage import Directory
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Step
-from etcdtui.ops.maintenance import snapshots
 
 _KEPT = 86_400.0
 """Seconds after which a copy that was made here is deleted: it holds all secrets of its cluster."""
 
 
-def located(place: str) -> tuple[Kept, str]:
+def located(place: str) -> tuple[SnapshotStore, str]:
     """Return where a snapshot is kept, and its name there. Raises UsageError."""
     if is_address(place):
         folder, name = split(place)
-        return Kept.at(folder), name
+        return SnapshotStore.at(folder), name
     path = Path(place).expanduser().absolute()
-    return Kept(Directory(path.parent)), path.name
+    return SnapshotStore(Directory(path.parent)), path.name
 
 
 def local_file(place: str, identity: Path | None = None) -> Path:

@@ -17,10 +17,9 @@ from typing import Any, Protocol
 
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
-from etcdtui.ops.backups import credentials
+from etcdtui.ops.backups import credentials, snapshots
 from etcdtui.ops.backups.address import Address, is_address, parse
-from etcdtui.ops.maintenance import snapshots
-from etcdtui.ops.maintenance.snapshots import SnapshotError
+from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import installing
 
 Write = Callable[[bytes], None]

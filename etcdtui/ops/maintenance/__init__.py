@@ -1,1 +1,1 @@
-"""Compaction, defragmentation, alarms and snapshots."""
+"""Compaction, defragmentation and alarms."""

@@ -130,7 +130,7 @@ def _count(args: Args, context: Context) -> str:
 
 
 def _count_keys_in_file(path: Path) -> int:
-    from etcdtui.providers.snapshot_file import SnapshotFile
+    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 
     with closing(SnapshotFile(path)) as file:
         return file.page(*prefix_range(b""), 0).count

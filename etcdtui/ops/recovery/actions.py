@@ -15,16 +15,16 @@ from etcdtui.errors import NodeError, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
+from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import quorum_to_elect
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
-from etcdtui.ops.maintenance import save_snapshot, snapshots
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
-from etcdtui.ops.maintenance.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.executors import BUMP, forcing
+from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
 from etcdtui.providers.capabilities import ForcingNew
 from etcdtui.providers.data_dir import StoredData, find_gap

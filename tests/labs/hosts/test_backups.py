@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.backups.kept import Kept
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
@@ -29,7 +29,7 @@ def test_empty_hosts_are_restored_from_object_storage(
         old = seen.session.snapshot().cluster_id
         put(seen, b"blue")
         seen.done("snapshot-save", directory=place)
-        (saved,) = Kept.at(place).listed().saved
+        (saved,) = SnapshotStore.at(place).listed().saved
         for name, kind in zip(NODES, KINDS, strict=True):
             result = seen.act("stop-node", name, override="lab")
             assert result.outcome is Outcome.DONE, result.message

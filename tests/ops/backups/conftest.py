@@ -10,8 +10,8 @@ import pytest
 
 from etcdtui.errors import Refused
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.ops.backups.kept import Kept
-from etcdtui.ops.maintenance.snapshots import Origin
+from etcdtui.ops.backups.snapshots import Origin
+from etcdtui.ops.backups.store import SnapshotStore
 from tests.model.build import snapshot, up
 from tests.ops.maintenance.conftest import saved
 from tests.support.object_storage import BUCKET, ObjectStorage
@@ -32,7 +32,9 @@ class SavedMember:
         raise Refused("not for a snapshot")
 
 
-def save(kept: Kept, api: object, *, cluster_id: int = 0xC1, recipient: str = "") -> tuple[str, Origin]:
+def save(
+    kept: SnapshotStore, api: object, *, cluster_id: int = 0xC1, recipient: str = ""
+) -> tuple[str, Origin]:
     """Save a snapshot; return its name and record."""
     cluster = snapshot([up(1, cluster_id=cluster_id, revision=40)])
     name, _, origin = kept.save(
@@ -64,9 +66,9 @@ def storage(server: ObjectStorage, monkeypatch: pytest.MonkeyPatch) -> ObjectSto
 
 
 @pytest.fixture(params=["directory", "bucket"])
-def kept(request: pytest.FixtureRequest, tmp_path: Path) -> Kept:
+def kept(request: pytest.FixtureRequest, tmp_path: Path) -> SnapshotStore:
     """An empty place of each kind."""
     if request.param == "directory":
-        return Kept.at(str(tmp_path / "kept"))
+        return SnapshotStore.at(str(tmp_path / "kept"))
     request.getfixturevalue("storage")
-    return Kept.at(f"s3://{BUCKET}/{tmp_path.name}")
+    return SnapshotStore.at(f"s3://{BUCKET}/{tmp_path.name}")

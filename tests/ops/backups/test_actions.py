@@ -11,7 +11,7 @@ import pytest
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
 from etcdtui.ops.backups.actions import SNAPSHOT_SAVE
-from etcdtui.ops.backups.kept import Kept
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.providers.base import Provider
@@ -43,6 +43,6 @@ def test_an_address_is_saved_to_as_the_command_does(storage: ObjectStorage, save
     for _ in range(2):
         text = EXECUTORS[step.verb](step.args, cast("Any", context))
     assert "SHA-256 verified" in text and "; deleted, beyond the last 1: " in text
-    assert len(Kept.at(where).listed().saved) == 1
+    assert len(SnapshotStore.at(where).listed().saved) == 1
     with pytest.raises(UsageError, match="no address of object storage"):
         SNAPSHOT_SAVE.plan(request(Snapshots(), directory="ftp://host/x"))

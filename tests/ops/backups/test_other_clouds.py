@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.backups.kept import Kept
-from etcdtui.ops.maintenance.snapshots import SnapshotError
+from etcdtui.ops.backups.snapshots import SnapshotError
+from etcdtui.ops.backups.store import SnapshotStore
 from tests.cli.command import Cli
 from tests.cli.conftest import cli, demo
 from tests.ops.backups.conftest import SavedMember, save
@@ -54,7 +54,7 @@ def test_every_command_takes_its_addresses(cloud: Azure | Google, demo: Cli) -> 
 
 def test_what_is_larger_than_a_part(cloud: Azure | Google, saved: Path) -> None:
     """It is there whole, or not at all."""
-    kept = Kept.at(f"{cloud.address}/large")
+    kept = SnapshotStore.at(f"{cloud.address}/large")
     size = 20 << 20
     with kept.place.upload("large", size) as write:
         for _ in range(size >> 20):

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.etcd.rpc import dial
-from etcdtui.ops.backups.kept import Kept
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.providers.endpoints import target
 from tests.cli.test_undelete import run
 from tests.ops.backups.conftest import save
@@ -21,7 +21,7 @@ def test_undelete_reads_object_storage(
     with running(tmp_path / "cluster", 1) as cluster:
         api = dial(target(cluster.urls[0]))
         api.put(b"/app/a", b"1", 20)
-        name, _ = save(Kept.at(f"s3://{BUCKET}/undelete/"), api)
+        name, _ = save(SnapshotStore.at(f"s3://{BUCKET}/undelete/"), api)
         api.delete(b"/app/a", 20)
         place = f"s3://{BUCKET}/undelete/{name}"
         assert run("diff", place, "--endpoints", cluster.urls[0]) == 0

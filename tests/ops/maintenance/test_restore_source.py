@@ -12,14 +12,14 @@ import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.backups.lineage import Lineage, _behind, lineage
+from etcdtui.ops.backups.snapshots import Origin, snapshot_status
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.maintenance import snapshots
-from etcdtui.ops.maintenance.lineage import Lineage, _behind, lineage
-from etcdtui.ops.maintenance.restore_source import RestoreSource, restore_source
-from etcdtui.ops.maintenance.room import missing_room
-from etcdtui.ops.maintenance.snapshots import Origin, snapshot_status
+from etcdtui.ops.recovery.disk_space import missing_room
+from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.disks import Disk, measure
 from tests.ops.rolling.test_checks import says

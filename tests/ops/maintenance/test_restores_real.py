@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.maintenance import snapshots
 from etcdtui.providers.disks import Disk
 from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import etcdctl

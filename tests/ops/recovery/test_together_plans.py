@@ -11,10 +11,10 @@ import pytest
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.maintenance import snapshots
 from etcdtui.ops.recovery import actions
 from tests.ops.worlds import OrchestratedProvider, simple
 

@@ -15,9 +15,9 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.maintenance import snapshots
-from etcdtui.ops.maintenance.retention import prune
-from etcdtui.ops.maintenance.snapshots import Origin, SnapshotError, origin_of, snapshot_status
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.backups.retention import prune
+from etcdtui.ops.backups.snapshots import Origin, SnapshotError, origin_of, snapshot_status
 from tests.support.patience import patience
 
 DAY = 86_400.0

@@ -9,9 +9,9 @@ from pathlib import Path
 
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check
-from etcdtui.ops.maintenance.snapshots import Origin, SnapshotStatus
 from etcdtui.providers.data_dir import StoredData
 
 

@@ -15,15 +15,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.storage.stream_hash import Contents, DatabaseHash
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.backups import encryption
+from etcdtui.ops.backups import encryption, save_snapshot, snapshots
 from etcdtui.ops.backups.encryption import ENDING
-from etcdtui.ops.backups.etcd_hash import Contents, DatabaseHash
+from etcdtui.ops.backups.retention import expired
+from etcdtui.ops.backups.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.storage import Storage, Write, storage
-from etcdtui.ops.maintenance import save_snapshot, snapshots
-from etcdtui.ops.maintenance.retention import expired
-from etcdtui.ops.maintenance.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
 
 RECORD = ".json"
 _AT_ONCE = 16
@@ -40,7 +39,7 @@ class Listed(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
+class SnapshotStore:
     """The snapshots at one place.
 
     All functions raise SnapshotError.
@@ -51,7 +50,7 @@ class Kept:
     """Records that were read before: they never change."""
 
     @classmethod
-    def at(cls, text: str) -> Kept:
+    def at(cls, text: str) -> SnapshotStore:
         """Return the snapshots at an address or in a directory. Raises UsageError."""
         return cls(storage(text))
 

@@ -7,7 +7,7 @@ from itertools import accumulate
 from pathlib import Path
 
 from etcdtui.model.text import sanitize
-from etcdtui.ops.maintenance.snapshots import Saved, SnapshotError, list_snapshots, origin_file
+from etcdtui.ops.backups.snapshots import Saved, SnapshotError, list_snapshots, origin_file
 
 _DAY = 86400.0
 

@@ -10,19 +10,18 @@ from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import EtcdError, GuardRefused, ProviderError, Unreachable
+from etcdtui.errors import EtcdError, ProviderError, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, EndpointStatus, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.backups.retention import prune
+from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Args, Plan, Step
-from etcdtui.ops.maintenance import snapshots
-from etcdtui.ops.maintenance.retention import prune
-from etcdtui.ops.maintenance.room import missing_room
-from etcdtui.ops.maintenance.snapshots import Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.providers.orchestrated import orchestrated
 
 DEADLINE = 3600.0
@@ -271,26 +270,6 @@ def _read_database(args: Args, context: Context) -> str:
 def report(expected: str) -> Callable[[int], None]:
     """Return what reports the progress of a step that writes a snapshot."""
     return lambda size: report_progress(f"{si_bytes(size)} of {expected}")
-
-
-@executor("snapshot.check")
-def _check(args: Args, context: Context) -> str:
-    """Verify a snapshot file again. Args: ``path``; ``sha256``, as it was when planned.
-
-    Also ``copy_of``, a file without a checksum that is copied to ``path`` with one; ``nodes`` that need space
-    for ``size`` bytes.
-    """
-    path = Path(args["path"])
-    if (source := args.get("copy_of")) and not path.exists():
-        size, _ = snapshots.check(Path(source))
-        whole = snapshots.with_checksum(snapshots.blocks(Path(source)))
-        snapshots.write(path, whole, size, report(si_bytes(size)))
-    found = snapshot_status(path)
-    if found.sha256 != args["sha256"]:
-        raise SnapshotError(f"{path}: the file has changed since the plan was made", "make a new plan")
-    if reason := missing_room(context.provider, args.get("nodes", ()), args.get("size", 0)):
-        raise GuardRefused(reason, "free some space")
-    return f"{path}: {found.sentence()}"
 
 
 def plan_snapshot_save(request: Request) -> Plan:

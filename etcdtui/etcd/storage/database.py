@@ -57,7 +57,7 @@ class File:
         return start
 
 
-_MAGIC, _BRANCH, _LEAF, _BUCKET = 0xED0CDAED, 0x01, 0x02, 1
+_MAGIC, BRANCH, LEAF, BUCKET = 0xED0CDAED, 0x01, 0x02, 1
 DAMAGED = (ValueError, IndexError, AttributeError, RecursionError, struct.error)
 """Errors that reading a damaged file raises."""
 
@@ -81,7 +81,7 @@ class Database:
 
 
 @dataclass(frozen=True, slots=True)
-class _Tree:
+class Tree:
     """A bucket: its root page, or for a small one its only page inline."""
 
     file: File
@@ -104,33 +104,33 @@ class _Tree:
 
     def _items(self, page: bytes, last: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
         flags, count = struct.unpack_from("<HH", page, 8)
-        for number in range(count - 1 if last and count and flags & _BRANCH else 0, count):
+        for number in range(count - 1 if last and count and flags & BRANCH else 0, count):
             at = 16 + 16 * number
-            if flags & _BRANCH:
+            if flags & BRANCH:
                 (below,) = struct.unpack_from("<Q", page, at + 8)
                 if below in seen:
                     raise ValueError(f"page {below} of the database refers to itself")
                 seen.add(below)
                 yield from self._items(self._page(below), last, seen)
-            elif flags & _LEAF:
+            elif flags & LEAF:
                 kind, begin, key, value = struct.unpack_from("<IIII", page, at)
                 middle = at + begin + key
                 yield page[at + begin : middle], page[middle : middle + value], kind
             else:
                 raise ValueError("a page of the database has an unknown type")
 
-    def bucket(self, name: bytes) -> _Tree | None:
+    def bucket(self, name: bytes) -> Tree | None:
         """Return a bucket in this one."""
-        found = next((v for key, v, kind in self.items() if key == name and kind & _BUCKET), None)
+        found = next((v for key, v, kind in self.items() if key == name and kind & BUCKET), None)
         if found is None:
             return None
         root = struct.unpack_from("<Q", found)[0]
-        return _Tree(self.file, self.page_size, root, b"" if root else found[16:])
+        return Tree(self.file, self.page_size, root, b"" if root else found[16:])
 
 
 def read_database(file: File) -> Database:
     """Return what a database holds, from a few of its pages. Raises one of `DAMAGED`."""
-    top, size = _newest(file)
+    top, size = read_root(file)
     keys, meta = (top.bucket(name) for name in (b"key", b"meta"))
     members, removed = (
         list(found.items()) if (found := top.bucket(name)) else []
@@ -169,7 +169,7 @@ def _peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
         return None
 
 
-def _newest(file: File) -> tuple[_Tree, int]:
+def read_root(file: File) -> tuple[Tree, int]:
     """Return the tree of the last transaction, and the size of all pages.
 
     It is in one of two meta pages, which are written in turns.
@@ -185,7 +185,7 @@ def _newest(file: File) -> tuple[_Tree, int]:
     if not found:
         raise ValueError("the database has no valid meta page")
     _, root, page_size, pages = max(found)
-    return _Tree(file, page_size, root), pages * page_size
+    return Tree(file, page_size, root), pages * page_size
 
 
 def _fnv(data: bytes) -> int:

@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib import import_module
 from typing import Any, NamedTuple
 
-from etcdtui.providers.database import _BRANCH, _BUCKET, _LEAF, BLOCK, DAMAGED, File, Parts, _newest, _Tree
+from etcdtui.etcd.storage.database import BLOCK, BRANCH, BUCKET, DAMAGED, LEAF, File, Parts, Tree, read_root
 
 _META_BYTES = (1 << 16) + 80
 """This many bytes contain both meta pages, for any page size."""
@@ -91,7 +91,7 @@ class DatabaseHash:
         def read(parts: Parts) -> Sequence[bytes]:
             return [head[first * BLOCK : (first + count) * BLOCK] for first, count in parts]
 
-        tree, _ = _newest(File(read, "the database", len(head)))
+        tree, _ = read_root(File(read, "the database", len(head)))
         self._page_size, self._root = tree.page_size, tree.root
 
     def _consume(self, *, at_end: bool) -> None:
@@ -110,15 +110,15 @@ class DatabaseHash:
             page_id, flags, count, overflow = struct.unpack_from("<QHHI", data, at)
             end = at + size * (overflow + 1)
             # Free pages and overflow pages can contain any bytes.
-            is_page = page_id == number and flags in (_LEAF, _BRANCH)
+            is_page = page_id == number and flags in (LEAF, BRANCH)
             is_page = is_page and 16 + 16 * count <= end - at <= _MAX_PAGE_BYTES
             if is_page and end > len(data) and not at_end:
                 break
             leaf = _Leaf()
             if is_page and end <= len(data):
-                if flags == _LEAF and count:
+                if flags == LEAF and count:
                     has_room = number == self._root or len(self._bucket_pages) < _MAX_BUCKET_PAGES
-                    if data[at + 16] & _BUCKET and has_room:
+                    if data[at + 16] & BUCKET and has_room:
                         self._bucket_pages[number] = bytes(data[at:end])
                     leaf = self._summarize(data, at, end)
                 else:
@@ -151,7 +151,7 @@ class DatabaseHash:
         for page in [self._bucket_pages.get(number) for number in self._leaf_numbers(self._root)]:
             if page is None:
                 return None
-            for name, header, _ in _Tree(_NO_FILE, self._page_size, 0, page).items():
+            for name, header, _ in Tree(_NO_FILE, self._page_size, 0, page).items():
                 crc = self._combine(crc, self._hash(name), len(name))
                 for leaf in self._bucket_leaves(header):
                     crc = self._combine(crc, leaf.hash, leaf.length)

@@ -10,8 +10,8 @@ import pytest
 
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.rpc import dial
-from etcdtui.ops.backups.etcd_hash import Contents, DatabaseHash
-from etcdtui.ops.maintenance.snapshots import find, snapshot_status
+from etcdtui.etcd.storage.stream_hash import Contents, DatabaseHash
+from etcdtui.ops.backups.snapshots import find, snapshot_status
 from etcdtui.providers.endpoints import target
 from tests.ops.maintenance.conftest import saved
 from tests.providers.test_snapshot_file import write_some

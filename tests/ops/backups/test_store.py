@@ -16,8 +16,8 @@ import pytest
 from etcdtui.errors import EtcdError, UsageError
 from etcdtui.ops.backups.credentials import options
 from etcdtui.ops.backups.files import local_file, readable
-from etcdtui.ops.backups.kept import Kept
-from etcdtui.ops.maintenance.snapshots import SnapshotError, origin_of, snapshot_status
+from etcdtui.ops.backups.snapshots import SnapshotError, origin_of, snapshot_status
+from etcdtui.ops.backups.store import SnapshotStore
 from tests.cli.command import Cli
 from tests.cli.conftest import cli
 from tests.ops.backups.conftest import SavedMember, save
@@ -32,12 +32,12 @@ def member(saved: Path) -> SavedMember:
     return SavedMember(saved.read_bytes())
 
 
-def names(kept: Kept) -> list[str]:
+def names(kept: SnapshotStore) -> list[str]:
     return [each.path.name for each in kept.listed().saved]
 
 
 def test_a_snapshot_is_the_same_wherever_it_is_kept(
-    kept: Kept, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    kept: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     name, origin = save(kept, member)
@@ -59,7 +59,7 @@ def test_a_snapshot_is_the_same_wherever_it_is_kept(
     assert not kept.place.sizes()
 
 
-def test_the_oldest_go_and_those_of_others_stay(kept: Kept, member: SavedMember) -> None:
+def test_the_oldest_go_and_those_of_others_stay(kept: SnapshotStore, member: SavedMember) -> None:
     other, _ = save(kept, member, cluster_id=0xC2)
     first, second, third = (save(kept, member)[0] for _ in range(3))
     assert [each.origin.number for each in kept.listed().saved] == [1, 1, 2, 3]
@@ -73,7 +73,7 @@ def test_the_oldest_go_and_those_of_others_stay(kept: Kept, member: SavedMember)
 
 @pytest.mark.parametrize("recipient", [False, True])
 def test_nothing_is_there_of_a_snapshot_that_broke_off(
-    kept: Kept, member: SavedMember, *, recipient: bool
+    kept: SnapshotStore, member: SavedMember, *, recipient: bool
 ) -> None:
     key = _keys(Path())[0] if recipient else ""
 
@@ -89,7 +89,7 @@ def test_nothing_is_there_of_a_snapshot_that_broke_off(
     assert not kept.place.sizes()
 
 
-def test_what_was_cut_short_counts_for_nothing(kept: Kept, member: SavedMember) -> None:
+def test_what_was_cut_short_counts_for_nothing(kept: SnapshotStore, member: SavedMember) -> None:
     first, second = (save(kept, member)[0] for _ in range(2))
     kept.place.replace(second, b"")
     saved, damaged = kept.listed()
@@ -101,7 +101,7 @@ def test_what_was_cut_short_counts_for_nothing(kept: Kept, member: SavedMember) 
     assert not kept.prune(third, "c1", 2, 0, 0)
 
 
-def test_records_of_later_versions_are_left_alone(kept: Kept, member: SavedMember) -> None:
+def test_records_of_later_versions_are_left_alone(kept: SnapshotStore, member: SavedMember) -> None:
     first, _ = save(kept, member)
     record = json.loads(kept.place.read(f"{first}.json", 0, 10_000))
     kept.place.replace(f"{first}.json", json.dumps({**record, "format": 2, "more": []}).encode())
@@ -111,7 +111,7 @@ def test_records_of_later_versions_are_left_alone(kept: Kept, member: SavedMembe
     assert first in kept.place.sizes()
 
 
-def test_two_that_save_at_the_same_time_lose_nothing(kept: Kept, member: SavedMember) -> None:
+def test_two_that_save_at_the_same_time_lose_nothing(kept: SnapshotStore, member: SavedMember) -> None:
     both = threading.Barrier(2)
 
     class Slow(SavedMember):
@@ -148,7 +148,7 @@ def _keys(folder: Path) -> tuple[str, Path]:
 
 
 def test_an_encrypted_snapshot_needs_its_key(
-    kept: Kept, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    kept: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     public, file = _keys(tmp_path)
@@ -171,7 +171,7 @@ def test_an_encrypted_snapshot_needs_its_key(
         kept.verify(name, file)
 
 
-def test_a_secret_key_is_no_recipient(kept: Kept, member: SavedMember, tmp_path: Path) -> None:
+def test_a_secret_key_is_no_recipient(kept: SnapshotStore, member: SavedMember, tmp_path: Path) -> None:
     secret = _keys(tmp_path)[1].read_text().splitlines()[-1]
     for text in (secret, "age1nonsense", "ssh-ed25519 nonsense"):
         with pytest.raises(UsageError, match="key") as told:
@@ -198,7 +198,7 @@ def test_errors_name_the_bucket_and_no_secret(
         with monkeypatch.context() as patch, pytest.raises((SnapshotError, UsageError), match=says) as told:
             for name, value in variables.items():
                 patch.setenv(name, value)
-            save(Kept.at(place), member)
+            save(SnapshotStore.at(place), member)
         assert SECRET not in str(told.value)
 
 
@@ -216,7 +216,7 @@ def test_a_profile_of_the_aws_command_line_is_enough(
         monkeypatch.delenv(name)
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("AWS_PROFILE", "prod")
-    assert not Kept.at(f"s3://{BUCKET}/empty").listed().saved
+    assert not SnapshotStore.at(f"s3://{BUCKET}/empty").listed().saved
 
 
 @pytest.mark.long
@@ -224,7 +224,7 @@ def test_a_server_that_dies_in_mid_upload_leaves_no_snapshot(
     storage: ObjectStorage, member: SavedMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Its network connection is refused from then on; a server that comes back in time gets the rest."""
-    kept = Kept.at(f"s3://{BUCKET}/killed")
+    kept = SnapshotStore.at(f"s3://{BUCKET}/killed")
     size = 40 << 20
 
     class Long(SavedMember):
@@ -289,4 +289,4 @@ def test_every_cloud_takes_its_options(monkeypatch: pytest.MonkeyPatch) -> None:
     # Else obstore asks the metadata service for each write.
     assert "credential_provider" in options("gs", {"GOOGLE_SKIP_SIGNATURE": "true"})
     for place in ("gs://bucket/prod/", "az://container/prod/"):
-        assert str(Kept.at(place).place) == place
+        assert str(SnapshotStore.at(place).place) == place

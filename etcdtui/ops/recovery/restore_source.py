@@ -6,13 +6,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from etcdtui.model.text import sanitize
+from etcdtui.errors import GuardRefused
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.backups import lineage, snapshots
+from etcdtui.ops.backups.save_snapshot import file_for, report
+from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.maintenance import lineage, snapshots
-from etcdtui.ops.maintenance.room import room_checks
-from etcdtui.ops.maintenance.save_snapshot import file_for
-from etcdtui.ops.maintenance.snapshots import NO_CHECKSUM, Origin, SnapshotStatus
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.recovery.disk_space import missing_room, room_checks
 from etcdtui.providers.data_dir import StoredData
 
 
@@ -62,3 +64,23 @@ def restore_source(
 
 
 _TORN = "if etcd wrote to it meanwhile, it may be damaged"
+
+
+@executor("snapshot.check")
+def _check(args: Args, context: Context) -> str:
+    """Verify a snapshot file again. Args: ``path``; ``sha256``, as it was when planned.
+
+    Also ``copy_of``, a file without a checksum that is copied to ``path`` with one; ``nodes`` that need space
+    for ``size`` bytes.
+    """
+    path = Path(args["path"])
+    if (source := args.get("copy_of")) and not path.exists():
+        size, _ = snapshots.check(Path(source))
+        whole = snapshots.with_checksum(snapshots.blocks(Path(source)))
+        snapshots.write(path, whole, size, report(si_bytes(size)))
+    found = snapshot_status(path)
+    if found.sha256 != args["sha256"]:
+        raise SnapshotError(f"{path}: the file has changed since the plan was made", "make a new plan")
+    if reason := missing_room(context.provider, args.get("nodes", ()), args.get("size", 0)):
+        raise GuardRefused(reason, "free some space")
+    return f"{path}: {found.sentence()}"
