@@ -1,4 +1,4 @@
-"""Runs the operator's own commands in the terminal, without a shell."""
+"""Runs user-defined commands in the terminal, without a shell."""
 
 from __future__ import annotations
 
@@ -29,26 +29,26 @@ if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
 _SAFE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:@-]*")
-"""Valid values of placeholders: no options, no paths, and nothing that a remote shell would interpret."""
+"""Allowed placeholder values. Excludes options, paths and characters that a remote shell would interpret."""
 _URL = re.compile(r"https?://[A-Za-z0-9_.:\[\]-]+")
-"""Valid endpoints."""
+"""Allowed values of the ``{endpoint}`` placeholder."""
 _POLL = 0.03
-"""Seconds between two checks whether a command has ended or a key was pressed."""
+"""Interval in seconds for checking whether the command has exited or a key was pressed."""
 _GRACE = 0.5
-"""Seconds that a command has to exit when the console does."""
+"""Time in seconds that a command gets to exit before SIGKILL when the console quits."""
 _RESET = "\x1b[!p\x1b(B\x0f\x1b[0m\x1b[r\x1b[?25h" + "".join(
     f"\x1b[?{mode}l" for mode in (1000, 1002, 1003, 1006, 2004)
 )
-"""Resets what a command may have changed: colors, scroll region, mouse reports, cursor."""
+"""Escape sequences that reset the colors, scroll region, mouse reporting and cursor after a command."""
 _MAIN_SCREEN = "\x1b[?1049l"
-"""Leaves the alternate screen, which a killed command may have opened."""
+"""Escape sequence that leaves the alternate screen, which a killed command may have left active."""
 _DEFAULT_SIGNALS = (signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGPIPE, signal.SIGTSTP,
                     signal.SIGTTIN, signal.SIGTTOU)  # fmt: skip
-"""Signals that have their default action in a command, whatever the console does with them."""
+"""Signals that are reset to their default action in the command, regardless of the console's handlers."""
 
 
 def values_of(row: EndpointRow | None, cluster: str, namespace: str) -> dict[str, str]:
-    """Return the values of a command's placeholders; some may be empty."""
+    """Return the placeholder values for the selected row. Some values may be empty."""
     values = {"cluster": cluster, "namespace": namespace}
     if row is not None:
         node = row.node.name if row.node is not None else urlsplit(row.endpoint).hostname or ""
@@ -61,8 +61,8 @@ def values_of(row: EndpointRow | None, cluster: str, namespace: str) -> dict[str
 def expand(command: OwnCommand, values: Mapping[str, str]) -> list[str]:
     """Return the arguments of a command with its placeholders replaced.
 
-    Raises UsageError if a value is missing or is not a plain name. The names of members come from the
-    cluster, and `-oProxyCommand=…` would run a program on this machine.
+    Raises UsageError if a value is missing or is not a plain name. Member names come from the cluster and are
+    untrusted: a name like `-oProxyCommand=…` would execute code on this machine.
     """
 
     def value(found: re.Match[str]) -> str:
@@ -81,7 +81,7 @@ def expand(command: OwnCommand, values: Mapping[str, str]) -> list[str]:
 
 
 def begin(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
-    """Run a command on the selected row; return the task, or None if that is refused."""
+    """Run a command for the selected row. Returns the task, or None if the command is refused."""
     session = app.session
     if session.read_only and not command.read_only:
         app.say(f"{command.name} is not available in read-only mode", "warning")
@@ -99,12 +99,12 @@ def begin(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
         ended = await in_terminal(app, command, argv)
         session.note(Severity.OK, f"{command.name}: {ended}", "provider")
 
-    # In a task, so that the event loop continues and a signal ends both the console and the command.
+    # Use a task so that the event loop keeps running and a signal stops both the console and the command.
     return asyncio.create_task(run())
 
 
 async def in_terminal(app: App[Any], command: OwnCommand, argv: list[str]) -> str:
-    """Run a command in the terminal; return how it ended."""
+    """Run a command in the terminal and return a description of its exit status."""
     fd = sys.__stdin__.fileno() if sys.__stdin__ is not None else 0
     with app.suspend():
         group, attributes = _foreground_group(fd), termios.tcgetattr(fd)
@@ -123,7 +123,7 @@ async def in_terminal(app: App[Any], command: OwnCommand, argv: list[str]) -> st
             if pid:
                 _end(pid)
             _set_foreground_group(fd, group)
-            # It fails if the terminal is gone, which ends the console anyway.
+            # This fails if the terminal is gone, in which case the console exits anyway.
             with contextlib.suppress(termios.error):
                 termios.tcsetattr(fd, termios.TCSANOW, attributes)
             _write(_RESET + (_MAIN_SCREEN if code < 0 or pid else ""))
@@ -150,7 +150,7 @@ def _foreground_group(fd: int) -> int:
 
 def _set_foreground_group(fd: int, group: int) -> None:
     """Make a process group the foreground group of the terminal."""
-    # A background process that does this is stopped by SIGTTOU.
+    # Ignore SIGTTOU, which stops a background process that calls tcsetpgrp.
     before = signal.signal(signal.SIGTTOU, signal.SIG_IGN)
     try:
         with contextlib.suppress(OSError):
@@ -166,14 +166,15 @@ async def _exit_code(fd: int, pid: int) -> int:
         if done and not os.WIFSTOPPED(status):
             return os.waitstatus_to_exitcode(status)
         if done:
-            # By Ctrl+Z, or because it read before it was in the foreground. No shell would continue it.
+            # The command was stopped by Ctrl+Z, or by reading from the terminal before it was in the
+            # foreground. There is no shell to resume it, so resume it here.
             _set_foreground_group(fd, pid)
             os.killpg(pid, signal.SIGCONT)
         await asyncio.sleep(_POLL)
 
 
 def _end(pid: int) -> None:
-    """End a command because the console ends."""
+    """Terminate a command because the console is exiting."""
     with contextlib.suppress(ProcessLookupError, ChildProcessError):
         for number in (signal.SIGHUP, signal.SIGTERM, signal.SIGCONT):
             os.killpg(pid, number)
@@ -186,7 +187,7 @@ def _end(pid: int) -> None:
 
 
 async def _wait_for_enter(fd: int, prompt: str) -> None:
-    """Wait for Enter or a hang-up; ignore what was typed before the prompt."""
+    """Wait for Enter or a hang-up. Input typed before the prompt is discarded."""
     with contextlib.suppress(termios.error):
         termios.tcflush(fd, termios.TCIFLUSH)
     _write(prompt)

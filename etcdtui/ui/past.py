@@ -1,4 +1,4 @@
-"""Shows earlier moments from the history on the main screen."""
+"""Shows past cluster states from the recorded history on the main screen."""
 
 from __future__ import annotations
 
@@ -18,26 +18,26 @@ if TYPE_CHECKING:
 
 _Choose = Callable[["History", float], float | None]
 _Moment = tuple[float, ClusterSnapshot, tuple[Event, ...]]
-"""Time, snapshot and earlier events; a snapshot without rows stands for now."""
+"""Time, snapshot and the events up to that time. A snapshot without rows means the live view."""
 
 
 class Past:
-    """Chooses the moment that the main screen shows."""
+    """Selects the point in time that the main screen shows."""
 
     def __init__(self, app: Console, session: Session) -> None:
         self._app = app
         self._session = session
         self.at: float | None = None
-        """The displayed moment in Unix seconds; None for now."""
+        """The displayed point in time as Unix time, or None for the live view."""
         self.over = False
-        """Whether another cluster is shown by now."""
+        """Whether the console has switched to another cluster."""
 
     def move(self, seconds: float) -> None:
-        """Go forward, or back if the number is negative."""
+        """Move forward in time, or backward if `seconds` is negative."""
         self._go_to(lambda _history, now: now + seconds)
 
     def jump(self, direction: int) -> None:
-        """Go to the next failure or election; to the previous one if the number is negative."""
+        """Jump to the next failure or leader election, or to the previous one if `direction` is negative."""
 
         def event(history: History, now: float) -> float | None:
             found = history.events(time.time())
@@ -49,13 +49,13 @@ class Past:
         self._go_to(event)
 
     def leave(self) -> None:
-        """Return to now."""
+        """Return to the live view."""
         if self.at is not None:
             self.at = None
             self._app.main.show_moment(self._session.snapshot(), self._session.events())
 
     def _go_to(self, choose: _Choose) -> None:
-        """Show the moment that a function chooses, given the displayed one."""
+        """Show the point in time that `choose` computes from the currently displayed time."""
         history = self._session.history
         if history is None:
             self._app.say("No history is kept", "warning")

@@ -1,4 +1,4 @@
-"""Draws values over time as lines: a constant value rests at its height, and a limit is a mark."""
+"""Draws time series as braille line charts, with an optional marker for a limit."""
 
 from __future__ import annotations
 
@@ -7,17 +7,18 @@ from collections.abc import Sequence
 from etcdtui.model.charts import Chart, Values, sparkline
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
-"""Values from which on etcd's documentation calls a disk too slow, by the key of the chart."""
+"""Latency thresholds in seconds, by chart key. The etcd documentation considers a disk too slow above them.
+"""
 _HEADROOM = 1.25
-"""The scale ends so much above the highest value."""
+"""Top of the y-axis as a multiple of the highest value."""
 _NEAR = 5
-"""A limit is drawn from a fifth of it on: before that, it would press the values to the ground."""
+"""A limit is drawn only when the values reach a fifth of it. Otherwise the scale would flatten the curve."""
 _LEFT, _RIGHT = (0x40, 0x04, 0x02, 0x01), (0x80, 0x20, 0x10, 0x08)
-"""Dots of a braille character, from below."""
+"""Bits of the dots in the left and right columns of a braille character, from bottom to top."""
 
 
 def small(values: Values) -> str:
-    """Return one character a value; a line for a value that hardly changes, where bars would be a block."""
+    """Return a sparkline, or a flat line if the values barely change and the bars would form a block."""
     known = [value for value in values if value is not None]
     if not known or min(known) < max(known) * 3 / 4:
         return sparkline(values)
@@ -25,10 +26,10 @@ def small(values: Values) -> str:
 
 
 def plot(values: Values, height: int, limit: float = 0.0) -> list[str]:
-    """Return a line chart of so many lines, with two values a character.
+    """Return a line chart that is `height` lines tall, with two values per character.
 
     Args:
-        limit: is drawn as a mark; 0 for none.
+        limit: value to draw as a dotted line, or 0 for none.
     """
     highest = max((v for v in values if v is not None), default=0.0)
     marked = bool(limit) and highest * _NEAR >= limit
@@ -55,15 +56,15 @@ def plot(values: Values, height: int, limit: float = 0.0) -> list[str]:
 
 
 def axis(start: str, end: str, width: int) -> str:
-    """Return a time axis with its first and last moment."""
+    """Return a time axis labeled with its start and end."""
     return f"{start} {'─' * max(0, width - len(start) - len(end) - 2)} {end}"
 
 
 def limit_of(chart: Chart, quota: int | None) -> tuple[float, str]:
-    """Return the limit of a chart as a number and in words; 0 and nothing if there is none.
+    """Return a chart's limit and its label, or (0, "") if the chart has no limit.
 
     Args:
-        quota: bytes that the member's database may have; None if unknown.
+        quota: the member's backend quota in bytes, or None if unknown.
     """
     if chart.key == "size" and quota:
         return quota, f"quota {chart.text(quota)}"
@@ -72,6 +73,6 @@ def limit_of(chart: Chart, quota: int | None) -> tuple[float, str]:
 
 
 def age_of(values: Sequence[float | None], seconds: float) -> float:
-    """Return how old the latest known value is, if these values cover so many seconds until now."""
+    """Return the age in seconds of the latest known value. `values` cover the last `seconds` seconds."""
     missing = next((n for n, value in enumerate(reversed(values)) if value is not None), len(values))
     return missing * seconds / max(1, len(values))

@@ -1,4 +1,4 @@
-"""Prompts of other threads, such as for the password of a host."""
+"""Lets background threads prompt the user in the console, for example for a host password."""
 
 from __future__ import annotations
 

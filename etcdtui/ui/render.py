@@ -1,4 +1,4 @@
-"""Turns snapshots into table cells and lines of text; fits columns into the screen."""
+"""Renders the cluster state as table cells and text lines, and fits table columns to the screen."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ SIGN = {
     Severity.NOT_CHECKED: ("?", "dim"),
 }
 IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})
-"""Columns whose values the details below the table contain anyway, in other words."""
+"""Columns whose values already appear in the detail lines below the table."""
 MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
     ColumnLayout(title.lower().replace(" ", "_"), title, 9, rank=rank)
     for title, rank in zip(MEMBER_TITLES, (0, 0, 0, 0, 0, 1, 2), strict=True)
@@ -135,10 +135,10 @@ def _identity(snapshot: ClusterSnapshot) -> Line:
 
 
 def _voter_markers(snapshot: ClusterSnapshot, well: str = "ok") -> Line:
-    """Return a sign for each voter and learner.
+    """Return a status marker for each voter and learner.
 
     Args:
-        well: tone of the healthy voters.
+        well: the tone used for healthy voters.
     """
     markers = []
     for row in snapshot.voters:
@@ -147,14 +147,14 @@ def _voter_markers(snapshot: ClusterSnapshot, well: str = "ok") -> Line:
         elif is_unknown(row):
             markers.append(Span("? ", "warn"))
         else:
-            # It responds, but does not follow the leader of the quorum.
+            # A hollow marker means that the voter responds but does not follow the current leader.
             markers.append(Span("○ ", "warn") if row.reading.answered else Span("✖ ", "bad"))
     markers += [Span("◐ ", "learner") for m in snapshot.members if m.is_learner]
     return tuple(markers)
 
 
 def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
-    """Return why it is unknown whether there is a quorum; empty if it is known."""
+    """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
     now, markers = quorum_status(snapshot), _voter_markers(snapshot)
     tail: Line = (DOT, Span("c", "key", "app.health"))
     if now.voters == 0 or not now.known:
@@ -163,7 +163,7 @@ def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
         hint = next((r.reading.hint for r in snapshot.rows if r.reading.hint), "")
         why = f"Voters unknown: {sanitize(snapshot.members_error) or 'no endpoint is responding'}"
         if hint and not snapshot.answers:
-            # The reason itself is in the details of the row.
+            # Show only the hint. The row's detail lines show the error.
             denied = any(r.state is State.NOT_PERMITTED for r in snapshot.rows)
             why = f"{'Not permitted' if denied else 'No answer'}: {sanitize(hint)}"
         line: Line = (*markers, Span(why, "warn"))
@@ -177,7 +177,7 @@ def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
 
 
 def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
-    """Return how many voters are healthy and may fail, in fewer and fewer words."""
+    """Return the voter health and failure tolerance in several variants, from longest to shortest."""
     healthy, quorum = f"{now.healthy} of {now.voters} voters healthy", f" · quorum {now.quorum}"
     if not now.has_quorum:
         return (Span(healthy + quorum, "bad"),), (Span(healthy, "bad"),), ()
@@ -194,11 +194,11 @@ def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
 
 
 MIN_PROBLEM = 34
-"""Cells that a problem gets before less urgent facts."""
+"""Width in cells that is reserved for the problem text before less urgent details are added."""
 
 
 def _problem_line(snapshot: ClusterSnapshot, worst: Headline, key: str, width: int) -> Line:
-    """Return the worst problem and the key that mends it; other facts where there is room."""
+    """Return the most severe problem with the key that fixes it, plus other details if they fit."""
     now, rejected = quorum_status(snapshot), worst.severity is Severity.CRITICAL and not worst.healthy
     action = f"app.perform('{worst.remedy}','{worst.row}')" if worst.remedy else "app.health"
     if worst.remedy == INTERRUPTED:
@@ -247,13 +247,13 @@ def header_lines(
     tour: Line | None = None,
     interrupted: str = "",
 ) -> tuple[Line, Line]:
-    """Return the two header lines: cluster identity; quorum status and problems.
+    """Return the two header lines: the cluster identity, and the quorum status with any problems.
 
     Args:
         outdated: age of the snapshot in seconds if the next one is overdue, else 0.
-        key_of: returns the key of an action by its ID, or that of the health check.
-        past: description of the displayed moment; empty for now.
-        tour: what to try while nothing is wrong with the demo; None for another cluster.
+        key_of: maps an action ID to its key, falling back to the key of the health check.
+        past: label of the displayed point in time, or empty for the live view.
+        tour: suggestions shown while the demo cluster is healthy. None for other clusters.
         interrupted: see `headline`.
     """
     badges = [Span(past, "alert") if past else Span(f" {snapshot.refresh:g}s ", "dim")]
@@ -338,7 +338,7 @@ def _node(row: EndpointRow) -> Line:
 def detail_lines(
     snapshot: ClusterSnapshot, row: EndpointRow | None, hidden: Sequence[Column], width: int
 ) -> list[Line]:
-    """Return the lines about the selected row: impact of its failure, state, node, hidden columns."""
+    """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
     if row is None:
         return [(Span(" No row selected", "dim"),)]
     rest: list[Sequence[Span]] = []
@@ -371,21 +371,21 @@ class Slot(NamedTuple):
 MAX_WIDTHS: Mapping[str, int] = {
     "name": 24, "endpoint": 40, "errors": 60, "peer_addrs": 60, "client_addrs": 60
 }  # fmt: skip
-"""Cells that these columns take at most; others are as wide as their values."""
+"""Maximum widths of these columns in cells. Other columns are as wide as their values."""
 FIXED = frozenset(
     {"raft_index", "raft_applied_index", "raft_term", "db_size", "db_size_in_use", "rtt", "age"}
 )
-"""Columns that are never narrower than their usual width, because their values grow."""
+"""Columns that always get at least their default width, because their values grow over time."""
 SHRINKS = ("client_addrs", "peer_addrs", "name")
-"""Columns whose values are shortened if the columns of rank 0 do not fit."""
+"""Columns that are truncated if the rank 0 columns do not fit."""
 MIN_WIDTH = 10
-"""Cells that a column with shortened values keeps."""
+"""Minimum width of a truncated column, in cells."""
 RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
-"""Ranks of columns that are more important than others of their own rank, or less."""
+"""Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
 ERRORS_FIRST, ERRORS_WIDTH = 2, 32
-"""Before columns of a higher rank than the first number are added, the errors get so many cells."""
+"""The errors column grows to `ERRORS_WIDTH` cells before any column above this rank is added."""
 GAPS = (3, 2)
-"""Cells between two columns if there is room; otherwise 1."""
+"""Preferred gaps between columns, in cells. The gap is 1 if neither fits."""
 
 
 def title_width(title: str, lines: int = 2) -> int:
@@ -427,13 +427,13 @@ def _slots(columns: Sequence[ColumnLayout], given: Mapping[str, int], room: int 
 def fit(
     columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], room: int, lines: int = 2
 ) -> tuple[Slot, ...]:
-    """Return the columns that fit into `room` cells, in their order.
+    """Return the columns that fit into `room` cells, in display order.
 
-    Columns are added by rank, those of rank 0 always. The errors begin with their minimum width and get the
-    room that is left; names and addresses are shortened if the columns of rank 0 are too wide.
+    Columns are added by rank, and rank 0 is always included. The errors column starts at its minimum width
+    and gets the remaining space. Names and addresses are truncated if the rank 0 columns are too wide.
 
     Args:
-        lines: how many lines titles may take.
+        lines: maximum number of lines for a column title.
     """
     wants = {c.key: natural(c, texts[c.key], lines) for c in columns}
     given: dict[str, int] = {}

@@ -1,4 +1,4 @@
-"""How a finished plan is told: one message, in numbers where the databases have shrunk."""
+"""Builds the message shown after a plan finishes, with the database sizes if they have shrunk."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ _SHRINKING = ("defrag", "defrag-member", "free-space")
 
 
 def told(result: Result, before: ClusterSnapshot, after: ClusterSnapshot) -> str:
-    """Return what a plan that is done has achieved."""
+    """Return the result message of a successfully finished plan."""
     if result.plan.action in _SHRINKING and (sizes := shrunk(before, after)):
         return sizes
     return sanitize(result.message)
 
 
 def shrunk(before: ClusterSnapshot, after: ClusterSnapshot) -> str:
-    """Return the sizes of the databases that are smaller than before; empty if none is."""
+    """Describe the size change of each database that has shrunk. Empty if none has."""
     old = {row.member_id: status.db_size for row, status in before.answering}
     members: dict[str, list[str]] = {}
     for row, status in after.answering:

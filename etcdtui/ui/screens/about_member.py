@@ -1,4 +1,4 @@
-"""Panels about one member, on which the keys of the main screen work."""
+"""Base class for panels that show one member and accept the main screen's keys."""
 
 from __future__ import annotations
 
@@ -12,13 +12,16 @@ if TYPE_CHECKING:
 
 
 class AboutMember(Screen[Any]):
-    """A panel about one member. Keys of the main screen work on that member, unless the panel uses them."""
+    """A panel for one member.
+
+    Keys that the panel does not bind run the main screen's action on that member.
+    """
 
     row_key: str
     """Key of the member's row."""
 
     def on_key(self, event: Key) -> None:
-        """Close, and do what the key does on the main screen."""
+        """Close the panel and run the key's main screen action."""
         act = cast("Console", self.app).on_row(event.key, self.row_key)
         if act is not None and event.key not in self.active_bindings:
             event.stop().prevent_default()

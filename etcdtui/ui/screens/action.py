@@ -1,4 +1,4 @@
-"""The panels of an action: form, review, progress; interrupted operations."""
+"""Panels for running an action (form, review, progress) and for handling interrupted operations."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ class Choice(Input):
 
 
 class Form(Panel[dict[str, str]]):
-    """Prompts for the values of an action; returns None if cancelled.
+    """Prompts for the parameters of an action. Returns None if cancelled.
 
     Args:
         title: title of the action.
         prompts: the fields.
-        problem: error of the previous values, shown above the fields.
+        problem: validation error from the previous attempt, shown above the fields.
     """
 
     DEFAULT_CSS = """
@@ -113,7 +113,7 @@ class Approval(NamedTuple):
     """The operator's decision to run a plan."""
 
     override: str | None = None
-    """Cluster name as entered, to override a failed check."""
+    """The cluster name that the operator typed to override a failed check."""
     options: bool = False
     """Return to the form instead of running the plan."""
 
@@ -123,7 +123,7 @@ def review_lines(plan: Plan, verdicts: Sequence[Verdict]) -> list[Line]:
     cluster = sanitize(plan.cluster_name)
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
     where = f"cluster {cluster}" + (f" · member {ids}" if ids else "")
-    # Steps come last: those of a long plan may fill the panel.
+    # List the steps last, because a long plan can fill the whole panel.
     problems = [_verdict_line(v) for v in verdicts if not v.ok or v.warning]
     consequences: list[Line] = [
         (Span("▸ ", "warn"), Span(sanitize(text), "" if n else "strong"))
@@ -223,7 +223,7 @@ class Review(Panel[Approval]):
                 self.query_one("#cancel").focus()
         run.disabled = not self.allowed
         if [(v.ok, v.warning) for v in old] != [(v.ok, v.warning) for v in verdicts]:
-            # The next keys may be meant for the previous text.
+            # The verdicts changed, so ignore keys that the operator pressed in response to the old text.
             self.guard()
 
     def guard(self) -> None:
@@ -244,12 +244,11 @@ class Review(Panel[Approval]):
         self.query_one("#run", Button).disabled = not self.allowed
 
     def on_input_submitted(self) -> None:
-        """Move to the Run button, which needs another keystroke."""
+        """Move the focus to the Run button, so that running the plan takes a second keystroke."""
         if self.allowed:
             self.guard()
 
     def on_button_pressed(self, event: Button.Pressed) -> None:
-        """Handle the buttons."""
         if event.button.id == "run":
             self.action_run()
         else:
@@ -292,7 +291,7 @@ class ProgressPanel(Panel[None]):
         self._at = 0
         self._note = ""
         self.end = FIRST
-        """Where the plan ends if it is cancelled."""
+        """The point at which the plan stops if it is cancelled."""
         self.result: Result | None = None
 
     def on_mount(self) -> None:
@@ -303,8 +302,8 @@ class ProgressPanel(Panel[None]):
         """Mark step `at` (0-based) as running.
 
         Args:
-            note: progress of the step.
-            end: where the plan ends if it is cancelled now.
+            note: progress message of the step.
+            end: the point at which the plan stops if it is cancelled now.
         """
         self._at, self._note, self.end = at, sanitize(note), end
         self._draw()
@@ -359,7 +358,7 @@ _SIGN = {"done": ("✔ ", "ok"), "begun": ("▶ ", "warn"), "failed": ("✖ ", "
 
 
 class Decision(NamedTuple):
-    """What to do with an interrupted plan."""
+    """The operator's decision about an interrupted plan."""
 
     plan: InterruptedPlan
     how: str
@@ -367,7 +366,7 @@ class Decision(NamedTuple):
 
 
 class QuitPanel(Panel[str]):
-    """Asks whether to quit while a plan is running; the answer is ``after``, ``now`` or None."""
+    """Asks whether to quit while a plan is running. Returns ``after``, ``now`` or None."""
 
     GUARDED = True
     BINDINGS = [  # noqa: RUF012
@@ -388,12 +387,11 @@ class QuitPanel(Panel[str]):
         super().__init__("Quit?", "y: quit after this step · Q: quit now · Esc: keep running", lines)
 
     def action_quit(self, when: str) -> None:
-        """Close with the answer."""
         self.dismiss(when)
 
 
 class DismissPanel(Panel[bool]):
-    """Asks whether to dismiss a plan that has archived data; the answer is True or None."""
+    """Asks whether to dismiss a plan that has archived data. Returns True or None."""
 
     GUARDED = True
     BINDINGS = [Binding("y", "dismiss(True)", show=False)]  # noqa: RUF012
@@ -407,7 +405,7 @@ class DismissPanel(Panel[bool]):
 
 
 class InterruptedScreen(Panel[Decision]):
-    """Lists interrupted plans with the steps of the selected one; the answer is a Decision or None."""
+    """Lists interrupted plans and shows the steps of the selected one. Returns a Decision or None."""
 
     GUARDED = True
     BINDINGS = [  # noqa: RUF012
@@ -428,13 +426,15 @@ class InterruptedScreen(Panel[Decision]):
         self.offer([_entry(key, plan) for key, plan in self._found.items()])
 
     def action_decide(self, how: str) -> None:
-        """Close with the decision."""
         if self.selected:
             self.dismiss(Decision(self._found[self.selected], how))
 
 
 def _entry(key: str, plan: InterruptedPlan) -> Entry:
-    """Return an entry with the title of a plan; if selected, also why it was interrupted, and its steps."""
+    """Return the list entry for a plan.
+
+    When selected, it also shows the interruption reason and the steps.
+    """
     when = sanitize(plan.started[:19].replace("T", " "))
     steps = [
         (Span(*_SIGN[state]), Span(sanitize(title), "dim" if state == "pending" else ""))

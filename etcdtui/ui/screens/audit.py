@@ -1,4 +1,4 @@
-"""The audit log: one line per change; Enter shows its records."""
+"""The audit log screen. It lists one line per change, and Enter shows the change's records."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from etcdtui.ui.spans import Line, Span
 
 Records = Sequence[Mapping[str, Any]]
 SHOWN = 2000
-"""Number of changes that are listed, newest first."""
+"""Maximum number of changes to list, newest first."""
 _SIGNS = {
     "done": ("✔", "ok"),
     "failed": ("✖", "bad"),
@@ -39,7 +39,7 @@ class Change(NamedTuple):
 
     @property
     def outcome(self) -> str:
-        """Return the outcome in a word; `interrupted` also while the plan is running."""
+        """Return the outcome as one word. A plan that is still running also shows as `interrupted`."""
         last = self.records[-1]
         phase, outcome = str(last.get("phase")), str(last.get("outcome") or "")
         if phase in ("refused", "cancelled"):
@@ -49,7 +49,7 @@ class Change(NamedTuple):
 
 
 def changes(records: Records) -> list[Change]:
-    """Return the changes that these records belong to, newest first."""
+    """Group audit records into changes, newest first."""
     plans: dict[object, list[Mapping[str, Any]]] = {}
     for number, record in enumerate(records):
         plans.setdefault(record.get("plan") or number, []).append(record)
@@ -90,7 +90,7 @@ def _members(members: object) -> str:
 
 
 def change_lines(change: Change) -> list[Line]:
-    """Return the facts about a change, then its records."""
+    """Return a summary of a change, followed by its records."""
     first, last = change.records[0], change.records[-1]
     facts = {
         "cluster": " ".join(str(first.get(key) or "") for key in ("cluster", "cluster_id")),
@@ -132,7 +132,7 @@ class ChangeScreen(Panel[None]):
         super().__init__(change.title, "/: filter · Esc: close", change_lines(change))
 
     def action_take(self) -> None:
-        """Close."""
+        """Close the panel."""
         self.action_close()
 
 
@@ -140,7 +140,7 @@ class AuditScreen(Panel[None]):
     """Lists changes, newest first.
 
     Args:
-        start: starts to read the log in the background, which ends with `show_records` or `show_error`.
+        start: starts reading the log in the background, then calls `show_records` or `show_error`.
     """
 
     def __init__(self, start: Callable[[], None]) -> None:
@@ -150,15 +150,14 @@ class AuditScreen(Panel[None]):
         self.add_class("-tall")
 
     def on_mount(self) -> None:
-        """Start to read the log."""
         self.show([(Span("Loading", "dim"),)])
         self._start_reading()
 
     def show_records(self, records: Records) -> None:
-        """Show the changes that these records belong to.
+        """Group the records into changes and list them.
 
         Args:
-            records: oldest first.
+            records: audit records, oldest first.
         """
         self._changes = changes(records)
         self.heading((Span("Audit log  ", "title"), Span(plural(len(self._changes), "change"), "dim")))
@@ -169,7 +168,7 @@ class AuditScreen(Panel[None]):
         self.offer(entries or [Entry(((Span("No changes", "dim"),),))])
 
     def show_error(self, reason: str) -> None:
-        """Show why the audit log cannot be read."""
+        """Show the error that prevented reading the audit log."""
         self.show([(Span(sanitize(reason), "bad"),)])
 
     def action_take(self) -> None:
