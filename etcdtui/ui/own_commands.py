@@ -32,9 +32,9 @@ _SAFE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:@-]*")
 """Allowed placeholder values. Excludes options, paths and characters that a remote shell would interpret."""
 _URL = re.compile(r"https?://[A-Za-z0-9_.:\[\]-]+")
 """Allowed values of the ``{endpoint}`` placeholder."""
-_POLL = 0.03
+_POLL_INTERVAL = 0.03
 """Interval in seconds for checking whether the command has exited or a key was pressed."""
-_GRACE = 0.5
+_EXIT_GRACE = 0.5
 """Time in seconds that a command gets to exit before SIGKILL when the console quits."""
 _RESET = "\x1b[!p\x1b(B\x0f\x1b[0m\x1b[r\x1b[?25h" + "".join(
     f"\x1b[?{mode}l" for mode in (1000, 1002, 1003, 1006, 2004)
@@ -96,8 +96,8 @@ def begin(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
         return None
 
     async def run() -> None:
-        ended = await in_terminal(app, command, argv)
-        session.note(Severity.OK, f"{command.name}: {ended}", "provider")
+        status = await in_terminal(app, command, argv)
+        session.note(Severity.OK, f"{command.name}: {status}", "provider")
 
     # Use a task so that the event loop keeps running and a signal stops both the console and the command.
     return asyncio.create_task(run())
@@ -116,20 +116,20 @@ async def in_terminal(app: App[Any], command: OwnCommand, argv: list[str]) -> st
             _set_foreground_group(fd, pid)
             code = await _exit_code(fd, pid)
             pid = 0
-            ended = f"killed by {signal.Signals(-code).name}" if code < 0 else f"exit status {code}"
+            status = f"killed by {signal.Signals(-code).name}" if code < 0 else f"exit status {code}"
         except (OSError, ValueError) as error:
-            code, ended = 1, f"{sanitize(argv[0])}: {getattr(error, 'strerror', None) or error}"
+            code, status = 1, f"{sanitize(argv[0])}: {getattr(error, 'strerror', None) or error}"
         finally:
             if pid:
-                _end(pid)
+                _terminate(pid)
             _set_foreground_group(fd, group)
             # This fails if the terminal is gone, in which case the console exits anyway.
             with contextlib.suppress(termios.error):
                 termios.tcsetattr(fd, termios.TCSANOW, attributes)
             _write(_RESET + (_MAIN_SCREEN if code < 0 or pid else ""))
         if command.wait or code:
-            await _wait_for_enter(fd, f"\r\n[{ended}] Enter: back to etcdtui ")
-    return ended
+            await _wait_for_enter(fd, f"\r\n[{status}] Enter: back to etcdtui ")
+    return status
 
 
 def _write(text: str) -> None:
@@ -162,23 +162,23 @@ def _set_foreground_group(fd: int, group: int) -> None:
 async def _exit_code(fd: int, pid: int) -> int:
     """Wait for a process; return its exit code, negative for a signal."""
     while True:
-        done, status = os.waitpid(pid, os.WNOHANG | os.WUNTRACED)
-        if done and not os.WIFSTOPPED(status):
+        changed_pid, status = os.waitpid(pid, os.WNOHANG | os.WUNTRACED)
+        if changed_pid and not os.WIFSTOPPED(status):
             return os.waitstatus_to_exitcode(status)
-        if done:
+        if changed_pid:
             # The command was stopped by Ctrl+Z, or by reading from the terminal before it was in the
             # foreground. There is no shell to resume it, so resume it here.
             _set_foreground_group(fd, pid)
             os.killpg(pid, signal.SIGCONT)
-        await asyncio.sleep(_POLL)
+        await asyncio.sleep(_POLL_INTERVAL)
 
 
-def _end(pid: int) -> None:
+def _terminate(pid: int) -> None:
     """Terminate a command because the console is exiting."""
     with contextlib.suppress(ProcessLookupError, ChildProcessError):
         for number in (signal.SIGHUP, signal.SIGTERM, signal.SIGCONT):
             os.killpg(pid, number)
-        deadline = time.monotonic() + _GRACE
+        deadline = time.monotonic() + _EXIT_GRACE
         while time.monotonic() < deadline:
             if os.waitpid(pid, os.WNOHANG)[0]:
                 return
@@ -192,6 +192,6 @@ async def _wait_for_enter(fd: int, prompt: str) -> None:
         termios.tcflush(fd, termios.TCIFLUSH)
     _write(prompt)
     while not select.select([fd], [], [], 0)[0]:
-        await asyncio.sleep(_POLL)
+        await asyncio.sleep(_POLL_INTERVAL)
     with contextlib.suppress(OSError):
         os.read(fd, 1024)

@@ -40,8 +40,8 @@ class Past:
         """Jump to the next failure or leader election, or to the previous one if `direction` is negative."""
 
         def event(history: History, now: float) -> float | None:
-            found = history.events(time.time())
-            times = [e.wall_time for e in found if e.kind == "leader" or e.severity is Severity.CRITICAL]
+            events = history.events(time.time())
+            times = [e.wall_time for e in events if e.kind == "leader" or e.severity is Severity.CRITICAL]
             if direction < 0:
                 return max((at for at in times if at < now - 1), default=None)
             return min((at for at in times if at > now + 1), default=time.time())

@@ -11,7 +11,7 @@ LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """
 _HEADROOM = 1.25
 """Top of the y-axis as a multiple of the highest value."""
-_NEAR = 5
+_LIMIT_VISIBLE_RATIO = 5
 """A limit is drawn only when the values reach a fifth of it. Otherwise the scale would flatten the curve."""
 _LEFT, _RIGHT = (0x40, 0x04, 0x02, 0x01), (0x80, 0x20, 0x10, 0x08)
 """Bits of the dots in the left and right columns of a braille character, from bottom to top."""
@@ -32,7 +32,7 @@ def plot(values: Values, height: int, limit: float = 0.0) -> list[str]:
         limit: value to draw as a dotted line, or 0 for none.
     """
     highest = max((v for v in values if v is not None), default=0.0)
-    marked = bool(limit) and highest * _NEAR >= limit
+    marked = bool(limit) and highest * _LIMIT_VISIBLE_RATIO >= limit
     top = max(highest * _HEADROOM, limit * 1.1 if marked else 0.0) or 1.0
     dots = height * 4
 

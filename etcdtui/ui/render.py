@@ -61,7 +61,7 @@ SIGN = {
     Severity.OK: ("✔", "ok"),
     Severity.NOT_CHECKED: ("?", "dim"),
 }
-IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})
+COLUMNS_IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})
 """Columns whose values already appear in the detail lines below the table."""
 MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
     ColumnLayout(title.lower().replace(" ", "_"), title, 9, rank=rank)
@@ -193,7 +193,7 @@ def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
     )
 
 
-MIN_PROBLEM = 34
+MIN_PROBLEM_WIDTH = 34
 """Width in cells that is reserved for the problem text before less urgent details are added."""
 
 
@@ -220,7 +220,7 @@ def _problem_line(snapshot: ClusterSnapshot, worst: Headline, key: str, width: i
     ]
     facts: list[Line] = [(Span(f" ⚠ Alarm {alarm} ", "alert"),) for alarm in alarms if rejected]
     facts += [line for line in _tolerance(now) if now.has_quorum and not worst.healthy]
-    needed = min(cell_len(text), MIN_PROBLEM)
+    needed = min(cell_len(text), MIN_PROBLEM_WIDTH)
     fact: Line = next((f for f in facts if needed + width_of(f) + 2 <= room), ())
     text = cut_words(text, room - (width_of(fact) + 2 if fact else 0))
     return (*lead, Span(text, tone), *tail, *((Span("  "), *fact) if fact else ()))
@@ -311,8 +311,10 @@ def _condition(snapshot: ClusterSnapshot, row: EndpointRow) -> Line:
     sign, style = row.state_text, STATE_STYLES[row.state]
     if reading.answered:
         errors = errors_text(snapshot, row)
-        found = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")
-        return joined([[Span(sign, style)], [Span(f"RTT {coarse_rtt(reading.shown_rtt)}")], [found]], DOT)
+        error_span = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")
+        return joined(
+            [[Span(sign, style)], [Span(f"RTT {coarse_rtt(reading.shown_rtt)}")], [error_span]], DOT
+        )
     if reading.answered_at is not None:
         sign += f" {duration(snapshot.taken_at - reading.answered_at)}"
     reason = "waits for its peers" if waits_for_peers(snapshot, row) else sanitize(reading.reason)
@@ -344,7 +346,7 @@ def detail_lines(
     rest: list[Sequence[Span]] = []
     for column in hidden:
         text = column.text(snapshot, row)
-        shown = column.key in IN_DETAILS or column.key.startswith(NODE)
+        shown = column.key in COLUMNS_IN_DETAILS or column.key.startswith(NODE)
         if not shown and text not in ("", "-"):
             rest.append([Span(f"{column.title} ", "dim"), Span(text)])
     known = row.member is not None or row.reading.status is not None
@@ -372,11 +374,11 @@ MAX_WIDTHS: Mapping[str, int] = {
     "name": 24, "endpoint": 40, "errors": 60, "peer_addrs": 60, "client_addrs": 60
 }  # fmt: skip
 """Maximum widths of these columns in cells. Other columns are as wide as their values."""
-FIXED = frozenset(
+FIXED_WIDTH_COLUMNS = frozenset(
     {"raft_index", "raft_applied_index", "raft_term", "db_size", "db_size_in_use", "rtt", "age"}
 )
 """Columns that always get at least their default width, because their values grow over time."""
-SHRINKS = ("client_addrs", "peer_addrs", "name")
+SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "name")
 """Columns that are truncated if the rank 0 columns do not fit."""
 MIN_WIDTH = 10
 """Minimum width of a truncated column, in cells."""
@@ -413,7 +415,7 @@ def title_lines(title: str, width: int) -> list[str]:
 def natural(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
     """Return the preferred width of a column for these values."""
     widest = max((cell_len(t) for t in texts), default=0)
-    floor = column.width if column.key in FIXED else 0
+    floor = column.width if column.key in FIXED_WIDTH_COLUMNS else 0
     return max(title_width(column.title, lines), min(widest, MAX_WIDTHS.get(column.key, widest)), floor)
 
 
@@ -449,7 +451,7 @@ def fit(
         if want + 1 <= left or column.rank == 0:
             given[column.key] = want
             left -= want + 1
-    for key in (k for k in SHRINKS if k in given and left < 0):
+    for key in (k for k in SHRINKABLE_COLUMNS if k in given and left < 0):
         cut = min(-left, max(0, given[key] - MIN_WIDTH))
         given[key] -= cut
         left += cut

@@ -6,13 +6,13 @@ from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.plan import Result
 
-_SHRINKING = ("defrag", "defrag-member", "free-space")
+_SHRINKING_ACTIONS = ("defrag", "defrag-member", "free-space")
 """IDs of the actions that shrink databases."""
 
 
 def told(result: Result, before: ClusterSnapshot, after: ClusterSnapshot) -> str:
     """Return the result message of a successfully finished plan."""
-    if result.plan.action in _SHRINKING and (sizes := shrunk(before, after)):
+    if result.plan.action in _SHRINKING_ACTIONS and (sizes := shrunk(before, after)):
         return sizes
     return sanitize(result.message)
 
@@ -27,6 +27,6 @@ def shrunk(before: ClusterSnapshot, after: ClusterSnapshot) -> str:
             members.setdefault(change, []).append(sanitize(row.name, 24))
     if len(members) == 1:
         (change, names), *_ = members.items()
-        each = f"each of {len(names)} members" if len(names) > 1 else names[0]
-        return f"{change} on {each}"
+        subject = f"each of {len(names)} members" if len(names) > 1 else names[0]
+        return f"{change} on {subject}"
     return ", ".join(f"{change} on {' and '.join(names)}" for change, names in members.items())

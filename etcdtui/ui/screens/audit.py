@@ -13,7 +13,7 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
 Records = Sequence[Mapping[str, Any]]
-SHOWN = 2000
+MAX_LISTED_CHANGES = 2000
 """Maximum number of changes to list, newest first."""
 _SIGNS = {
     "done": ("✔", "ok"),
@@ -53,7 +53,7 @@ def changes(records: Records) -> list[Change]:
     plans: dict[object, list[Mapping[str, Any]]] = {}
     for number, record in enumerate(records):
         plans.setdefault(record.get("plan") or number, []).append(record)
-    return [Change(found) for found in reversed(plans.values())]
+    return [Change(plan_records) for plan_records in reversed(plans.values())]
 
 
 def clock(record: Mapping[str, Any], time_format: str = "%Y-%m-%d %H:%M:%S") -> str:
@@ -162,7 +162,7 @@ class AuditScreen(Panel[None]):
         self._changes = changes(records)
         self.heading((Span("Audit log  ", "title"), Span(plural(len(self._changes), "change"), "dim")))
         entries = []
-        for number, change in enumerate(self._changes[:SHOWN]):
+        for number, change in enumerate(self._changes[:MAX_LISTED_CHANGES]):
             values = json.dumps(change.records, ensure_ascii=False, default=str)
             entries.append(Entry((change_line(change),), str(number), values))
         self.offer(entries or [Entry(((Span("No changes", "dim"),),))])
