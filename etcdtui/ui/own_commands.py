@@ -65,15 +65,15 @@ def expand(command: OwnCommand, values: Mapping[str, str]) -> list[str]:
     untrusted: a name like `-oProxyCommand=…` would execute code on this machine.
     """
 
-    def value(found: re.Match[str]) -> str:
-        name = found[1]
+    def value(match: re.Match[str]) -> str:
+        name = match[1]
         text = values.get(name, "")
         if not text:
-            raise UsageError(f"{command.name}: the selected row has no {name}", "select another one")
+            raise UsageError(f"{command.name}: the selected row has no {name}", "select another row")
         if not (_URL if name == "endpoint" else _SAFE).fullmatch(text):
             raise UsageError(
                 f"{command.name}: refused: the {name} {sanitize(text, 60)!r} is not a plain name",
-                "it could be taken for an option or a command",
+                "it could be interpreted as an option or a command",
             )
         return text
 

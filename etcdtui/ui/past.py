@@ -58,7 +58,7 @@ class Past:
         """Show the point in time that `choose` computes from the currently displayed time."""
         history = self._session.history
         if history is None:
-            self._app.say("No history is kept", "warning")
+            self._app.say("No history is recorded", "warning")
             return
         now = time.time() if self.at is None else self.at
 

@@ -97,4 +97,4 @@ async def test_charts_move_at_once_when_they_tell_something(session: ScriptedSes
 async def test_without_a_history_this_is_said() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.press("left_square_bracket", "m")
-        await shows(app, pilot, "No history is kept")
+        await shows(app, pilot, "No history is recorded")

@@ -398,7 +398,7 @@ class DismissPanel(Panel[bool]):
 
     def __init__(self, plan: InterruptedPlan) -> None:
         lines: list[Line] = [
-            (Span("Then it can no longer be undone, and its archived data must be moved back by hand:"),),
+            (Span("A dismissed plan cannot be undone, and its archived data must be moved back manually:"),),
             *((Span(sanitize(text), "warn"),) for text in plan.archived),
         ]
         super().__init__("Dismiss?", "y: dismiss · Esc: keep", lines)
