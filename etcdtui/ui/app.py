@@ -1,4 +1,4 @@
-"""The console's application: shows a session, its events and other clusters."""
+"""The console's Textual application. Displays a session and its events, and switches between clusters."""
 
 from __future__ import annotations
 
@@ -37,9 +37,9 @@ if TYPE_CHECKING:
     from etcdtui.ui.screens.charts import ChartStrip
 
 INTERRUPTED_INTERVAL = 5.0
-"""Seconds between two looks at the stored plans."""
+"""Interval in seconds between checks for interrupted plans."""
 METRICS_INTERVAL = 5.0
-"""Seconds between two readings of the members' metrics."""
+"""Interval in seconds between polls of the members' metrics."""
 _DEFAULTS = UiSettings()
 
 
@@ -47,14 +47,14 @@ class EtcdtuiApp(AppActions):
     """The Textual application.
 
     Args:
-        session: the open cluster; it is started after the first frame and not closed here.
-        settings: an invalid keymap raises UsageError.
-        prepare: blocking work to do after the first frame; returns a line for the timeline.
-        prompter: shows the prompts of the provider.
-        begin: ID of an action to start at once, as if its key had been pressed.
+        session: the open cluster. The app starts it after the first frame and does not close it.
+        settings: UI settings. An invalid keymap raises UsageError.
+        prepare: blocking work to run after the first frame. Returns a line for the timeline.
+        prompter: displays the provider's prompts.
+        begin: ID of an action to start immediately, as if its key had been pressed.
         fleet: returns all clusters, including this one.
-        from_list: whether to begin with the list of clusters; `session` is a placeholder then.
-        demo: whether this is a cluster to try things on.
+        from_list: start with the cluster list. `session` is then a placeholder.
+        demo: whether this is a demo cluster.
     """
 
     CSS_PATH = Path(__file__).with_name("console.tcss")
@@ -93,9 +93,9 @@ class EtcdtuiApp(AppActions):
         self._demo = demo
         self._first_action = begin
         self._reported_themes: set[str] = set()
-        """Errors of theme files that were shown already."""
+        """Theme file errors that have already been shown."""
         self._cleanups: list[Callable[[], None]] = []
-        """Called when the console closes."""
+        """Callbacks to run when the console closes."""
         self._use(session)
         self.theme_names = []
         self.set_keymap({k: v for k, v in keymap.items() if k in KEYMAP_IDS})
@@ -103,15 +103,15 @@ class EtcdtuiApp(AppActions):
         self.own_theme = "" if settings.theme else self.theme
 
     def _use(self, session: Session) -> None:
-        """Make a session the one that the keys act on."""
+        """Make `session` the target of key presses."""
         self.session = session
         self.opened.append(session)
         self.flow = ActionFlow(self, session)
         self.past = Past(self, session)
         self._asked_for_interrupted: float | None = None
-        """When it was last asked which operations were interrupted; None for never."""
+        """Time of the last check for interrupted operations. None before the first check."""
         self._early: tuple[Event, ...] = ()
-        """Events from before the subscription; they may arrive a second time."""
+        """Events recorded before we subscribed. The subscription may deliver them again."""
         self._strip: ChartStrip | None = None
         self._unsubscribe: list[Callable[[], None]] = []
 
@@ -125,7 +125,7 @@ class EtcdtuiApp(AppActions):
         self.main.show_keys()
 
     def _bind_actions(self) -> None:
-        """Bind the keys of all actions, available or not: `action_perform` says why one is not."""
+        """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
         from etcdtui.ops.registry import ACTIONS
 
         for action in ACTIONS:
@@ -157,18 +157,18 @@ class EtcdtuiApp(AppActions):
         return main
 
     def on_mount(self) -> None:
-        """Start everything else after the first frame."""
+        """Defer the rest of the startup until after the first frame."""
         self.call_after_refresh(self._begin)
 
     def _begin(self) -> None:
         from etcdtui.runtime.allocator import share_memory
 
         if not self.is_headless:
-            # It applies to threads that start later.
+            # This affects only threads that start later.
             share_memory()
 
         gc.enable()
-        # Frozen objects are never freed: collect what only the start needed before.
+        # Frozen objects are never freed, so collect the startup garbage first.
         gc.collect()
         gc.freeze()
         self._cleanups = [
@@ -189,7 +189,7 @@ class EtcdtuiApp(AppActions):
             self.action_perform(self._first_action)
 
     def _subscribe(self) -> None:
-        """Start the session and show its snapshots and events."""
+        """Start the session and display its snapshots and events."""
         session = self.session
         self._unsubscribe = [
             session.subscribe(lambda snapshot: self._forward(SnapshotReady(session, snapshot))),
@@ -202,7 +202,7 @@ class EtcdtuiApp(AppActions):
         run(self, self._start_reading, lambda _: None, self._failed, "etcdtui-start")
 
     def open_cluster(self, session: Session) -> None:
-        """Show a cluster instead of the current one, and close the list."""
+        """Switch to another cluster and close the cluster list."""
         for unsubscribe in self._unsubscribe:
             unsubscribe()
         if session is not self.session:
@@ -222,11 +222,11 @@ class EtcdtuiApp(AppActions):
         session.start()
 
     def _fatal_error(self) -> None:
-        """Close without Textual's traceback: it shows the values of all local variables, even passwords."""
+        """Exit without Textual's traceback, which prints all local variables, including passwords."""
         self._close_messages_no_wait()
 
     def on_unmount(self) -> None:
-        """Unsubscribe from the session, and end what the console started."""
+        """Unsubscribe from the session and stop everything that the console started."""
         for cleanup in (*self._unsubscribe, *self._cleanups):
             cleanup()
         if self.child is not None:
@@ -235,7 +235,7 @@ class EtcdtuiApp(AppActions):
             self._prompter.detach()
 
     def _forward(self, message: SnapshotReady | EventHappened) -> None:
-        # The event loop may be closed already.
+        # The event loop may already be closed.
         with contextlib.suppress(RuntimeError):
             self.post_message(message)
 
@@ -244,7 +244,7 @@ class EtcdtuiApp(AppActions):
     def on_snapshot_ready(self, message: SnapshotReady) -> None:
         """Draw a snapshot and update open panels."""
         if not self.screen_stack or message.source is not self.session:
-            # The console is closing, or shows another cluster.
+            # The console is closing or has switched to another cluster.
             return
         if self.past.at is None:
             self.main.show(message.snapshot)
@@ -256,7 +256,7 @@ class EtcdtuiApp(AppActions):
             update(message.snapshot)
 
     def _draw_charts(self) -> None:
-        """Draw the metrics of the selected member where there is room for them."""
+        """Draw the selected member's metrics if the terminal is large enough."""
         history = self.session.history
         if history is None or not self.main.room_for_charts:
             return
@@ -267,19 +267,19 @@ class EtcdtuiApp(AppActions):
         self._strip.update(self.past.at)
 
     def _draw_findings(self) -> None:
-        """Draw what is wrong with the displayed moment where there is room for it."""
+        """Draw the findings for the displayed snapshot if the terminal is large enough."""
         main = self.main
         if main.room_for_findings and any(row.reading.read_at for row in main.snapshot.rows):
             from etcdtui.model.findings import findings
             from etcdtui.ui.finding_lines import first_lines
 
-            # Only the health check tells the faults of the demo's release.
+            # For a demo cluster, known issues of the etcd version appear only in the health check.
             found = [f for f in findings(main.snapshot) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
             main.show_findings(first_lines(found, self.remedies(), width, height))
 
     def _ask_for_interrupted(self) -> None:
-        """Find out which operations were interrupted, and go on looking: another console may end."""
+        """Check for interrupted operations. This repeats, because another console may exit during a plan."""
         now, last, session = time.monotonic(), self._asked_for_interrupted, self.session
         if not session.ready or (last is not None and now - last < INTERRUPTED_INTERVAL):
             return
@@ -296,13 +296,13 @@ class EtcdtuiApp(AppActions):
         run(self, session.interrupted, know, self._failed if last is None else lambda _: None)
 
     def _offer_interrupted(self, found: Sequence[InterruptedPlan]) -> None:
-        # Only a notice: a panel that opens by itself takes keys that are meant for something else.
+        # Show only a notice. A panel that opened automatically would capture keys meant for something else.
         if found:
             count, key = plural(len(found), "interrupted operation"), shown(self.keys["unfinished"])
             self.say(f"{count}, last: {found[-1].title}. {key}: resume, undo or dismiss", "warning")
 
     def on_event_happened(self, message: EventHappened) -> None:
-        """Add an event to the timeline unless it is there already."""
+        """Add an event to the timeline unless it is already there."""
         if message.source is not self.session:
             return
         if self.past.at is None and not any(message.event is early for early in self._early):
@@ -346,7 +346,10 @@ class EtcdtuiApp(AppActions):
 
 
 def run_console(app: EtcdtuiApp) -> int:
-    """Run the console until the operator quits; return the exit code. Raises the error that ended it."""
+    """Run the console until the operator quits, and return the exit code.
+
+    Re-raises the error after a crash.
+    """
     code = app.run()
     if app._exception is not None:
         raise app._exception

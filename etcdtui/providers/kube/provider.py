@@ -1,4 +1,4 @@
-"""KubeProvider: endpoints, nodes and logs; what changes pods is in `statefulset/`."""
+"""KubeProvider: endpoints, nodes and logs. The code that changes pods is in `statefulset/`."""
 
 from __future__ import annotations
 
@@ -37,27 +37,27 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.scaling import Scaling
 
 EXIT_LOG_LINES = 60
-"""Last lines of a log that are searched for the reason of an exit."""
+"""Number of trailing log lines to search for the reason why etcd exited."""
 CONNECT = 5.0
-"""Default number of seconds to wait for the port-forwards to all pods."""
+"""Default timeout in seconds for opening the port-forwards to all pods."""
 
 
 class KubePods(PodLogs):
-    """Reads pods and their etcd, whether a StatefulSet or a kubelet runs them."""
+    """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
 
     reading: Sequence[permissions.Permission] = permissions.READING
-    """The permissions that reading needs."""
+    """Permissions required for read access."""
 
     def connect(self, timeout: float = CONNECT) -> str:
         """Connect to the API server, find the pods and open port-forwards to them.
 
         Args:
-            timeout: seconds to wait for port-forwards; slower ones are opened when needed.
+            timeout: seconds to wait for the port-forwards. Slower ones are opened on demand.
 
         Returns:
-            What was found, in one line.
+            A one-line summary of the pods.
 
-        Raises ProviderError: see `StatefulSetReader`.
+        Raises ProviderError, see `StatefulSetReader`.
         """
         reader = self.reader()
         state = self.refresh()
@@ -69,7 +69,7 @@ class KubePods(PodLogs):
         deadline = time.monotonic() + timeout
         for thread in threads:
             thread.start()
-        # Imported here while the threads connect: the first reading needs it.
+        # Import gRPC while the threads connect, because the first poll needs it.
         import etcdtui.etcd.rpc  # noqa: F401
 
         for thread in threads:
@@ -77,7 +77,7 @@ class KubePods(PodLogs):
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"
 
     def connect_and_check(self) -> str:
-        """Connect, and check permissions at the same time: missing ones become events."""
+        """Connect, and check permissions in the background. Missing permissions are reported as events."""
         reader = self.reader()
 
         def check() -> None:
@@ -93,7 +93,7 @@ class KubePods(PodLogs):
         return (*self.reading, *permissions.for_certificate("" if self._tls else self.profile.tls_secret))
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each permission that is needed, also if pods cannot be read."""
+        """Return a finding for each required permission. Works even if reading pods is forbidden."""
         reading = self._permissions_to_read()
         try:
             reader = self.reader()
@@ -114,18 +114,18 @@ class KubePods(PodLogs):
         return self._forwards.to(reader.access, reader.namespace, pod, port or self.state().etcd.client_port)
 
     def seeds(self) -> tuple[str, ...]:
-        """Return the client URLs of the pods; none before the StatefulSet was read."""
+        """Return the client URLs of the pods. Empty until the StatefulSet has been read."""
         state = self._state
         if state is None:
             return ()
         return tuple(state.etcd.client_url(p, tls=self._uses_tls()) for p in state.node_names)
 
     def place(self) -> str:
-        """Return the UID of the StatefulSet; empty while there is none."""
+        """Return the cluster's identity, based on the StatefulSet's UID. Empty if there is no StatefulSet."""
         return f"kube:{self._state.etcd.uid}" if self._state is not None and self._state.etcd.uid else ""
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the namespace and StatefulSet that were found."""
+        """Return the detected namespace and StatefulSet as profile keys."""
         if self._state is None:
             return {}
         return {"namespace": self._state.etcd.namespace, "statefulset": self._state.etcd.name}
@@ -138,17 +138,17 @@ class KubePods(PodLogs):
         return self._tls or (self._reader.tls if self._reader is not None else None)
 
     def renew_credentials(self) -> None:
-        """See `etcdtui.providers.base.Credentialed`; also reads the Secret again."""
+        """See `etcdtui.providers.base.Credentialed`. Also reloads the TLS Secret."""
         super().renew_credentials()
         if self._reader is not None and self._tls is None:
             self._reader.read_tls()
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of a member, through a port-forward to the pod that its URL names.
+        """Return a client for a member, connected through a port-forward to the pod in its URL.
 
-        TLS verifies the pod's name in the URL, unless the profile sets another.
+        TLS verifies the hostname in the URL, unless the profile sets another server name.
 
-        Raises ProviderError: the URL is invalid or names no pod, or the pods have not been read yet.
+        Raises ProviderError if the URL is invalid or matches no pod, or if the pods have not been read yet.
         """
         from etcdtui.etcd.rpc import dial
 
@@ -169,28 +169,30 @@ class KubePods(PodLogs):
         return tunneled(inner, forward, self._etcdctl_fallback(pod, url), self.api_server_error)
 
     def _etcdctl_fallback(self, pod: str, url: str) -> EtcdWriter | None:
-        """Return the endpoint through etcdctl in the pod; None with TLS or authentication."""
+        """Return an endpoint that runs etcdctl in the pod, or None if TLS or authentication is used."""
         if is_tls(url) or self._credentials is not None:
             return None
         return etcdctl_endpoint(self.container(pod), url)
 
     def nodes(self) -> tuple[Node, ...]:
-        """Return the pods, including those that were stopped.
+        """Return the pods, including stopped ones.
 
-        Raises ProviderError: the API server is not reached, or the StatefulSet no longer exists.
+        Raises ProviderError if the API server is unreachable or the StatefulSet no longer exists.
         """
         before, state = self._state, self.refresh()
         if state is before and self._nodes:
             return self._nodes
         nodes = state.nodes(tls=self._uses_tls(), more=self.scaled_away())
         if any(node.name not in state.pods for node in nodes):
-            # Kubernetes' events may say why they do not exist.
+            # Kubernetes events may explain why the pods are missing.
             self.events.read(self.reader())
         self._nodes = tuple(self._with_reason(node, state) for node in nodes)
         return self._nodes
 
     def _with_reason(self, node: Node, state: StatefulSetState) -> Node:
-        """Return the node with the reason why its pod does not exist, exists again, or why its etcd fails."""
+        """Add to the node's detail the reason why its pod is missing, was restarted after a stop, or is
+        failing.
+        """
         if node.name in state.etcd.wanted and node.name in self.stopped:
             back = state.etcd.set_back()
             node = replace(node, set_back=back, detail=f"{back} · {node.detail}")
@@ -206,7 +208,7 @@ class KubePods(PodLogs):
         return replace(node, detail=f"{why} · {node.detail}") if why else node
 
     def _unbound(self, node: Node, state: StatefulSetState) -> str:
-        """Return why a pod's PVC is not bound; empty if it is, or if the reason is unknown."""
+        """Return the reason why a pod's PVC is not bound. Empty if it is bound or the reason is unknown."""
         for name in state.etcd.pvc_names(node.name):
             phase = ((state.pvcs or {}).get(name, {}).get("status") or {}).get("phase")
             if phase == "Pending" and (why := self.events.unbound_reason(name)):
@@ -214,7 +216,7 @@ class KubePods(PodLogs):
         return ""
 
     def _failure_reason(self, node: Node) -> str:
-        """Return the log line that best explains why etcd exited, read once for each run."""
+        """Return the log line that best explains why etcd exited. The result is cached per container run."""
         run, why = self.failures.get(node.name, ("", ""))
         if run != node.run:
             try:
@@ -225,22 +227,22 @@ class KubePods(PodLogs):
         return why
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Call back whenever a pod is created, changed or deleted."""
+        """Register a callback that runs whenever a pod is created, changed or deleted."""
         self._callbacks.append(callback)
 
     def new_events(self) -> tuple[Event, ...]:
-        """Return Kubernetes' events about the StatefulSet and its pods since the last call."""
+        """Return the Kubernetes events for the StatefulSet and its pods since the last call."""
         return self.events.take()
 
     def note(self) -> str:
-        """Return how many pods are ready and wanted, and the allowed disruptions."""
+        """Return a summary of ready pods, desired pods and allowed disruptions."""
         return self._state.note() if self._state is not None else ""
 
 
 class KubeProvider(KubePods):
-    """etcd that runs as the pods of a StatefulSet: `Orchestrated` and nearly all other capabilities.
+    """Provider for etcd in a StatefulSet. Implements `Orchestrated` and nearly all other capabilities.
 
-    If pods of other StatefulSets are members too, their nodes are among its own.
+    If pods of other StatefulSets are members of the cluster, they are included as nodes.
     """
 
     describe_start = PartCall("lifecycle")
@@ -315,7 +317,7 @@ class KubeProvider(KubePods):
 
     @cached_property
     def siblings(self) -> Siblings[KubeProvider]:
-        """The other StatefulSets of the cluster."""
+        """The cluster's other StatefulSets."""
         return Siblings(self, self._make_sibling)
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
@@ -328,20 +330,20 @@ class KubeProvider(KubePods):
         return made
 
     def dial(self, url: str) -> EtcdWriter:
-        """Connect as `KubePods.dial` does, also to the pods of other StatefulSets."""
+        """Connect like `KubePods.dial`, but also to pods of the other StatefulSets."""
         with contextlib.suppress(ValueError):
             if self._state is not None and (other := self.siblings.at(urlsplit(url).hostname or "")):
                 return other.dial(url)
         return super().dial(url)
 
     def nodes(self) -> tuple[Node, ...]:
-        """Return the pods, those of other StatefulSets last. Raises ProviderError."""
+        """Return the pods, followed by the pods of the other StatefulSets. Raises ProviderError."""
         nodes = super().nodes()
         self.siblings.look_for(self.state().peers)
         return (*nodes, *(node for each in self.siblings.found.values() for node in each.nodes()))
 
     def close(self) -> None:
-        """Close every connection; does not wait."""
+        """Close all connections without waiting."""
         super().close()
         self.siblings.close()
 
@@ -392,7 +394,7 @@ class KubeProvider(KubePods):
         return Lease(self)
 
     def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-        """Return mismatches of replicas, pods, PVCs and members."""
+        """Return mismatches between replicas, pods, PVCs and members."""
         if self.siblings.found:
             from etcdtui.providers.kube.statefulset.findings import shared_budgets
 
@@ -414,21 +416,24 @@ class KubeProvider(KubePods):
         return drift(state, snapshot, reasons, now=time.time(), alone=not self.siblings.found)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each permission that is needed, and one for restores."""
+        """Return a finding for each required permission, and one that shows whether a restore is possible."""
         found = super().check_permissions(read_only)
         return found if read_only or self._reader is None else (*found, *self.data_dir.restore_findings())
 
     def resize_remark(self, members: int) -> str:
-        """Return who else manages the StatefulSet. Raises ProviderError if that is taken back."""
+        """Return a note about other managers of the StatefulSet.
+
+        Raises ProviderError if scaling would be reverted.
+        """
         self.lifecycle.require_kept(members)
         return "; ".join(self.owner_remarks())
 
     def describe_resize(self, members: int) -> str:
-        """Return nothing: the profile has no settings of the nodes."""
+        """Return an empty string, because the profile has no node settings to update."""
         del members
         return ""
 
     def resize(self, members: int) -> str:
-        """Raise NotOffered."""
+        """Raise NotOffered, because the profile has no node settings to update."""
         del members
         raise NotOffered(f"{self.name}: the profile has no `bootstrap` mapping")

@@ -1,4 +1,4 @@
-"""One cluster in the pods of several StatefulSets: finds the others, and routes calls to the right one."""
+"""Support for a cluster that spans several StatefulSets: discovers them and routes calls to the right one."""
 
 from __future__ import annotations
 
@@ -13,39 +13,39 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 Merge = Callable[[Sequence[Any]], Any]
 OfSet = TypeVar("OfSet", bound=KubeProviderBase)
-"""The provider of one StatefulSet."""
+"""Type of the provider for one StatefulSet."""
 
 
 class HasSiblings(Protocol):
-    """A provider whose cluster may have pods of several StatefulSets."""
+    """A provider whose cluster may span several StatefulSets."""
 
     @property
     def siblings(self) -> Siblings[Any]:
-        """The other StatefulSets of the cluster."""
+        """The cluster's other StatefulSets."""
 
 
 def join_texts(results: Sequence[str]) -> str:
-    """Return the different texts of all StatefulSets in one."""
+    """Join the distinct, non-empty results of all StatefulSets with semicolons."""
     return "; ".join(dict.fromkeys(filter(None, results)))
 
 
 def add_up(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
-    """Return what all StatefulSets have."""
+    """Concatenate the results of all StatefulSets, dropping duplicates."""
     return tuple(dict.fromkeys(each for result in results for each in result))
 
 
 def leave_out(results: Sequence[Any]) -> None:
-    """Return None: this is only known for a single StatefulSet."""
+    """Return None, for values that are defined only for a single StatefulSet."""
     del results
 
 
 class PartCall:
-    """A method of a part of the provider, whose module is imported on first use.
+    """Descriptor that delegates a provider method to one of its lazily imported components.
 
     Args:
-        part: attribute of the provider.
-        merge: makes one result of those of all StatefulSets; None to call only that of the node, which is the
-            first argument.
+        part: name of the provider attribute that holds the component.
+        merge: combines the results of all StatefulSets. If None, only the StatefulSet that owns the node in
+            the first argument is called.
     """
 
     def __init__(self, part: str, merge: Merge | None = None) -> None:
@@ -71,13 +71,14 @@ class PartCall:
 
 
 class Siblings(Generic[OfSet]):
-    """The other StatefulSets whose pods are members of the cluster, also those of other namespaces.
+    """The other StatefulSets whose pods are members of the cluster, in any namespace.
 
-    Nodes are told apart by name: a StatefulSet with the same name in another namespace is left out.
+    Nodes are identified by name, so a StatefulSet with the same name in another namespace is ignored.
 
     Args:
-        provider: that of the StatefulSet which the profile names.
-        make: creates the provider of another one by namespace and name; None for a sibling's own.
+        provider: the provider for the StatefulSet in the profile.
+        make: creates a sibling's provider from its namespace and name. None if `provider` is itself a
+            sibling.
     """
 
     def __init__(self, provider: OfSet, make: Callable[[str, str], OfSet] | None) -> None:
@@ -86,27 +87,28 @@ class Siblings(Generic[OfSet]):
         self._lock = threading.Lock()
         self._none: set[tuple[str, str]] = set()
         self.found: dict[str, OfSet] = {}
-        """By the name of the StatefulSet."""
+        """Sibling providers by StatefulSet name."""
 
     def all(self) -> tuple[OfSet, ...]:
-        """Return the providers of all StatefulSets, that of the profile first."""
+        """Return the providers of all StatefulSets, starting with the profile's provider."""
         return (self._provider, *self.found.values())
 
     def of(self, node: str) -> OfSet:
-        """Return the provider of a node; that of the profile for an unknown one."""
+        """Return the provider that owns a node, or the profile's provider if the node is unknown."""
         owners = (each for each in self.found.values() if each.state().etcd.ordinal(node) is not None)
         return next(owners, self._provider)
 
     def look_for(self, hosts: Iterable[str]) -> None:
-        """Find the StatefulSets of DNS names in the settings of our pods. Raises ProviderError."""
+        """Discover siblings from DNS names that appear in our pods' settings. Raises ProviderError."""
         for host in hosts:
             self.at(host, trusted=True)
 
     def at(self, host: str, *, trusted: bool = False) -> OfSet | None:
-        """Return the provider of the StatefulSet whose pod has a DNS name; None if it is no sibling's.
+        """Return the sibling provider for a pod's DNS name, or None if the name belongs to no sibling.
 
         Args:
-            trusted: whether it may be in another namespace: a member can advertise any name.
+            trusted: allow a sibling in another namespace. Off by default, because a member can advertise any
+                name.
 
         Raises ProviderError.
         """
@@ -131,7 +133,7 @@ class Siblings(Generic[OfSet]):
             return made
 
     def _exists(self, namespace: str, name: str) -> bool:
-        """Return whether there is a StatefulSet that we may read. Raises ProviderError."""
+        """Return whether the StatefulSet exists and we are allowed to read it. Raises ProviderError."""
         path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}"
         try:
             return self._provider.reader().api.find(path) is not None
@@ -141,6 +143,6 @@ class Siblings(Generic[OfSet]):
             return False
 
     def close(self) -> None:
-        """Close their connections; does not wait."""
+        """Close the siblings' connections without waiting."""
         for each in self.found.values():
             each.close()

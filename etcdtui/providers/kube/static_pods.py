@@ -1,4 +1,4 @@
-"""etcd as static pods of kubeadm: shown and maintained here, but started and stopped only on its hosts."""
+"""Provider for kubeadm's static etcd pods. Supports monitoring and maintenance, but not start or stop."""
 
 from __future__ import annotations
 
@@ -37,18 +37,17 @@ class StaticSet(EtcdSet):
     """Static pods, presented as a StatefulSet."""
 
     names: tuple[str, ...]
-    """The names of the pods."""
     urls: Mapping[str, str]
-    """By pod: the client URL that its command line advertises."""
+    """Advertised client URL of each pod, taken from its command line."""
     options: Mapping[str, tuple[str, ...]]
-    """By pod: flags that give etcdctl in the pod the certificates that are there."""
+    """etcdctl flags for each pod that point to the certificates inside that pod."""
 
     def pod(self, ordinal: int) -> str:
-        """Return the name of the pod at this position of `names`."""
+        """Return the pod name at this index of `names`."""
         return self.names[ordinal]
 
     def ordinal(self, pod: str) -> int | None:
-        """Return the position of a pod in `names`; None for another name."""
+        """Return the index of a pod in `names`, or None if it is not listed."""
         return self.names.index(pod) if pod in self.names else None
 
     def host(self, pod: str) -> str:
@@ -62,7 +61,7 @@ class StaticSet(EtcdSet):
 
 
 class StaticPodsState(StatefulSetState):
-    """Static pods at one moment."""
+    """The state of the static pods at one point in time."""
 
     __slots__ = ()
     kind: ClassVar[str] = "static pods"
@@ -84,12 +83,12 @@ def read_static(namespace: str, pods: Mapping[str, Json]) -> StaticSet:
     etcds = {name: pod for name, pod in sorted(pods.items()) if is_static(pod)}
     if not etcds:
         raise ProviderError(f"no static pod in namespace {sanitize(namespace)} runs etcd")
-    # A second etcd may store the cluster's events; kubeadm calls the main one `etcd`.
+    # A second etcd cluster may store Kubernetes events. kubeadm names the main one `etcd`.
     chosen = min((_manifest_name(pod) for pod in etcds.values()), key=lambda name: (name != "etcd", name))
     found = {name: pod for name, pod in etcds.items() if _manifest_name(pod) == chosen}
     spec = {"replicas": len(found), "template": {"spec": next(iter(found.values()))["spec"]}}
     base = read_set({"metadata": {"name": "etcd", "namespace": namespace}, "spec": spec})
-    # The peer URLs in `base` are those of a single pod.
+    # Clear the peer URLs, because `base` has the URLs of only one pod.
     given: dict[str, Any] = {f.name: getattr(base, f.name) for f in fields(EtcdSet)} | {"peer_urls": ""}
     return StaticSet(
         **given,
@@ -100,12 +99,12 @@ def read_static(namespace: str, pods: Mapping[str, Json]) -> StaticSet:
 
 
 def _manifest_name(pod: Json) -> str:
-    """Return the name of a static pod in its manifest: that of its mirror pod ends with the node's name."""
+    """Return the name in a static pod's manifest. The mirror pod's name has the node name appended."""
     return str(pod["metadata"]["name"]).removesuffix(f"-{pod['spec'].get('nodeName', '')}")
 
 
 def _flag(pod: Json, name: str) -> str:
-    """Return the value of a flag on the command line of a pod's etcd; empty if it is not set."""
+    """Return the value of a flag on a pod's etcd command line, or an empty string."""
     command = " ".join(command_of(etcd_container(pod["spec"].get("containers") or []) or {}))
     found = re.search(rf"--{name}[= ](\S+)", command)
     return found[1] if found else ""
@@ -117,13 +116,13 @@ def _client_url(pod: Json) -> str:
 
 
 def _client_flags(pod: Json) -> tuple[str, ...]:
-    """Return etcdctl's TLS flags; kubeadm's server certificate is valid for clients too."""
+    """Return etcdctl's TLS flags. kubeadm's server certificate is also valid as a client certificate."""
     flags = (("cacert", "trusted-ca-file"), ("cert", "cert-file"), ("key", "key-file"))
     return tuple(f"--{ours}={path}" for ours, theirs in flags if (path := _flag(pod, theirs)))
 
 
 class StaticPodsReader(StatefulSetReader):
-    """Reads the static pods of an API server instead of a StatefulSet."""
+    """Reads static pods from the API server in place of a StatefulSet."""
 
     def _which(self, profile: KubeProfile) -> tuple[str, str]:
         return profile.namespace or SYSTEM, "etcd"
@@ -132,7 +131,7 @@ class StaticPodsReader(StatefulSetReader):
         return SELECTOR
 
     def read_set(self) -> EtcdSet:
-        """Return the pods as they are now. Raises ProviderError."""
+        """Read the current pods. Raises ProviderError."""
         return read_static(self.namespace, self.pods())
 
     def _read(self, dirty: bool) -> StatefulSetState:
@@ -143,18 +142,18 @@ class StaticPodsReader(StatefulSetReader):
 
 
 class StaticPods(KubePods):
-    """The provider for static pods: it reads them and connects to etcd, but cannot start or stop anything."""
+    """Provider for static pods. It reads the pods and connects to etcd, but cannot start or stop them."""
 
     reading = permissions.STATIC
     reader_type = StaticPodsReader
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the namespace, and that these are static pods."""
+        """Return the profile keys that select these static pods."""
         namespace = {"namespace": self._state.etcd.namespace} if self._state is not None else {}
         return {**namespace, "static_pods": True}
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API through a port-forward, or through the pod's etcdctl without client certificates."""
+        """Connect through a port-forward, or through etcdctl in the pod if we have no client certificate."""
         if self._client_tls() is None and url.startswith("https://"):
             return self._own_etcdctl(self.pod_of(url)[0], url)
         return super().dial(url)
@@ -168,11 +167,11 @@ class StaticPods(KubePods):
         return etcdctl_endpoint(self.container(pod), url, options)
 
     def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-        """Return a finding that says what is impossible here, and what to use instead."""
+        """Return a finding that explains the limits of static pods and the alternative."""
         del snapshot
         return (Finding("nodes", Severity.OK, f"{REASON}; {HINT}"),)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each permission that is used, granted or not."""
+        """Return a finding for each read permission that this provider uses."""
         del read_only
         return super().check_permissions(True)

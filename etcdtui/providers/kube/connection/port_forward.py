@@ -1,6 +1,6 @@
-"""Port-forwards to pods, each behind a unix socket, and the etcd API through them.
+"""Port-forwards to pods, each exposed as a unix socket, and etcd clients that use them.
 
-If a connection breaks, both sides are closed; the next dial opens a new one.
+If a connection breaks, both sides are closed. The next dial opens a new connection.
 """
 
 from __future__ import annotations
@@ -33,11 +33,12 @@ from etcdtui.providers.kube.connection.websocket import open_websocket
 
 CHUNK = 64 * 1024
 UNUSED = 5.0
-"""Seconds for which a prepared connection is kept: etcd does not stop while a connection has sent no byte."""
+"""Seconds to keep an unused prepared connection. etcd cannot shut down while a connection has sent no data.
+"""
 
 
 class PortForward:
-    """The port-forward to one port of one pod.
+    """A port-forward to one port of one pod.
 
     Args:
         path: API path of the pod, such as ``/api/v1/namespaces/x/pods/etcd-0``.
@@ -47,11 +48,12 @@ class PortForward:
     def __init__(self, access: Access, path: str, port: int, address: Path) -> None:
         self.address = address
         self.error = ""
-        """The error of the last connection; empty if it works or none was opened."""
+        """Error of the last connection. Empty if it succeeded or no connection was opened."""
         self.lost = False
-        """Whether that error is about the path to the pod (API server, permissions), not the pod itself."""
+        """Whether `error` comes from the route to the pod (API server, permissions) rather than from the pod.
+        """
         self.forbidden = False
-        """Whether port-forwards are not permitted."""
+        """Whether the API server denied the port-forward."""
         self._last_loss: tuple[float, str] = (float("-inf"), "")
         self._access = access
         self._path = path
@@ -62,7 +64,10 @@ class PortForward:
         self._listener = Listener(address, self._serve)
 
     def prepare(self) -> None:
-        """Open the websocket of the next connection in advance; that connection reports a failure."""
+        """Open the websocket for the next connection in advance.
+
+        Errors are left for that connection to report.
+        """
         with contextlib.suppress(ProviderError):
             remote = self._connect()
             self.forbidden = False
@@ -74,7 +79,7 @@ class PortForward:
             timer.start()
 
     def _close_unused(self, remote: Any) -> None:
-        """Close a prepared connection, unless it is used by now."""
+        """Close a prepared connection if it is still unused."""
         with self._lock:
             if self._unused is not remote:
                 return
@@ -91,7 +96,7 @@ class PortForward:
         _end(unused)
 
     def close(self) -> None:
-        """Accept no more connections and close the existing ones."""
+        """Stop accepting connections and close the open ones."""
         self._listener.close()
         self.cut()
 
@@ -123,12 +128,12 @@ class PortForward:
         self.error, self.lost = error, lost
 
     def error_since(self, moment: float) -> str:
-        """Return the last error on the path to the pod, if it is newer than `moment` (monotonic seconds)."""
+        """Return the last error on the route to the pod if it occurred after `moment` (monotonic time)."""
         at, error = self._last_loss
         return error if at >= moment else ""
 
     def _copy(self, near: socket.socket, remote: Any) -> None:
-        """Copy in both directions until one side ends."""
+        """Copy data in both directions until one side closes."""
         import websocket
 
         poll = select.poll()
@@ -148,14 +153,15 @@ class PortForward:
                 if (waiting or far.fileno() in ready) and not self._receive(near, remote, greeted):
                     return
         except (OSError, ValueError, websocket.WebSocketException) as error:
-            # The stream of a pod that dies is closed properly: this is the path to the pod.
+            # When a pod dies, its stream is closed cleanly. So this error comes from the route to the pod.
             if not self._listener.closed and near.fileno() >= 0:
                 self._note(f"the port-forward broke: {sanitize(str(error), 100)}", lost=True)
 
     def _receive(self, near: socket.socket, remote: Any, greeted: dict[int, bool]) -> bool:
-        """Handle one frame of the websocket, and return whether the connection goes on.
+        """Handle one websocket frame, and return whether the connection is still open.
 
-        Channel 0 has data, channel 1 errors; the first frame of each is the port number.
+        Channel 0 carries data and channel 1 carries errors. The first frame on each channel is the port
+        number.
         """
         import websocket
 
@@ -178,7 +184,7 @@ class PortForward:
         return True
 
     def _explain(self, reason: str) -> str:
-        """Return the kubelet's error without the paths of its network namespaces."""
+        """Shorten the kubelet's port-forward error by removing pod IDs and network namespace paths."""
         if "connection refused" in reason:
             return (
                 f"connection refused: nothing listens on port {self._port} of {self._path.rpartition('/')[2]}"
@@ -190,7 +196,7 @@ class PortForward:
 
 
 def _received(near: socket.socket) -> bytes:
-    """Return what gRPC sent; empty once it has closed the connection."""
+    """Return the next bytes from the gRPC client, or no bytes once it has closed the connection."""
     try:
         return near.recv(CHUNK)
     except OSError:
@@ -205,7 +211,7 @@ def _end(remote: Any) -> None:
 
 
 def _concerns_pod(message: str) -> bool:
-    """Return whether a refusal says that the pod does not exist or does not run."""
+    """Return whether an API error means that the pod does not exist or is not running."""
     phrases = (
         "not found",
         "not running",
@@ -226,7 +232,10 @@ class PortForwards:
         self.directory = make_directory()
 
     def to(self, access: Access, namespace: str, pod: str, port: int) -> PortForward:
-        """Return the forward to a pod's port. Raises ProviderError if its unix socket cannot be created."""
+        """Return the port-forward to a pod's port.
+
+        Raises ProviderError if the unix socket cannot be created.
+        """
         with self._lock:
             found = self._made.get((pod, port))
             if found is None:
@@ -240,14 +249,14 @@ class PortForwards:
             return found
 
     def cut(self, pod: str) -> None:
-        """Close a pod's connections; the next dial opens new ones."""
+        """Close a pod's connections. The next dial opens new ones."""
         with self._lock:
             found = [forward for (name, _), forward in self._made.items() if name == pod]
         for forward in found:
             forward.cut()
 
     def close(self) -> None:
-        """Close all port-forwards and delete the directory of their sockets."""
+        """Close all port-forwards and delete their socket directory."""
         with self._lock:
             made = list(self._made.values())
         for forward in made:
@@ -260,7 +269,7 @@ CALLS += (*VERBATIM_READS, *VERBATIM_CHANGES)
 
 
 class _Tunneled:
-    """The calls of an endpoint; if it is not reached, they raise the error of its port-forward."""
+    """Wraps an endpoint so that connection failures raise the error of its port-forward."""
 
     def __init__(
         self,
@@ -281,24 +290,25 @@ class _Tunneled:
 def tunneled(
     inner: EtcdWriter, forward: PortForward, other: EtcdWriter | None, connection_error: Callable[[], str]
 ) -> EtcdWriter:
-    """Return the endpoint, whose errors say why its port-forward failed.
+    """Wrap an endpoint so that its errors explain why the port-forward failed.
 
     Args:
-        other: the same endpoint without a port-forward, for where that is not permitted; None if impossible.
-        connection_error: returns why no pod can be reached; empty if the API server responds.
+        other: fallback endpoint to use if port-forwarding is forbidden. None if there is no fallback.
+        connection_error: returns the reason why no pod is reachable, or an empty string if the API server
+            responds.
     """
     return cast(EtcdWriter, _Tunneled(inner, forward, other, connection_error))
 
 
 def _either(call: Callable[..., Any], other: Callable[..., Any], forward: PortForward) -> Callable[..., Any]:
-    """Return a call through the port-forward, or through `other` where port-forwards are not permitted."""
+    """Wrap `call` so that it falls back to `other` if port-forwarding is forbidden."""
 
     def made(*args: Any, **kwargs: Any) -> Any:
         if not forward.forbidden:
             try:
                 return call(*args, **kwargs)
             except (ProviderError, Unreachable):
-                # If it is forbidden, there was no connection, and nothing was sent.
+                # A forbidden port-forward never connected, so nothing was sent and a fallback is safe.
                 if not forward.forbidden:
                     raise
         try:
@@ -322,11 +332,11 @@ def _explained(
             return call(*args, **kwargs)
         except (DeadlineExceeded, Unreachable) as error:
             if changes:
-                # It may have been applied: the caller checks that, and relies on these very errors.
+                # The write may have been applied. The caller needs the original error to check for that.
                 raise
             lost = ""
             if not isinstance(error, DeadlineExceeded):
-                # A new connection may be open by now, and has reset the error.
+                # A newer connection may already have reset `forward.error`.
                 lost = forward.error if forward.lost else forward.error_since(began)
             lost = lost or connection_error()
             raise _why(error, forward, lost) from None
@@ -335,10 +345,11 @@ def _explained(
 
 
 def _why(error: EtcdError, forward: PortForward, lost: str) -> EtcdtuiError:
-    """Return the error itself, or that of the port-forward: a lost connection does not mean a dead member.
+    """Choose between the etcd error and the port-forward error. A lost tunnel does not mean that the member
+    is down.
 
     Args:
-        lost: why the pod cannot be reached; empty if it can.
+        lost: reason why the pod is unreachable. Empty if it is reachable.
     """
     if isinstance(error, TlsFailed):
         return error

@@ -1,4 +1,4 @@
-"""The proxy between us and the API server."""
+"""Proxy settings for connections to the Kubernetes API server."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ SOCKS = ("socks5", "socks5h")
 
 
 def set_proxy(configuration: Any, url: str) -> None:
-    """Set the proxy of a configuration, so that it is used as kubectl does.
+    """Set the proxy of a client configuration, following kubectl's behavior.
 
-    It gets its user and password, and a SOCKS proxy resolves host names.
+    Credentials in the URL are sent to the proxy, and a SOCKS proxy resolves hostnames.
 
     Args:
-        configuration: has the server and its CA already.
-        url: the kubeconfig's ``proxy-url``; empty for a proxy from the environment.
+        configuration: a configuration in which the server and its CA are already set.
+        url: the kubeconfig's ``proxy-url``. If empty, the proxy comes from the environment.
 
-    Raises ProviderError: its type is not supported; the message names it, without its password.
+    Raises ProviderError if the proxy type is unsupported. The message omits the password.
     """
-    # The library has other rules for the environment.
+    # The kubernetes library interprets the proxy variables differently from kubectl.
     configuration.proxy = url or proxy_of(configuration.host, os.environ) or None
     configuration.no_proxy = configuration.proxy_ssl_context = None
     if not configuration.proxy:
@@ -49,7 +49,8 @@ def set_proxy(configuration: Any, url: str) -> None:
         configuration.proxy = f"socks5h:{rest}"
         return
     if parts.scheme == "https":
-        # TLS with the proxy is below HTTP here: `transport` does it with this context.
+        # The library sees a plain HTTP proxy. The `transport` module adds TLS to the proxy, using this
+        # context.
         configuration.proxy = f"http:{rest}" if parts.port else f"http://{parts.netloc}:443"
         context = client_context(configuration.ssl_ca_cert, verify=configuration.verify_ssl)
         context.load_default_certs()
@@ -61,9 +62,9 @@ def set_proxy(configuration: Any, url: str) -> None:
 
 
 def proxy_of(server: str, environ: Mapping[str, str]) -> str:
-    """Return the proxy that the environment names for a server; empty for none.
+    """Return the proxy that the environment variables select for a server, or an empty string.
 
-    The rules are those of ``golang.org/x/net/http/httpproxy``.
+    Follows the rules of ``golang.org/x/net/http/httpproxy``.
     """
     parts = urlsplit(server)
     host, port = parts.hostname or "", str(parts.port or (443 if parts.scheme == "https" else 80))
@@ -79,7 +80,7 @@ def proxy_of(server: str, environ: Mapping[str, str]) -> str:
 
 
 def _excepts(entry: str, host: str, port: str) -> bool:
-    """Return whether an entry of ``NO_PROXY`` takes a server: all, a network, an address or a domain."""
+    """Return whether a ``NO_PROXY`` entry (wildcard, CIDR, IP address or domain) matches a server."""
     entry, address = entry.strip(), _address(host)
     if entry == "*":
         return True
@@ -104,7 +105,7 @@ def _address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
 
 
 def _parts(proxy: str) -> tuple[SplitResult, str]:
-    """Return the parts of a proxy's URL, and its host; both empty for an invalid URL."""
+    """Return the parsed proxy URL and its host. Both are empty if the URL is invalid."""
     try:
         parts = urlsplit(proxy)
         host, _port = parts.hostname or "", parts.port

@@ -1,4 +1,4 @@
-"""Reads the clusters, users and contexts of kubeconfigs, and merges several files as kubectl does."""
+"""Reads clusters, users and contexts from kubeconfig files, and merges the files like kubectl."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ CONFIG_KINDS = ("", "Config")
 
 
 class Word(str):
-    """An unquoted scalar that YAML takes for a number or a boolean: the text as it was written."""
+    """An unquoted YAML number or boolean that keeps its original text."""
 
     __slots__ = ("tag", "value")
     tag: str
@@ -29,45 +29,45 @@ class Word(str):
 
 @dataclass(frozen=True, slots=True)
 class Stanza:
-    """The settings of a cluster, user or context, and the file that they stand in."""
+    """One cluster, user or context entry of a kubeconfig, and the file that contains it."""
 
     kind: str
     name: str
     settings: Mapping[str, Any] = field(repr=False)
     file: Path
     ambiguous: bool = False
-    """Whether the file has others with the same name and different settings."""
+    """Whether the same file has another entry with this name but different settings."""
 
     def text(self, key: str) -> str:
-        """Return a setting as text; empty if it is missing."""
+        """Return a setting as a string, or an empty string if it is missing."""
         return text_of(self.settings.get(key))
 
     def flag(self, key: str) -> bool:
-        """Return a setting that is true or false."""
+        """Return a boolean setting."""
         value = plain(self.settings.get(key))
         return value if isinstance(value, bool) else text_of(value).lower() in ("true", "yes", "on", "1")
 
     def table(self, key: str) -> Mapping[str, Any]:
-        """Return a setting that has settings of its own. Raises ProviderError if it is something else."""
+        """Return a nested mapping. Raises ProviderError if the setting has another type."""
         value = self.settings.get(key) or {}
         if not isinstance(value, Mapping):
             raise self.error(key, "expected a mapping")
         return value
 
     def items(self, key: str) -> list[Any]:
-        """Return a setting that is a list. Raises ProviderError if it is something else."""
+        """Return a list setting. Raises ProviderError if the setting has another type."""
         return list_of(self.settings, key, f"{self}")
 
     def path(self, key: str) -> str:
-        """Return a path: a relative one starts at the folder of the file that it stands in."""
+        """Return a path setting, resolved relative to the directory of the kubeconfig file."""
         return self.resolve(self.text(key))
 
     def resolve(self, path: str) -> str:
-        """Return a path of this file as an absolute one; empty for none."""
+        """Resolve a path relative to the kubeconfig file. An empty path stays empty."""
         return os.path.normpath(self.file.parent.absolute() / path) if path else ""
 
     def error(self, key: str, reason: str, hint: str = "") -> ProviderError:
-        """Return an error about a setting."""
+        """Build an error that names the file, the entry and the setting."""
         return ProviderError(f"{self}: {key}: {reason}", hint)
 
     def __str__(self) -> str:
@@ -76,7 +76,7 @@ class Stanza:
 
 @dataclass(slots=True)
 class Stanzas:
-    """The content of one or several kubeconfigs. Of those with the same name, the first counts."""
+    """The merged content of one or more kubeconfigs. For duplicate names, the first entry wins."""
 
     clusters: dict[str, Stanza] = field(default_factory=dict)
     users: dict[str, Stanza] = field(default_factory=dict)
@@ -84,7 +84,7 @@ class Stanzas:
     current: str = ""
 
     def add(self, content: Mapping[str, Any], file: Path) -> None:
-        """Add the content of the next file. Raises ProviderError if its structure is another one."""
+        """Merge in the content of the next file. Raises ProviderError if its structure is invalid."""
         for found, key in ((self.clusters, "clusters"), (self.users, "users"), (self.contexts, "contexts")):
             kind, own = key.removesuffix("s"), dict[str, Stanza]()
             for item in list_of(content, key, f"kubeconfig {file}"):
@@ -104,12 +104,12 @@ class Stanzas:
 
 
 def read_stanzas(files: Iterable[Path], *, lenient: bool = False) -> Stanzas:
-    """Read and merge kubeconfigs. Missing and empty ones count for nothing.
+    """Read and merge kubeconfigs, ignoring missing and empty files.
 
     Args:
-        lenient: whether to leave out files that cannot be read.
+        lenient: also skip files that cannot be read.
 
-    Raises ProviderError: a file cannot be read, or is no kubeconfig.
+    Raises ProviderError if a file cannot be read or is not a kubeconfig.
     """
     found = Stanzas()
     for file in files:
@@ -127,8 +127,8 @@ def read_content(file: Path) -> Mapping[str, Any]:
     """Return the content of one kubeconfig.
 
     Raises:
-        FileNotFoundError: there is no such file.
-        ProviderError: it cannot be read, or is no kubeconfig.
+        FileNotFoundError: the file does not exist.
+        ProviderError: the file cannot be read or is not a kubeconfig.
     """
     try:
         content = parse(decode_text(read_user_file(file)))
@@ -148,18 +148,18 @@ def read_content(file: Path) -> Mapping[str, Any]:
 
 
 def write_content(file: Path, content: Mapping[str, Any]) -> None:
-    """Replace a kubeconfig. Raises OSError."""
+    """Replace a kubeconfig file with new content. Raises OSError."""
     replace_file(file.resolve(), yaml.dump(content, Dumper=_Dumper, sort_keys=False, allow_unicode=True))
 
 
 def parse(text: str) -> Any:
-    """Return the value of a text in JSON or YAML, of several documents the first. Raises ValueError."""
+    """Parse JSON or YAML text and return the first document. Raises ValueError."""
     try:
         if text.lstrip().startswith("{"):
             try:
                 return _JSON.raw_decode(text.lstrip())[0]
             except ValueError:
-                # YAML has braces, too, and allows more between them.
+                # Not JSON, but it may still be a YAML flow mapping.
                 pass
         return next(yaml.load_all(text, _Loader), None)
     except yaml.MarkedYAMLError as error:
@@ -172,14 +172,14 @@ def parse(text: str) -> Any:
 
 
 def text_of(value: Any) -> str:
-    """Return a scalar as text, a number as it was written; empty for none."""
+    """Convert a scalar to a string. Numbers keep their original spelling, and None becomes empty."""
     if isinstance(value, bool):
         return str(value).lower()
     return "" if value is None else str(value)
 
 
 def list_of(settings: Mapping[str, Any], key: str, where: str) -> list[Any]:
-    """Return a list among settings; empty if it is missing. Raises ProviderError if it is something else."""
+    """Return a list setting, or an empty list if it is missing. Raises ProviderError for other types."""
     value = settings.get(key) or []
     if not isinstance(value, list):
         raise ProviderError(f"{where}: {key}: expected a list")
@@ -187,7 +187,7 @@ def list_of(settings: Mapping[str, Any], key: str, where: str) -> list[Any]:
 
 
 def plain(value: Any) -> Any:
-    """Return a value with numbers and booleans in place of each `Word`, for JSON."""
+    """Recursively replace each `Word` with its number or boolean value, for JSON output."""
     if isinstance(value, Word):
         return value.value
     if isinstance(value, Mapping):
@@ -209,15 +209,21 @@ _JSON = json.JSONDecoder(
 
 
 class _Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
-    """Keeps the text of numbers and booleans. Where libyaml is there, tabs separate words, too."""
+    """YAML loader that keeps the text of numbers and booleans.
+
+    With libyaml it also accepts tabs as separators.
+    """
 
 
 class _Dumper(yaml.SafeDumper):
-    """Writes each `Word` as it was."""
+    """YAML dumper that writes each `Word` with its original text."""
 
 
 def _construct_word(loader: Any, node: Any) -> str:
-    """Return a number or boolean, or text that only looks like one, such as ``0x_`` or ``12:30``."""
+    """Construct a `Word`.
+
+    Text that only looks like a number, such as ``0x_`` or ``12:30``, stays a string.
+    """
     try:
         value = yaml.SafeLoader.yaml_constructors[node.tag](loader, node)
     except ValueError:
@@ -226,7 +232,7 @@ def _construct_word(loader: Any, node: Any) -> str:
 
 
 def _construct_other(loader: Any, node: Any) -> Any:
-    """Return a date as text, and a value without its unknown tag."""
+    """Load timestamps as strings, and ignore unknown tags."""
     if isinstance(node, yaml.ScalarNode):
         return node.value
     make = loader.construct_sequence if isinstance(node, yaml.SequenceNode) else loader.construct_mapping

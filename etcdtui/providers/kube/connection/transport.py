@@ -1,4 +1,4 @@
-"""Connects to the API server, through its proxy if it has one: for requests and for websockets."""
+"""Opens connections to the API server for requests and websockets, through a proxy if one is set."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.tls import client_context
 
 CONNECT = 3.0
-"""Seconds to establish a connection."""
+"""Timeout in seconds for establishing a connection."""
 CHUNK = 65536
 
 
 def connection_pools(configuration: Any) -> Any:
-    """Return the library's connection pools, each connection with a `client_context` of its own."""
+    """Return the kubernetes library's pool manager, changed to create a new `client_context` per connection."""
     from kubernetes.client.rest import RESTClientObject
 
     pools = RESTClientObject(configuration).pool_manager
@@ -35,7 +35,8 @@ def _pool(usual: Any, configuration: Any) -> Any:
         def connect(self) -> None:
             self.ssl_context = client_context(configuration.ssl_ca_cert, verify=configuration.verify_ssl)
             super().connect()
-            # http.client drops its reference where the server closes the connection after the response.
+            # Keep the socket: http.client drops its reference if the server closes the connection after the
+            # response.
             self.wire = self.sock
 
         def _new_conn(self) -> socket.socket:
@@ -49,7 +50,7 @@ def _pool(usual: Any, configuration: Any) -> Any:
 
 
 def connected_socket(configuration: Any, timeout: float) -> socket.socket:
-    """Return a connection to the API server for a websocket. Raises one of `connection_errors`."""
+    """Return a socket connected to the API server, for a websocket. Raises one of `connection_errors`."""
     pools = connection_pools(configuration)
     server = urlsplit(configuration.host)
     connection = pools.connection_from_url(configuration.host)._new_conn()
@@ -62,17 +63,17 @@ def connected_socket(configuration: Any, timeout: float) -> socket.socket:
     found: socket.socket = connection.sock
     found.settimeout(timeout)
     with contextlib.suppress(OSError):
-        # For small frames in both directions.
+        # Disable Nagle's algorithm, because both sides send small frames.
         found.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-    # The connection would close its socket when it is collected.
+    # Detach the socket, or the connection would close it when it is garbage collected.
     connection.sock = None
     return found
 
 
 def _through(proxy: ssl.SSLSocket) -> socket.socket:
-    """Return a plain socket whose data goes through a TLS connection.
+    """Return a plain socket whose data is relayed through the TLS connection to the proxy.
 
-    Python has no TLS socket on top of another one.
+    This is needed because Python cannot wrap a TLS socket in another TLS socket.
     """
     near, far = socket.socketpair()
     threading.Thread(target=_copy, args=(far, proxy), name="etcdtui-proxy", daemon=True).start()
@@ -80,7 +81,7 @@ def _through(proxy: ssl.SSLSocket) -> socket.socket:
 
 
 def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
-    """Copy in both directions until one side ends."""
+    """Copy data in both directions until one side closes."""
     poll = select.poll()
     for each in (near, proxy):
         poll.register(each, select.POLLIN)
@@ -94,7 +95,8 @@ def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
                 proxy.settimeout(None)
                 proxy.sendall(data)
             if waiting or proxy.fileno() in ready:
-                # What has arrived may be of TLS itself, such as a session ticket, and no data.
+                # The socket can be readable with only a TLS control record (a session ticket), so do not
+                # block.
                 proxy.settimeout(0)
                 with contextlib.suppress(ssl.SSLWantReadError):
                     if not (data := proxy.recv(CHUNK)):
@@ -103,14 +105,14 @@ def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
 
 
 def connection_errors() -> tuple[type[Exception], ...]:
-    """Return the exceptions of a connection that fails; `ValueError` is for names that no host can have."""
+    """Return the exception types of a failed connection. `ValueError` is raised for invalid hostnames."""
     import urllib3
 
     return (urllib3.exceptions.HTTPError, OSError, ValueError)
 
 
 def reason_of(error: Exception) -> str:
-    """Return the reason of a failed connection, without the text that the library adds."""
+    """Return the cause of a connection failure, without urllib3's wrapper text."""
     import urllib3
 
     if isinstance(error, urllib3.exceptions.ProxyError):

@@ -22,18 +22,18 @@ from etcdtui.providers.kube.connection.transport import connected_socket, connec
 from etcdtui.providers.patience import patience
 
 CONNECT = 5.0
-"""Seconds to establish a websocket."""
+"""Timeout in seconds for opening a websocket."""
 CHANNELS = "v4.channel.k8s.io"
 
 
 def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) -> Any:
-    """Return a connected `websocket.WebSocket` with binary frames, whose first byte is the channel.
+    """Return a connected `websocket.WebSocket`. The first byte of each binary frame is the channel number.
 
-    The library's own helper sends no impersonation headers and has no timeout.
+    The kubernetes library's helper is not used because it sends no impersonation headers and has no timeout.
 
     Raises:
-        AccessDenied: not permitted.
-        ProviderError: refused, or not reached.
+        AccessDenied: the request is forbidden.
+        ProviderError: the API server rejects the request or is unreachable.
     """
     attempts = Attempts(access, changes=True)
     while True:
@@ -96,21 +96,21 @@ def _bad_status(status: int, body: bytes | None, path: str) -> str:
 
 
 STDIN, STDOUT, STDERR, STATUS = 0, 1, 2, 3
-"""Channels of the websocket (``v4.channel.k8s.io``)."""
+"""Channel numbers of the ``v4.channel.k8s.io`` protocol."""
 NO_PROGRAM = "there is no such program in the pod"
 _DATA = (1, 2)
 """Opcodes of text and binary frames (RFC 6455, 11.8)."""
 MAX_OUTPUT = 16 << 20
-"""Maximum bytes of output of one command."""
+"""Maximum output of one command, in bytes."""
 _KEPT = 64 << 10
-"""Bytes that are kept of what a program prints until it is ended."""
+"""Number of trailing output bytes that `run_until` keeps."""
 PING_INTERVAL = 20.0
-"""Seconds of silence after which a ping keeps proxies from closing the connection."""
+"""Idle seconds after which a ping is sent, so that proxies do not close the connection."""
 
 
 @dataclass(frozen=True, slots=True)
 class Container:
-    """A container of a pod, in which commands can be run."""
+    """A container in which commands can be run."""
 
     access: Access
     namespace: str
@@ -122,12 +122,12 @@ def etcdctl_endpoint(container: Container, url: str, options: Sequence[str] = ()
     """Return an endpoint that runs etcdctl in a container for each call.
 
     Args:
-        options: additional flags of etcdctl, such as the certificates in the pod.
+        options: additional etcdctl flags, such as the paths of certificates in the pod.
     """
 
     def run(argv: Sequence[str], stdin: str, timeout: float) -> Ran:
         if stdin:
-            # This version of the protocol cannot signal the end of the input.
+            # This protocol version cannot signal EOF on stdin.
             raise Refused(f"{container.pod}: not possible with etcdctl in the pod", "permit port-forward")
         return execute(container, ["etcdctl", *argv], timeout)
 
@@ -135,15 +135,15 @@ def etcdctl_endpoint(container: Container, url: str, options: Sequence[str] = ()
 
 
 def execute(container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()) -> Ran:
-    """Run a command in a container; no shell is involved.
+    """Run a command in a container, without a shell.
 
     Args:
-        stdin: its input; the command must know the length, as the end of the input is not signaled.
+        stdin: input for the command. The command must know its length, because EOF cannot be signaled.
 
     Raises:
-        ProviderError: not permitted, or the API server is not reached.
-        NodeError: the pod does not run, or there is no such program in it.
-        DeadlineExceeded: it has not ended after `timeout` seconds.
+        ProviderError: exec is forbidden, or the API server is unreachable.
+        NodeError: the pod is not running, or the command does not exist in it.
+        DeadlineExceeded: the command has not finished after `timeout` seconds.
     """
     out = {STDOUT: bytearray(), STDERR: bytearray(), STATUS: bytearray()}
     what = f"{container.pod}: {command[0]}"
@@ -156,11 +156,11 @@ def execute(container: Container, command: Sequence[str], timeout: float, stdin:
 
 
 def run_until(container: Container, command: Sequence[str], text: str, timeout: float) -> tuple[bool, str]:
-    """Run a program in a terminal and end it as Ctrl+C does, once it has printed a text.
+    """Run a command in a TTY, and send Ctrl+C once it has printed `text`.
 
-    A terminal, as nothing else ends a program in a container without a shell.
+    A TTY is the only way to stop a process in a container that has no shell.
 
-    Returns: whether it has printed the text, and the end of its output. Raises as `execute`.
+    Returns whether `text` was printed, and the tail of the output. Raises the same errors as `execute`.
     """
     query = [("container", container.name), ("stdin", "true"), ("stdout", "true"), ("tty", "true")]
     out, printed, what = bytearray(), False, f"{container.pod}: {command[0]}"
@@ -178,7 +178,7 @@ def run_until(container: Container, command: Sequence[str], text: str, timeout: 
 
 @contextlib.contextmanager
 def _running(container: Container, command: Sequence[str], query: Sequence[tuple[str, str]]) -> Iterator[Any]:
-    """Run a command, and yield the websocket of its input and output."""
+    """Start a command and yield the websocket that carries its input and output."""
     path = f"/api/v1/namespaces/{container.namespace}/pods/{container.pod}/exec"
     remote = open_websocket(container.access, path, [*query, *(("command", word) for word in command)])
     try:
@@ -190,7 +190,7 @@ def _running(container: Container, command: Sequence[str], query: Sequence[tuple
 def chunks(
     container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
 ) -> Iterator[tuple[int, bytes]]:
-    """Run a command as `execute` does, and yield channel and data as they arrive, the status last."""
+    """Run a command like `execute`, and yield (channel, data) pairs as they arrive. The status comes last."""
     query = [("container", container.name), ("stdout", "true"), ("stderr", "true")]
     query += [("stdin", "true")] if stdin else []
     deadline = time.monotonic() + timeout
@@ -200,7 +200,7 @@ def chunks(
 
 
 def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
-    """Send the input; if the command ends before it has read all of it, its status says why."""
+    """Send stdin. Send errors are ignored: if the command exits early, its status reports the reason."""
     import websocket
 
     remote.settimeout(timeout)
@@ -210,7 +210,7 @@ def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
 
 
 def _receive(remote: Any, what: str, deadline: float, timeout: float) -> Iterator[tuple[int, bytes]]:
-    """Yield channel and data of each frame until the command has ended."""
+    """Yield (channel, data) for each frame until the command exits."""
     import websocket
 
     while (left := deadline - time.monotonic()) > 0:
@@ -234,7 +234,7 @@ def _receive(remote: Any, what: str, deadline: float, timeout: float) -> Iterato
 
 
 def exit_code(raw: bytes, what: str) -> int:
-    """Return the exit code in a Status. Raises NodeError when the command was not run at all."""
+    """Return the exit code from an exec Status. Raises NodeError if the command did not start."""
     text = raw.decode(errors="replace")
     try:
         status = read_json(text)
