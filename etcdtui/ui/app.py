@@ -108,7 +108,7 @@ class EtcdtuiApp(AppActions):
         self.opened.append(session)
         self.flow = ActionFlow(self, session)
         self.past = Past(self, session)
-        self._asked_for_interrupted: float | None = None
+        self._interrupted_checked_at: float | None = None
         """Time of the last check for interrupted operations. None before the first check."""
         self._early: tuple[Event, ...] = ()
         """Events recorded before we subscribed. The subscription may deliver them again."""
@@ -251,7 +251,7 @@ class EtcdtuiApp(AppActions):
         self._draw_charts()
         self._draw_findings()
         self.flow.snapshot_arrived()
-        self._ask_for_interrupted()
+        self._check_interrupted()
         if (update := getattr(self.screen, "update_snapshot", None)) is not None:
             update(message.snapshot)
 
@@ -274,16 +274,16 @@ class EtcdtuiApp(AppActions):
             from etcdtui.ui.finding_lines import first_lines
 
             # For a demo cluster, known issues of the etcd version appear only in the health check.
-            found = [f for f in findings(main.snapshot) if not self._demo or f.check != "known issues"]
+            visible = [f for f in findings(main.snapshot) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
-            main.show_findings(first_lines(found, self.remedies(), width, height))
+            main.show_findings(first_lines(visible, self.remedies(), width, height))
 
-    def _ask_for_interrupted(self) -> None:
+    def _check_interrupted(self) -> None:
         """Check for interrupted operations. This repeats, because another console may exit during a plan."""
-        now, last, session = time.monotonic(), self._asked_for_interrupted, self.session
+        now, last, session = time.monotonic(), self._interrupted_checked_at, self.session
         if not session.ready or (last is not None and now - last < INTERRUPTED_INTERVAL):
             return
-        self._asked_for_interrupted = now
+        self._interrupted_checked_at = now
 
         def know(found: Sequence[InterruptedPlan]) -> None:
             # The console may be closing.
@@ -295,11 +295,11 @@ class EtcdtuiApp(AppActions):
 
         run(self, session.interrupted, know, self._failed if last is None else lambda _: None)
 
-    def _offer_interrupted(self, found: Sequence[InterruptedPlan]) -> None:
+    def _offer_interrupted(self, plans: Sequence[InterruptedPlan]) -> None:
         # Show only a notice. A panel that opened automatically would capture keys meant for something else.
-        if found:
-            count, key = plural(len(found), "interrupted operation"), shown(self.keys["unfinished"])
-            self.say(f"{count}, last: {found[-1].title}. {key}: resume, undo or dismiss", "warning")
+        if plans:
+            count, key = plural(len(plans), "interrupted operation"), shown(self.keys["unfinished"])
+            self.say(f"{count}, last: {plans[-1].title}. {key}: resume, undo or dismiss", "warning")
 
     def on_event_happened(self, message: EventHappened) -> None:
         """Add an event to the timeline unless it is already there."""

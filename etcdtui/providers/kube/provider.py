@@ -161,11 +161,11 @@ class KubePods(PodLogs):
             )
         self._login.tls_only = self._uses_tls()
         try:
-            asked = target(url, self._client_tls() if is_tls(url) else None, self._login)
+            endpoint = target(url, self._client_tls() if is_tls(url) else None, self._login)
         except UsageError as error:
             raise ProviderError(error.message) from None
         forward = self._forward_to(pod, port)
-        inner = dial(replace(asked, address=f"unix:{forward.address}"))
+        inner = dial(replace(endpoint, address=f"unix:{forward.address}"))
         return tunneled(inner, forward, self._etcdctl_fallback(pod, url), self.api_server_error)
 
     def _etcdctl_fallback(self, pod: str, url: str) -> EtcdWriter | None:
@@ -322,12 +322,12 @@ class KubeProvider(KubePods):
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
         profile = replace(self.profile, statefulset=name, namespace=namespace, bootstrap=None)
-        made = KubeProvider(profile, tls=self._tls)
-        made.siblings = Siblings(made, None)
-        made._login = self._login
+        sibling = KubeProvider(profile, tls=self._tls)
+        sibling.siblings = Siblings(sibling, None)
+        sibling._login = self._login
         for callback in self._callbacks:
-            made.on_change(callback)
-        return made
+            sibling.on_change(callback)
+        return sibling
 
     def dial(self, url: str) -> EtcdWriter:
         """Connect like `KubePods.dial`, but also to pods of the other StatefulSets."""
@@ -340,7 +340,7 @@ class KubeProvider(KubePods):
         """Return the pods, followed by the pods of the other StatefulSets. Raises ProviderError."""
         nodes = super().nodes()
         self.siblings.look_for(self.state().peers)
-        return (*nodes, *(node for each in self.siblings.found.values() for node in each.nodes()))
+        return (*nodes, *(node for sibling in self.siblings.found.values() for node in sibling.nodes()))
 
     def close(self) -> None:
         """Close all connections without waiting."""
@@ -398,10 +398,10 @@ class KubeProvider(KubePods):
         if self.siblings.found:
             from etcdtui.providers.kube.statefulset.findings import shared_budgets
 
-            every = self.siblings.all()
-            shared = tuple(shared_budgets([each.state() for each in every], len(snapshot.voters)))
-            found = add_up([shared, *(each._findings(snapshot) for each in every)])
-            return tuple(each for each in found if each.severity is not Severity.OK) or found[:1]
+            providers = self.siblings.all()
+            shared = tuple(shared_budgets([item.state() for item in providers], len(snapshot.voters)))
+            merged = add_up([shared, *(item._findings(snapshot) for item in providers)])
+            return tuple(item for item in merged if item.severity is not Severity.OK) or merged[:1]
         return self._findings(snapshot)
 
     def _findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
@@ -417,8 +417,10 @@ class KubeProvider(KubePods):
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each required permission, and one that shows whether a restore is possible."""
-        found = super().check_permissions(read_only)
-        return found if read_only or self._reader is None else (*found, *self.data_dir.restore_findings())
+        findings = super().check_permissions(read_only)
+        return (
+            findings if read_only or self._reader is None else (*findings, *self.data_dir.restore_findings())
+        )
 
     def resize_remark(self, members: int) -> str:
         """Return a note about other managers of the StatefulSet.

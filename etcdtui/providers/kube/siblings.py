@@ -31,7 +31,7 @@ def join_texts(results: Sequence[str]) -> str:
 
 def add_up(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
     """Concatenate the results of all StatefulSets, dropping duplicates."""
-    return tuple(dict.fromkeys(each for result in results for each in result))
+    return tuple(dict.fromkeys(item for result in results for item in result))
 
 
 def leave_out(results: Sequence[Any]) -> None:
@@ -65,7 +65,7 @@ class PartCall:
 
     def _call(self, provider: HasSiblings, *args: Any, **options: Any) -> Any:
         if self._merge is not None:
-            return self._merge([self._of(each)(*args, **options) for each in provider.siblings.all()])
+            return self._merge([self._of(sibling)(*args, **options) for sibling in provider.siblings.all()])
         node = args[0].name if args and isinstance(args[0], NewNode) else args[0] if args else ""
         return self._of(provider.siblings.of(str(node)))(*args, **options)
 
@@ -95,7 +95,9 @@ class Siblings(Generic[OfSet]):
 
     def of(self, node: str) -> OfSet:
         """Return the provider that owns a node, or the profile's provider if the node is unknown."""
-        owners = (each for each in self.found.values() if each.state().etcd.ordinal(node) is not None)
+        owners = (
+            sibling for sibling in self.found.values() if sibling.state().etcd.ordinal(node) is not None
+        )
         return next(owners, self._provider)
 
     def look_for(self, hosts: Iterable[str]) -> None:
@@ -120,17 +122,17 @@ class Siblings(Generic[OfSet]):
         if name == etcd.name or (namespace, name) in self._none:
             return None
         with self._lock:
-            if (found := self.found.get(name)) is not None:
-                return found if found.state().etcd.namespace == namespace else None
+            if (cached := self.found.get(name)) is not None:
+                return cached if cached.state().etcd.namespace == namespace else None
             if namespace != etcd.namespace and not trusted:
                 return None
             if not self._exists(namespace, name):
                 self._none.add((namespace, name))
                 return None
-            made = self._make(namespace, name)
-            made.refresh()
-            self.found = {**self.found, name: made}
-            return made
+            sibling = self._make(namespace, name)
+            sibling.refresh()
+            self.found = {**self.found, name: sibling}
+            return sibling
 
     def _exists(self, namespace: str, name: str) -> bool:
         """Return whether the StatefulSet exists and we are allowed to read it. Raises ProviderError."""
@@ -144,5 +146,5 @@ class Siblings(Generic[OfSet]):
 
     def close(self) -> None:
         """Close the siblings' connections without waiting."""
-        for each in self.found.values():
-            each.close()
+        for sibling in self.found.values():
+            sibling.close()

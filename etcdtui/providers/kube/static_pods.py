@@ -85,16 +85,16 @@ def read_static(namespace: str, pods: Mapping[str, Json]) -> StaticSet:
         raise ProviderError(f"no static pod in namespace {sanitize(namespace)} runs etcd")
     # A second etcd cluster may store Kubernetes events. kubeadm names the main one `etcd`.
     chosen = min((_manifest_name(pod) for pod in etcds.values()), key=lambda name: (name != "etcd", name))
-    found = {name: pod for name, pod in etcds.items() if _manifest_name(pod) == chosen}
-    spec = {"replicas": len(found), "template": {"spec": next(iter(found.values()))["spec"]}}
+    selected = {name: pod for name, pod in etcds.items() if _manifest_name(pod) == chosen}
+    spec = {"replicas": len(selected), "template": {"spec": next(iter(selected.values()))["spec"]}}
     base = read_set({"metadata": {"name": "etcd", "namespace": namespace}, "spec": spec})
     # Clear the peer URLs, because `base` has the URLs of only one pod.
-    given: dict[str, Any] = {f.name: getattr(base, f.name) for f in fields(EtcdSet)} | {"peer_urls": ""}
+    values: dict[str, Any] = {f.name: getattr(base, f.name) for f in fields(EtcdSet)} | {"peer_urls": ""}
     return StaticSet(
-        **given,
-        names=tuple(found),
-        urls={name: _client_url(pod) for name, pod in found.items()},
-        options={name: _client_flags(pod) for name, pod in found.items()},
+        **values,
+        names=tuple(selected),
+        urls={name: _client_url(pod) for name, pod in selected.items()},
+        options={name: _client_flags(pod) for name, pod in selected.items()},
     )
 
 
@@ -106,8 +106,8 @@ def _manifest_name(pod: Json) -> str:
 def _flag(pod: Json, name: str) -> str:
     """Return the value of a flag on a pod's etcd command line, or an empty string."""
     command = " ".join(command_of(etcd_container(pod["spec"].get("containers") or []) or {}))
-    found = re.search(rf"--{name}[= ](\S+)", command)
-    return found[1] if found else ""
+    match = re.search(rf"--{name}[= ](\S+)", command)
+    return match[1] if match else ""
 
 
 def _client_url(pod: Json) -> str:

@@ -73,7 +73,7 @@ class PortForward:
             self.forbidden = False
             with self._lock:
                 unused, self._unused = self._unused, remote
-            _end(unused)
+            _close_websocket(unused)
             timer = threading.Timer(UNUSED, self._close_unused, (remote,))
             timer.daemon = True
             timer.start()
@@ -84,16 +84,16 @@ class PortForward:
             if self._unused is not remote:
                 return
             self._unused = None
-        _end(remote)
+        _close_websocket(remote)
 
     def cut(self) -> None:
         """Close all connections, because the pod was replaced or restarted."""
         with self._lock:
             unused, self._unused = self._unused, None
-            for each in self._open:
+            for connection in self._open:
                 with contextlib.suppress(OSError):
-                    each.shutdown(socket.SHUT_RDWR)
-        _end(unused)
+                    connection.shutdown(socket.SHUT_RDWR)
+        _close_websocket(unused)
 
     def close(self) -> None:
         """Stop accepting connections and close the open ones."""
@@ -109,12 +109,12 @@ class PortForward:
                 remote = remote or self._connect()
             except ProviderError as error:
                 self.forbidden = isinstance(error, AccessDenied)
-                self._note(error.message, lost=self.forbidden or not _concerns_pod(error.message))
+                self._note(error.message, lost=self.forbidden or not _is_pod_error(error.message))
             else:
                 try:
                     self._copy(connection, remote)
                 finally:
-                    _end(remote)
+                    _close_websocket(remote)
             finally:
                 with self._lock:
                     self._open.discard(connection)
@@ -138,15 +138,15 @@ class PortForward:
 
         poll = select.poll()
         far = remote.sock
-        for each in (near, far):
-            poll.register(each, select.POLLIN)
+        for sock in (near, far):
+            poll.register(sock, select.POLLIN)
         greeted = {0: False, 1: False}
         try:
             while True:
                 waiting = isinstance(far, ssl.SSLSocket) and far.pending() > 0
                 ready = {number for number, _ in poll.poll(0 if waiting else None)}
                 if near.fileno() in ready:
-                    data = _received(near)
+                    data = _recv_or_empty(near)
                     if not data:
                         return
                     remote.send_binary(b"\0" + data)
@@ -195,7 +195,7 @@ class PortForward:
         return sanitize(" ".join(reason.split()), 200)
 
 
-def _received(near: socket.socket) -> bytes:
+def _recv_or_empty(near: socket.socket) -> bytes:
     """Return the next bytes from the gRPC client, or no bytes once it has closed the connection."""
     try:
         return near.recv(CHUNK)
@@ -203,14 +203,14 @@ def _received(near: socket.socket) -> bytes:
         return b""
 
 
-def _end(remote: Any) -> None:
+def _close_websocket(remote: Any) -> None:
     """Close a websocket without a close handshake."""
     if remote is not None:
         with contextlib.suppress(OSError):
             remote.shutdown()
 
 
-def _concerns_pod(message: str) -> bool:
+def _is_pod_error(message: str) -> bool:
     """Return whether an API error means that the pod does not exist or is not running."""
     phrases = (
         "not found",
@@ -237,29 +237,29 @@ class PortForwards:
         Raises ProviderError if the unix socket cannot be created.
         """
         with self._lock:
-            found = self._made.get((pod, port))
-            if found is None:
+            forward = self._made.get((pod, port))
+            if forward is None:
                 path = f"/api/v1/namespaces/{namespace}/pods/{pod}"
                 address = new_path(self.directory)
                 try:
-                    found = PortForward(access, path, port, address)
+                    forward = PortForward(access, path, port, address)
                 except OSError as error:
                     raise ProviderError(f"{address}: {error.strerror}") from None
-                self._made[pod, port] = found
-            return found
+                self._made[pod, port] = forward
+            return forward
 
     def cut(self, pod: str) -> None:
         """Close a pod's connections. The next dial opens new ones."""
         with self._lock:
-            found = [forward for (name, _), forward in self._made.items() if name == pod]
-        for forward in found:
+            forwards = [forward for (name, _), forward in self._made.items() if name == pod]
+        for forward in forwards:
             forward.cut()
 
     def close(self) -> None:
         """Close all port-forwards and delete their socket directory."""
         with self._lock:
-            made = list(self._made.values())
-        for forward in made:
+            forwards = list(self._made.values())
+        for forward in forwards:
             forward.close()
         delete_directory(self.directory)
 
@@ -282,8 +282,8 @@ class _Tunneled:
         for name in CALLS:
             call = getattr(inner, name)
             if name not in ("close", "on_disconnect"):
-                call = _explained(name, call, forward, connection_error)
-                call = _either(call, getattr(other, name), forward) if other is not None else call
+                call = _with_forward_errors(name, call, forward, connection_error)
+                call = _with_fallback(call, getattr(other, name), forward) if other is not None else call
             setattr(self, name, call)
 
 
@@ -300,7 +300,9 @@ def tunneled(
     return cast(EtcdWriter, _Tunneled(inner, forward, other, connection_error))
 
 
-def _either(call: Callable[..., Any], other: Callable[..., Any], forward: PortForward) -> Callable[..., Any]:
+def _with_fallback(
+    call: Callable[..., Any], other: Callable[..., Any], forward: PortForward
+) -> Callable[..., Any]:
     """Wrap `call` so that it falls back to `other` if port-forwarding is forbidden."""
 
     def made(*args: Any, **kwargs: Any) -> Any:
@@ -321,7 +323,7 @@ def _either(call: Callable[..., Any], other: Callable[..., Any], forward: PortFo
     return made
 
 
-def _explained(
+def _with_forward_errors(
     name: str, call: Callable[..., Any], forward: PortForward, connection_error: Callable[[], str]
 ) -> Callable[..., Any]:
     changes = name not in (*READ_CALLS, *VERBATIM_READS)
@@ -339,12 +341,12 @@ def _explained(
                 # A newer connection may already have reset `forward.error`.
                 lost = forward.error if forward.lost else forward.error_since(began)
             lost = lost or connection_error()
-            raise _why(error, forward, lost) from None
+            raise _choose_error(error, forward, lost) from None
 
     return made
 
 
-def _why(error: EtcdError, forward: PortForward, lost: str) -> EtcdtuiError:
+def _choose_error(error: EtcdError, forward: PortForward, lost: str) -> EtcdtuiError:
     """Choose between the etcd error and the port-forward error. A lost tunnel does not mean that the member
     is down.
 

@@ -72,14 +72,18 @@ def proxy_of(server: str, environ: Mapping[str, str]) -> str:
     def value(name: str) -> str:
         return environ.get(name.upper()) or environ.get(name) or ""
 
-    found = value(f"{parts.scheme}_proxy")
+    proxy = value(f"{parts.scheme}_proxy")
     local = host == "localhost" or ((address := _address(host)) is not None and address.is_loopback)
-    if not found or local or any(_excepts(e, host, port) for e in value("no_proxy").lower().split(",")):
+    if (
+        not proxy
+        or local
+        or any(_matches_no_proxy(e, host, port) for e in value("no_proxy").lower().split(","))
+    ):
         return ""
-    return found if "://" in found else f"http://{found}"
+    return proxy if "://" in proxy else f"http://{proxy}"
 
 
-def _excepts(entry: str, host: str, port: str) -> bool:
+def _matches_no_proxy(entry: str, host: str, port: str) -> bool:
     """Return whether a ``NO_PROXY`` entry (wildcard, CIDR, IP address or domain) matches a server."""
     entry, address = entry.strip(), _address(host)
     if entry == "*":

@@ -85,8 +85,8 @@ class Stanzas:
 
     def add(self, content: Mapping[str, Any], file: Path) -> None:
         """Merge in the content of the next file. Raises ProviderError if its structure is invalid."""
-        for found, key in ((self.clusters, "clusters"), (self.users, "users"), (self.contexts, "contexts")):
-            kind, own = key.removesuffix("s"), dict[str, Stanza]()
+        for merged, key in ((self.clusters, "clusters"), (self.users, "users"), (self.contexts, "contexts")):
+            kind, in_file = key.removesuffix("s"), dict[str, Stanza]()
             for item in list_of(content, key, f"kubeconfig {file}"):
                 if item is not None and not isinstance(item, Mapping):
                     raise ProviderError(f"kubeconfig {file}: {key}: expected a mapping for each {kind}")
@@ -96,10 +96,10 @@ class Stanzas:
                         f"kubeconfig {file}: {kind} {sanitize(name, 80)}: expected a mapping as {kind}"
                     )
                 stanza = Stanza(kind, name, settings or {}, file)
-                if own.setdefault(name, stanza) != stanza:
-                    own[name] = replace(own[name], ambiguous=True)
-            for name, stanza in own.items():
-                found.setdefault(name, stanza)
+                if in_file.setdefault(name, stanza) != stanza:
+                    in_file[name] = replace(in_file[name], ambiguous=True)
+            for name, stanza in in_file.items():
+                merged.setdefault(name, stanza)
         self.current = self.current or text_of(content.get("current-context"))
 
 
@@ -111,16 +111,16 @@ def read_stanzas(files: Iterable[Path], *, lenient: bool = False) -> Stanzas:
 
     Raises ProviderError if a file cannot be read or is not a kubeconfig.
     """
-    found = Stanzas()
+    merged = Stanzas()
     for file in files:
         try:
-            found.add(read_content(file), file)
+            merged.add(read_content(file), file)
         except FileNotFoundError:
             continue
         except ProviderError:
             if not lenient:
                 raise
-    return found
+    return merged
 
 
 def read_content(file: Path) -> Mapping[str, Any]:
@@ -191,8 +191,8 @@ def plain(value: Any) -> Any:
     if isinstance(value, Word):
         return value.value
     if isinstance(value, Mapping):
-        return {text_of(key): plain(each) for key, each in value.items()}
-    return [plain(each) for each in value] if isinstance(value, list) else value
+        return {text_of(key): plain(item) for key, item in value.items()}
+    return [plain(item) for item in value] if isinstance(value, list) else value
 
 
 def _word(text: str, tag: str, value: Any) -> Word:

@@ -44,7 +44,7 @@ def _pool(usual: Any, configuration: Any) -> Any:
             if configuration.proxy_ssl_context is None:
                 return connected
             name = urlsplit(configuration.proxy).hostname
-            return _through(configuration.proxy_ssl_context.wrap_socket(connected, server_hostname=name))
+            return _bridge_tls(configuration.proxy_ssl_context.wrap_socket(connected, server_hostname=name))
 
     return type("Pool", (usual,), {"ConnectionCls": Connection})
 
@@ -60,17 +60,17 @@ def connected_socket(configuration: Any, timeout: float) -> socket.socket:
         host = server.hostname or ""
         connection.set_tunnel(f"[{host}]" if ":" in host else host, port, pools.proxy_headers)
     connection.connect()
-    found: socket.socket = connection.sock
-    found.settimeout(timeout)
+    sock: socket.socket = connection.sock
+    sock.settimeout(timeout)
     with contextlib.suppress(OSError):
         # Disable Nagle's algorithm, because both sides send small frames.
-        found.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     # Detach the socket, or the connection would close it when it is garbage collected.
     connection.sock = None
-    return found
+    return sock
 
 
-def _through(proxy: ssl.SSLSocket) -> socket.socket:
+def _bridge_tls(proxy: ssl.SSLSocket) -> socket.socket:
     """Return a plain socket whose data is relayed through the TLS connection to the proxy.
 
     This is needed because Python cannot wrap a TLS socket in another TLS socket.
@@ -83,8 +83,8 @@ def _through(proxy: ssl.SSLSocket) -> socket.socket:
 def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
     """Copy data in both directions until one side closes."""
     poll = select.poll()
-    for each in (near, proxy):
-        poll.register(each, select.POLLIN)
+    for sock in (near, proxy):
+        poll.register(sock, select.POLLIN)
     with near, proxy, contextlib.suppress(OSError):
         while True:
             waiting = proxy.pending() > 0

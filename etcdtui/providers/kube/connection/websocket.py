@@ -49,13 +49,13 @@ def _open_once(access: Access, shown: Shown, path: str) -> Any:
     import websocket
 
     host = str(access.configuration.host)
-    where = f"API server {sanitize(host, 100)}"
+    server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in shown.headers]
     try:
         connected = connected_socket(access.configuration, patience(CONNECT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
-        raise (ApiUntrusted if untrusted else ApiError)(f"{where}: {reason_of(error)}") from None
+        raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None
     try:
         remote = websocket.WebSocket(skip_utf8_validation=True)
         remote.connect(
@@ -77,7 +77,7 @@ def _open_once(access: Access, shown: Shown, path: str) -> Any:
         raise refusal from None
     except (websocket.WebSocketException, OSError) as error:
         reason = sanitize(getattr(error, "strerror", None) or str(error), 200) or type(error).__name__
-        raise ProviderError(f"{where}: {reason}") from None
+        raise ProviderError(f"{server}: {reason}") from None
     remote.settimeout(None)
     return remote
 
@@ -98,11 +98,11 @@ def _bad_status(status: int, body: bytes | None, path: str) -> str:
 STDIN, STDOUT, STDERR, STATUS = 0, 1, 2, 3
 """Channel numbers of the ``v4.channel.k8s.io`` protocol."""
 NO_PROGRAM = "there is no such program in the pod"
-_DATA = (1, 2)
+_DATA_OPCODES = (1, 2)
 """Opcodes of text and binary frames (RFC 6455, 11.8)."""
 MAX_OUTPUT = 16 << 20
 """Maximum output of one command, in bytes."""
-_KEPT = 64 << 10
+_OUTPUT_TAIL_BYTES = 64 << 10
 """Number of trailing output bytes that `run_until` keeps."""
 PING_INTERVAL = 20.0
 """Idle seconds after which a ping is sent, so that proxies do not close the connection."""
@@ -146,12 +146,12 @@ def execute(container: Container, command: Sequence[str], timeout: float, stdin:
         DeadlineExceeded: the command has not finished after `timeout` seconds.
     """
     out = {STDOUT: bytearray(), STDERR: bytearray(), STATUS: bytearray()}
-    what = f"{container.pod}: {command[0]}"
+    label = f"{container.pod}: {command[0]}"
     for channel, data in chunks(container, command, timeout, stdin):
         out[channel] += data
         if len(out[channel]) > MAX_OUTPUT:
-            raise ProviderError(f"{what} printed more than {MAX_OUTPUT >> 20} MiB")
-    code = exit_code(bytes(out[STATUS]), what)
+            raise ProviderError(f"{label} printed more than {MAX_OUTPUT >> 20} MiB")
+    code = exit_code(bytes(out[STATUS]), label)
     return Ran(code, out[STDOUT].decode(errors="replace"), out[STDERR].decode(errors="replace"))
 
 
@@ -163,9 +163,9 @@ def run_until(container: Container, command: Sequence[str], text: str, timeout: 
     Returns whether `text` was printed, and the tail of the output. Raises the same errors as `execute`.
     """
     query = [("container", container.name), ("stdin", "true"), ("stdout", "true"), ("tty", "true")]
-    out, printed, what = bytearray(), False, f"{container.pod}: {command[0]}"
+    out, printed, label = bytearray(), False, f"{container.pod}: {command[0]}"
     with _running(container, command, query) as remote:
-        for channel, data in _receive(remote, what, time.monotonic() + timeout, timeout):
+        for channel, data in _receive(remote, label, time.monotonic() + timeout, timeout):
             if channel != STDOUT:
                 continue
             out += data
@@ -209,7 +209,7 @@ def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
             remote.send(bytes([STDIN]) + chunk, websocket.ABNF.OPCODE_BINARY)
 
 
-def _receive(remote: Any, what: str, deadline: float, timeout: float) -> Iterator[tuple[int, bytes]]:
+def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterator[tuple[int, bytes]]:
     """Yield (channel, data) for each frame until the command exits."""
     import websocket
 
@@ -222,15 +222,15 @@ def _receive(remote: Any, what: str, deadline: float, timeout: float) -> Iterato
                 remote.ping()
             continue
         except (websocket.WebSocketException, OSError) as error:
-            raise ProviderError(f"{what}: was cut off: {sanitize(str(error), 100)}") from None
+            raise ProviderError(f"{label}: was cut off: {sanitize(str(error), 100)}") from None
         if opcode == websocket.ABNF.OPCODE_CLOSE:
             return
         data = frame.data
-        if opcode in _DATA and data and data[0] in (STDOUT, STDERR, STATUS):
+        if opcode in _DATA_OPCODES and data and data[0] in (STDOUT, STDERR, STATUS):
             yield data[0], data[1:]
             if data[0] == STATUS and data[1:]:
                 return
-    raise DeadlineExceeded(f"{what}: has not ended after {timeout:g} s")
+    raise DeadlineExceeded(f"{label}: has not ended after {timeout:g} s")
 
 
 def exit_code(raw: bytes, what: str) -> int:
