@@ -78,7 +78,7 @@ class EtcdtuiApp(AppActions):
     ) -> None:
         keymap = settings.keymap
         if problems := keymap_problems(keymap):
-            raise UsageError(f"keymap: {problems[0]}", "`etcdtui config check` names the line")
+            raise UsageError(f"keymap: {problems[0]}", "`etcdtui config check` shows the line number")
         super().__init__()
         self.settings = settings
         self.keys = effective(keymap)
@@ -285,15 +285,15 @@ class EtcdtuiApp(AppActions):
             return
         self._interrupted_checked_at = now
 
-        def know(found: Sequence[InterruptedPlan]) -> None:
+        def show(plans: Sequence[InterruptedPlan]) -> None:
             # The console may be closing.
             if session is self.session and self.screen_stack:
-                self.main.interrupted = found[-1].title if found else ""
+                self.main.interrupted = plans[-1].title if plans else ""
                 self.main.show_header()
                 if last is None:
-                    self._offer_interrupted(found)
+                    self._offer_interrupted(plans)
 
-        run(self, session.interrupted, know, self._failed if last is None else lambda _: None)
+        run(self, session.interrupted, show, self._failed if last is None else lambda _: None)
 
     def _offer_interrupted(self, plans: Sequence[InterruptedPlan]) -> None:
         # Show only a notice. A panel that opened automatically would capture keys meant for something else.

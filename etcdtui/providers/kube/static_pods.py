@@ -25,10 +25,10 @@ from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_st
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 
 REASON = (
-    "static pods: the kubelet of each host runs them from a file there, so the API server can neither start, "
+    "static pods: each kubelet runs them from a local manifest file, so the API server can neither start, "
     "stop nor restart them (deleting one deletes only its mirror pod)"
 )
-HINT = "use a profile of kind ssh for that; all actions of etcd itself work here too"
+HINT = "use a profile of kind ssh for that; all etcd API actions work with this profile"
 Json = Mapping[str, Any]
 
 

@@ -305,7 +305,7 @@ def _with_fallback(
 ) -> Callable[..., Any]:
     """Wrap `call` so that it falls back to `other` if port-forwarding is forbidden."""
 
-    def made(*args: Any, **kwargs: Any) -> Any:
+    def wrapper(*args: Any, **kwargs: Any) -> Any:
         if not forward.forbidden:
             try:
                 return call(*args, **kwargs)
@@ -320,7 +320,7 @@ def _with_fallback(
                 f"{forward.error}; exec is not permitted either", "request one of these permissions"
             ) from None
 
-    return made
+    return wrapper
 
 
 def _with_forward_errors(
@@ -328,7 +328,7 @@ def _with_forward_errors(
 ) -> Callable[..., Any]:
     changes = name not in (*READ_CALLS, *VERBATIM_READS)
 
-    def made(*args: Any, **kwargs: Any) -> Any:
+    def wrapper(*args: Any, **kwargs: Any) -> Any:
         began = time.monotonic()
         try:
             return call(*args, **kwargs)
@@ -343,7 +343,7 @@ def _with_forward_errors(
             lost = lost or connection_error()
             raise _choose_error(error, forward, lost) from None
 
-    return made
+    return wrapper
 
 
 def _choose_error(error: EtcdError, forward: PortForward, lost: str) -> EtcdtuiError:

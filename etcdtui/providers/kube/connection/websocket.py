@@ -97,7 +97,7 @@ def _bad_status(status: int, body: bytes | None, path: str) -> str:
 
 STDIN, STDOUT, STDERR, STATUS = 0, 1, 2, 3
 """Channel numbers of the ``v4.channel.k8s.io`` protocol."""
-NO_PROGRAM = "there is no such program in the pod"
+NO_PROGRAM = "command not found in the pod"
 _DATA_OPCODES = (1, 2)
 """Opcodes of text and binary frames (RFC 6455, 11.8)."""
 MAX_OUTPUT = 16 << 20
@@ -172,7 +172,7 @@ def run_until(container: Container, command: Sequence[str], text: str, timeout: 
             if not printed and text.encode() in out:
                 printed = True
                 _send(remote, [b"\x03"], timeout)
-            del out[:-_KEPT]
+            del out[:-_OUTPUT_TAIL_BYTES]
     return printed, out.decode(errors="replace")
 
 
@@ -222,7 +222,7 @@ def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterat
                 remote.ping()
             continue
         except (websocket.WebSocketException, OSError) as error:
-            raise ProviderError(f"{label}: was cut off: {sanitize(str(error), 100)}") from None
+            raise ProviderError(f"{label}: connection lost: {sanitize(str(error), 100)}") from None
         if opcode == websocket.ABNF.OPCODE_CLOSE:
             return
         data = frame.data
@@ -230,7 +230,7 @@ def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterat
             yield data[0], data[1:]
             if data[0] == STATUS and data[1:]:
                 return
-    raise DeadlineExceeded(f"{label}: has not ended after {timeout:g} s")
+    raise DeadlineExceeded(f"{label}: timed out after {timeout:g} s")
 
 
 def exit_code(raw: bytes, what: str) -> int:
@@ -246,7 +246,7 @@ def exit_code(raw: bytes, what: str) -> int:
             return int(codes[0])
         reason = str(status.get("message", ""))
     except (ValueError, KeyError, TypeError):
-        reason = text or "it ended without a status"
+        reason = text or "the connection closed without an exit status"
     if "not found" in reason:
         reason = NO_PROGRAM
     raise NodeError(f"{what}: {sanitize(reason, 160)}")
