@@ -1,4 +1,4 @@
-"""The actions of the console's keys."""
+"""Handlers for the console's key bindings."""
 
 from __future__ import annotations
 
@@ -36,30 +36,29 @@ if TYPE_CHECKING:
 
 
 REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
-"""Seconds that `+` and `-` choose from."""
+"""The refresh intervals, in seconds, that `+` and `-` step through."""
 
 
 class AppActions(Console):
-    """The application's actions in the key table. Panels are imported when they are first opened."""
+    """Implements the actions in the key table. Panels are imported when they are first opened."""
 
     fleet: Callable[[], Fleet] | None
-    """Returns all clusters, always the same object; None if there is only this one."""
+    """Returns the shared fleet of all clusters; None if only this cluster is available."""
     opened: list[Session]
-    """The sessions of all clusters that were shown."""
+    """The sessions of all clusters that have been displayed."""
     last_cluster: str
-    """The previously displayed cluster; empty for none."""
+    """The previously displayed cluster; empty if there is none."""
     flow: ActionFlow
     past: Past
     keys: dict[str, str]
-    """Current keys by ID."""
+    """The current key bindings by binding ID."""
     actions: tuple[Action, ...]
-    """Available actions."""
     bound: dict[str, str]
-    """Keys by action ID."""
+    """The key bindings by action ID."""
     theme_names: list[str]
     settings: UiSettings
     child: asyncio.Task[None] | None = None
-    """The operator's own command that used the terminal last, or uses it now."""
+    """The task of the custom command that is running in the terminal, or ran last."""
 
     def discards(self, event: InputEvent) -> bool:
         """Also discard input while an action is being planned; Esc cancels planning."""
@@ -73,7 +72,7 @@ class AppActions(Console):
         return key != "ctrl+q"
 
     def is_bound(self, key: str) -> bool:
-        """Return whether the operator has bound an Alt+key, where keys act on the cluster or a member."""
+        """Return whether the user has bound this Alt+key and it applies to the current screen."""
         types = self.focused is not None and self.focused.check_consume_key("x", "x")
         if types or not isinstance(self.screen, MainScreen | AboutMember):
             return False
@@ -81,11 +80,11 @@ class AppActions(Console):
         return any(key in (each.strip() for each in keys.split(",")) for keys in own)
 
     async def action_quit(self) -> None:
-        """Quit; also the action of Textual's own key, Ctrl+Q."""
+        """Quit. Textual's built-in Ctrl+Q binding also calls this."""
         self.flow.leave()
 
     def leave(self) -> None:
-        """Quit; if that would stop clusters, ask first."""
+        """Quit, asking first if quitting would stop any clusters."""
         from etcdtui.ui.leaving import LeavePanel, keepers
 
         found = keepers(self.opened)
@@ -109,7 +108,7 @@ class AppActions(Console):
         return self.flow.busy
 
     def action_perform(self, action_id: str, row: str = "") -> None:
-        """Start an action on the cluster or on a row: the selected one, or the one with this key."""
+        """Start an action on the cluster, or on the row with the given key (default: the selected row)."""
         if self.past.at is not None:
             self.say("This is an earlier moment; press Esc to return to now", "warning")
             return
@@ -123,7 +122,9 @@ class AppActions(Console):
         self.say(f"{_title(action_id)} is not available {why}", "warning")
 
     def _to_start(self, action_id: str) -> str:
-        """Return the row that the header names as stopped, for a start while a running one is selected."""
+        """Return the stopped row named in the header, if the user starts a node while a running one is
+        selected.
+        """
         worst, selected = self.main.worst, self.main.selected
         if action_id != "start-node" or worst is None or worst.remedy != action_id:
             return ""
@@ -170,7 +171,7 @@ class AppActions(Console):
         self.push_screen(screen, fix)
 
     def remedies(self) -> dict[str, str]:
-        """Return title and key of every available action, by ID."""
+        """Return the title and key of every available action, by ID."""
         keys = {a.id: shown(self.bound[a.id]) for a in self.actions if self.bound.get(a.id)}
         return {a.id: f"{a.title} ({keys.get(a.id) or shown(self.keys['palette'])})" for a in self.actions}
 
@@ -202,7 +203,7 @@ class AppActions(Console):
         self.push_screen(HelpScreen(help_lines(self.keys, self.actions, self.bound, read_only, own)))
 
     def commands(self) -> list[Command]:
-        """Return everything that can be run by name."""
+        """Return all entries of the command palette."""
         from etcdtui.ui.screens.commands import Command, commands
 
         found = list(commands(self.actions, self.bound, self.keys, self.run_action))
@@ -224,7 +225,7 @@ class AppActions(Console):
         return found
 
     def action_run_command(self) -> None:
-        """Run an action, or open a view or a cluster, by name."""
+        """Open the command palette, which runs an action or opens a view or cluster by name."""
         from etcdtui.ui.screens.commands import CommandScreen
 
         def run_it(command: Command | None) -> None:
@@ -254,7 +255,7 @@ class AppActions(Console):
         self.push_screen(KeysScreen(self.session))
 
     def action_undelete(self) -> None:
-        """List deleted keys to bring back."""
+        """Open the list of deleted keys that can be restored."""
         from etcdtui.ui.screens.undelete import UndeleteScreen
 
         self.push_screen(UndeleteScreen(self.session, b""))
@@ -268,7 +269,7 @@ class AppActions(Console):
         self.past.jump(direction)
 
     def action_now(self) -> None:
-        """Remove filters; without any return to now, and from there to the list of clusters."""
+        """Clear the filter, or else leave the history view, or else return to the cluster list."""
         if self.main.unfilter():
             return
         if self.past.at is None and self.from_list:
@@ -276,7 +277,7 @@ class AppActions(Console):
         self.past.leave()
 
     def action_clusters(self, name: str = "") -> None:
-        """Open the list of clusters, and one of them if it is named."""
+        """Open the cluster list, and then the cluster `name` if given."""
         from etcdtui.ui.screens.clusters import ClustersScreen
 
         if self.fleet is None:
@@ -289,7 +290,7 @@ class AppActions(Console):
             run(self, lambda: fleet.open(name), show, lambda error: screen.failed(str(error)))
 
         def show(session: Session) -> None:
-            # Unless the operator has left the list meanwhile.
+            # Do nothing if the user has left the list in the meantime.
             if self.screen is screen and screen.opening == session.profile:
                 self.open_cluster(session)
 
@@ -299,7 +300,7 @@ class AppActions(Console):
             screen.call_after_refresh(screen.open, name)
 
     def _notify_trouble(self, summary: Summary) -> None:
-        """Notify the operator of trouble in another cluster, unless the list is open."""
+        """Notify the user of a problem in another cluster, unless the cluster list is open."""
         from etcdtui.ui.screens.clusters import ClustersScreen
 
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
@@ -307,7 +308,7 @@ class AppActions(Console):
             self.say(f"{summary.name}: {why}. {shown(self.keys['clusters'])}: clusters", "error")
 
     def open_cluster(self, session: Session) -> None:
-        """Show another cluster instead of this one."""
+        """Switch the console to another cluster."""
         raise NotImplementedError
 
     def action_audit(self) -> None:
@@ -336,7 +337,7 @@ class AppActions(Console):
         self._set_refresh(shorter[-1] if shorter else REFRESH_INTERVALS[0])
 
     def action_slower(self) -> None:
-        """Extend the refresh interval."""
+        """Lengthen the refresh interval."""
         longer = [s for s in REFRESH_INTERVALS if s > self.session.refresh]
         self._set_refresh(longer[0] if longer else REFRESH_INTERVALS[-1])
 
@@ -345,7 +346,7 @@ class AppActions(Console):
         self.say(f"Refresh interval: {seconds:g}s")
 
     def action_refresh_now(self) -> None:
-        """Refresh now, redraw the screen and connect to hosts without a connection."""
+        """Refresh now, redraw the screen and reconnect to disconnected hosts."""
         if isinstance(self._driver, Terminal):
             self._driver.draw_again()
         self.session.connect_now()
@@ -359,7 +360,7 @@ class AppActions(Console):
             self.say(f"Theme: {self.theme}")
 
     def action_columns(self) -> None:
-        """Open the list of the endpoint table's columns."""
+        """Open the column chooser for the endpoint table."""
         from etcdtui.model.choice import ColumnChoice
         from etcdtui.model.tables import status_columns
         from etcdtui.ui.screens.columns import ColumnsScreen
@@ -371,7 +372,7 @@ class AppActions(Console):
         self.push_screen(screen)
 
     def action_sort_by(self, key: str) -> None:
-        """Sort the endpoint table by a column: largest first, smallest first, not at all."""
+        """Cycle the endpoint table's sort order for a column: descending, ascending, unsorted."""
         from etcdtui.model.choice import ColumnChoice
 
         self._choose_columns((self.main.choice or ColumnChoice()).sorted_by(key))
@@ -388,14 +389,14 @@ class AppActions(Console):
         )
 
     def action_own(self, number: int) -> None:
-        """Run one of the operator's own commands in the terminal."""
+        """Run one of the user's custom commands in the terminal."""
         from etcdtui.ui.own_commands import begin
 
         if self.child is None or self.child.done():
             self.child = begin(self, self.settings.commands[number])
 
     def action_copy_value(self) -> None:
-        """Open a list of values to copy: those of the selected member, or the events."""
+        """Open a list of values to copy, from the selected member or the timeline."""
         from etcdtui.ui.screens.reports import ValuesScreen
 
         if self.main.pane == "timeline":

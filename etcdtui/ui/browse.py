@@ -1,4 +1,4 @@
-"""A console that is only the key browser, for a file."""
+"""A console that shows only the key browser, for browsing a database file."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from etcdtui.ui.app import EtcdtuiApp
 
 
 class BrowserApp(EtcdtuiApp):
-    """Opens the key browser, and ends with it."""
+    """Opens the key browser and exits when the browser is closed."""
 
     CSS = "Sheet #sheet { margin: 0; }"
-    """The lines above would speak of a cluster's health."""
+    """The browser fills the screen, to hide the header with the cluster health."""
 
     def _begin(self) -> None:
         from etcdtui.ui.screens.keys import KeysScreen

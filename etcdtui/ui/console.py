@@ -1,4 +1,4 @@
-"""The console, as its screens see it."""
+"""The interface of the console application that its screens use."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 TOLD = 12.0
-"""Seconds for which the result of an action is shown."""
+"""Seconds to show the result of an action."""
 
 
 class Console(InputApp[int]):
-    """An application that shows a cluster; what it does at a key is in `etcdtui.ui.app_actions`."""
+    """An application that shows a cluster. The key handlers are in `etcdtui.ui.app_actions`."""
 
     session: Session
     from_list: bool
-    """Whether the console was launched with the list of clusters; Esc returns to it then."""
+    """Whether the console was launched with the cluster list. If so, Esc returns to the list."""
     _told: tuple[object, float] = (None, 0.0)
-    """The screen on which a result is shown, and until when."""
+    """The screen that shows an action's result, and the time at which the result disappears."""
 
     @property
     def main(self) -> MainScreen:
@@ -40,12 +40,12 @@ class Console(InputApp[int]):
         self.notify(sanitize(text), severity=severity, markup=False)
 
     def tell(self, title: str, text: str) -> None:
-        """Show the result of an action, until Esc or for some seconds; it takes no other key."""
+        """Show the result of an action for a few seconds. Esc dismisses it; other keys work as usual."""
         self.notify(sanitize(text), title=sanitize(title), timeout=TOLD, markup=False)
         self._told = self.screen, time.monotonic() + TOLD
 
     def discards(self, event: InputEvent) -> bool:
-        """Take Esc for the result that is shown."""
+        """Consume Esc if it dismisses the displayed result."""
         if super().discards(event):
             return True
         where, until = self._told
@@ -58,7 +58,7 @@ class Console(InputApp[int]):
         return True
 
     def on_row(self, key: str, row: str) -> Callable[[], object] | None:
-        """Return a function that does what a key does on the main screen with this row selected.
+        """Return a function that runs a key's main screen action on the given row.
 
         Returns None if the key does not act on a member.
         """
@@ -74,9 +74,9 @@ class Console(InputApp[int]):
 
     @property
     def busy(self) -> bool:
-        """Return whether a plan is made, reviewed or running."""
+        """Return whether a plan is being created, reviewed or run."""
         raise NotImplementedError
 
     def leave(self) -> None:
-        """Quit; if that would stop clusters, ask first."""
+        """Quit, asking first if quitting would stop any clusters."""
         raise NotImplementedError

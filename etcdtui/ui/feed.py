@@ -1,4 +1,4 @@
-"""Passes what a thread reads to the console, at most ten times a second."""
+"""Passes items from a reader thread to the console, at most ten times per second."""
 
 from __future__ import annotations
 
@@ -15,16 +15,15 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 _PAUSE = 0.1
-"""Seconds between two deliveries."""
 
 
 class Feed(Generic[T]):
-    """Iterates in a thread until it ends or is stopped.
+    """Consumes an iterator in a thread until it is exhausted or the feed is stopped.
 
     Args:
-        read: returns the iterator; called in the thread with this feed, for `on_stop`.
-        arrived: called in the console's thread with the items since the last call.
-        ended: called in the console's thread with the error that ended the iterator, or None.
+        read: returns the iterator. It is called in the thread and receives this feed, to use `on_stop`.
+        arrived: called in the UI thread with the items received since the last call.
+        ended: called in the UI thread with the error that stopped the iterator, or None.
     """
 
     def __init__(
@@ -47,7 +46,7 @@ class Feed(Generic[T]):
         run(self._app, self._work, lambda _: self._end(None), self._end, "etcdtui-feed")
 
     def stop(self) -> None:
-        """Stop reading; `arrived` and `ended` are not called any more."""
+        """Stop reading. `arrived` and `ended` are no longer called."""
         with self._lock:
             self._stopped, self.running = True, False
             closers, self._closers = self._closers, []
@@ -55,7 +54,7 @@ class Feed(Generic[T]):
             close()
 
     def on_stop(self, close: Callable[[], None]) -> None:
-        """Call `close` when the feed is stopped, or at once if it is stopped already."""
+        """Call `close` when the feed is stopped, or immediately if it has already stopped."""
         with self._lock:
             if not self._stopped:
                 self._closers.append(close)
@@ -73,7 +72,7 @@ class Feed(Generic[T]):
                 post(self._app, self._schedule)
 
     def _schedule(self) -> None:
-        """Deliver now, or when the pause after the last delivery is over."""
+        """Deliver now, or once the minimum interval since the last delivery has passed."""
         left = self._delivered + _PAUSE - time.monotonic()
         if left > 0:
             self._app.set_timer(left, self._deliver)

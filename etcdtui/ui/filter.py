@@ -1,4 +1,4 @@
-"""The field that `/` opens."""
+"""The filter input that `/` opens."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from textual.widgets import Input
 
 
 class FilterField(Input):
-    """An input field whose text takes effect while it is typed; Enter returns to the list.
+    """An input field that filters as the user types. Enter returns to the list.
 
     Args:
         changed: called with the text whenever it changes.

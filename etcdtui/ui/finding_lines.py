@@ -1,4 +1,4 @@
-"""Findings as lines of text, for the health check and for the main screen."""
+"""Formats findings as lines of text for the health check and the main screen."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from etcdtui.ui.spans import Line, Span, cut, fitted
 
 
 def finding_lines(findings: Iterable[Finding], remedies: Mapping[str, str]) -> Iterator[Line]:
-    """Yield what is wrong, the most urgent first, each with its cause and what follows; then what is well.
+    """Yield the problems by urgency, each with its cause and consequences, followed by the passed checks.
 
     Args:
-        remedies: title and key of every available action by ID.
+        remedies: the title and key of every available action, by ID.
     """
     found, previous = tuple(findings), ""
     for finding in (*ranked(found), *(each for each in found if each.severity is Severity.OK)):
@@ -38,7 +38,7 @@ def finding_lines(findings: Iterable[Finding], remedies: Mapping[str, str]) -> I
 def first_lines(
     findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int
 ) -> list[Line]:
-    """Return the first of these lines, cut to the screen; the last one tells how many are missing."""
+    """Return as many finding lines as fit on the screen. The last line shows how many were left out."""
     found = tuple(findings)
     brief = (*in_brief(found), *(each for each in found if each.severity is Severity.OK))
     lines = [(Span(" "), *fitted(line, width - 2)) for line in finding_lines(brief, remedies)]

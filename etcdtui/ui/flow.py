@@ -1,4 +1,4 @@
-"""Runs one action from its key to its result."""
+"""Drives an action from the key press to its result."""
 
 from __future__ import annotations
 
@@ -32,19 +32,19 @@ class ActionFlow:
         self._review: Review | None = None
         self._busy = False
         self.preparing = ""
-        """Title of what is being planned; empty for nothing."""
+        """The title of the operation being planned; empty if there is none."""
         self._preparation = object()
-        """Identifies the latest planning: results of earlier ones are dropped."""
+        """A token for the latest planning run. Results of earlier runs are dropped."""
         self.running: ProgressPanel | None = None
         """The panel of the running plan."""
         self._leaving = False
-        """Whether to quit when the running plan has ended."""
+        """Whether to quit when the running plan finishes."""
         self._on_result: Callable[[Result], object] | None = None
         """Called with the result of the next plan."""
 
     @property
     def busy(self) -> bool:
-        """Return whether a plan is made, reviewed or running."""
+        """Return whether a plan is being created, reviewed or run."""
         return self._busy
 
     def begin(self, action: Action, row: EndpointRow | None) -> None:
@@ -99,7 +99,7 @@ class ActionFlow:
 
     def _plan(self, action: Action, row: EndpointRow | None, typed: Mapping[str, str]) -> None:
         def failed(error: EtcdtuiError) -> None:
-            # The operator can correct values, but not a failed check.
+            # Reopen the form for invalid values. Other errors cannot be corrected there.
             if action.fields and isinstance(error, UsageError):
                 self._ask(action, row, typed, str(error))
             else:
@@ -115,7 +115,7 @@ class ActionFlow:
         done: Callable[[T], object],
         failed: Callable[[EtcdtuiError], object],
     ) -> None:
-        """Do the work for a panel in the background; until it opens, only Esc works."""
+        """Prepare a panel in the background. Only Esc works until the panel opens."""
         this = self._preparation = object()
         self.preparing = title
         self._app.set_timer(0.3, self._show_preparing)
@@ -132,7 +132,7 @@ class ActionFlow:
         run(self._app, work, unless_cancelled(done), unless_cancelled(failed), "etcdtui-prepare")
 
     def _show_preparing(self) -> None:
-        # The timer may end while the console is closing.
+        # The timer can fire while the console is closing.
         if self._app.screen_stack:
             self._app.main.show_keys()
 
@@ -162,7 +162,7 @@ class ActionFlow:
         self._prepare(title, work, lambda made: self._show_review(*made, options), failed)
 
     def show_interrupted(self) -> None:
-        """Offer to resume, undo or dismiss interrupted plans; the first two lead to a review."""
+        """Offer to resume, undo or dismiss interrupted plans. Resume and undo open a review."""
         if self._busy:
             self._app.say("Another operation is in progress", "warning")
             return
@@ -256,14 +256,14 @@ class ActionFlow:
         if str(result.outcome) == "done" and self._app.screen is panel:
             from etcdtui.ui.results import told
 
-            # There may be another one: the console looks for it every few seconds.
+            # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
             panel.dismiss(None)
             text = told(result, before, self._session.snapshot())
             self._app.call_later(self._app.tell, f"{result.plan.title}: Done", text)
         else:
             panel.finish(result)
-        # Who wanted to leave must know if it has failed.
+        # Stay open after a failure, so that the user sees it even though they asked to quit.
         if self._leaving and str(result.outcome) in ("done", "cancelled"):
             self._app.leave()
         self._leaving = False
@@ -271,7 +271,7 @@ class ActionFlow:
             self._on_result(result)
 
     def leave(self) -> None:
-        """Quit; while a plan is running, ask when."""
+        """Quit. If a plan is running, ask whether to quit now or after the current step."""
         if self.running is None:
             self._app.leave()
             return

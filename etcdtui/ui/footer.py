@@ -1,4 +1,4 @@
-"""The last line of the main screen: keys and their functions."""
+"""The footer of the main screen, which lists key bindings."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BEHIND_COLON = frozenset({
     "kill-node", "stop-all", "destroy", "remove-member", "replace-member", "downgrade", "update-peer-urls",
     "disarm-alarm", "auth-disable",
 })  # fmt: skip
-"""IDs of actions that are rare or dangerous: their keys work, and the help has them."""
+"""IDs of rare or dangerous actions that the footer omits. Their keys still work and are in the help."""
 SHORT = {"help": "help", "palette": "commands", "quit": "quit", "health": "health", "wide": "columns",
          "details": "details", "pause": "pause"}  # fmt: skip
 
@@ -31,10 +31,10 @@ def footer_line(
     width: int,
     worst: Headline | None = None,
 ) -> Line:
-    """Return the footer: the key that mends the worst problem, as many others as fit, then help and quit."""
+    """Return the footer: the key that fixes the worst problem, as many others as fit, then help and quit."""
 
     def entry(key: str, text: str, action: str) -> Line:
-        # The operator may have given its only key to something else.
+        # The binding has no key if the user assigned its only key to something else.
         found = shown(key)
         return (Span(f" {found}", "key", action), Span(f" {text} ", "", action)) if found else ()
 

@@ -1,7 +1,7 @@
-"""Remembers what the terminal shows, so that only differences are written to it.
+"""Tracks the terminal's contents, so that only changes are written to it.
 
-Textual draws an opening panel three times and repeats the whole style for every piece of text: 22 kB for
-80x24 cells, which take two seconds on a serial line.
+Textual draws an opening panel three times and repeats the full style for every piece of text. That is 22 kB
+for 80x24 cells, or two seconds on a serial line.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ _TOKENS = re.compile(
     r"|(?P<harmless>\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)|\x1b\[\?(?:25|2026)[hl])"
     r"|(?P<other>\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*|\x1b[ -/]*[0-~]|[\x00-\x1f\x7f])"
 )
-"""Cursor moves, styles and text can be compared. After other sequences the terminal may show anything."""
+"""Cursor moves, styles and text are tracked. After any other sequence the screen contents are unknown."""
 _COLOR = re.compile(r"(?<!\d)(?:([34])8;(?:2;\d+;\d+;\d+|5;\d+)(?:;|$)|(3|4|9|10)[0-7](?:;|$))")
 
 Place = tuple[int, int]
@@ -31,13 +31,13 @@ class Frame:
         """Text and style by row and column."""
 
     def forget(self) -> None:
-        """Forget all cells: the terminal may show something else."""
+        """Discard all tracked cells, because the screen contents may have changed."""
         self._rows = {}
 
     def difference(self, output: str) -> str:
-        """Return output that has the same effect on the terminal, without text that it shows already.
+        """Return equivalent output that omits the text already on the screen.
 
-        It begins and ends without a style, like all output of Textual.
+        Like all of Textual's output, the result starts and ends with the default style.
         """
         out: list[str] = []
         wanted: Place | None = None
@@ -74,14 +74,14 @@ class Frame:
         return "".join(out)
 
     def _shows(self, place: Place, text: str, style: str) -> bool:
-        """Return whether the terminal shows a text at a place, and remember that it does from now on."""
+        """Return whether the text is already on the screen at this position, and record it there."""
         row, column = self._rows.setdefault(place[0], {}), place[1]
         same = True
         for character in text:
             width = 1 if character < "\u0300" else cell_len(character)
             cell = (character, style)
             if width != 1:
-                # Terminals disagree about the width of these.
+                # Terminals disagree about the width of wide and zero-width characters, so always redraw them.
                 same = False
                 for each in range(column - 1, column + 2):
                     row.pop(each, None)
@@ -94,7 +94,7 @@ class Frame:
 
 @lru_cache(maxsize=4096)
 def _change(now: str, wanted: str) -> str:
-    """Return the shortest sequence from one style to another."""
+    """Return the shortest escape sequence that switches from one style to another."""
     if now == wanted:
         return ""
     if not wanted:
@@ -110,7 +110,7 @@ def _change(now: str, wanted: str) -> str:
 
 @lru_cache(maxsize=4096)
 def _parts(style: str) -> tuple[frozenset[str], str, str]:
-    """Return attributes, text color and background of a style; empty for the terminal's own colors."""
+    """Split a style into attributes, foreground and background. Default colors are empty."""
     colors = {"3": "", "4": ""}
 
     def take(found: re.Match[str]) -> str:

@@ -1,4 +1,4 @@
-"""The worst problem of a cluster in a few words, and the action that mends it."""
+"""Summarizes a cluster's worst problem for the header, with the action that fixes it."""
 
 from __future__ import annotations
 
@@ -12,33 +12,33 @@ from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
 
 IN_OTHER_WORDS = frozenset({"quorum", "members", "leader agreement"})
-"""Checks whose findings are told in fewer words here, or follow from members that are down."""
+"""Checks whose findings are skipped while members are down, because the headline already covers them."""
 INTERRUPTED = "unfinished"
-"""The key that opens the interrupted operations, in place of an action's ID."""
+"""The ID of the key binding for interrupted operations, used as a remedy instead of an action ID."""
 MAX_NAMES = 3
-"""Members that are named; of more only the number is told."""
+"""Up to this many members are listed by name. Above that, only the count is shown."""
 
 
 class Headline(NamedTuple):
-    """A problem."""
+    """A problem as shown in the header."""
 
     text: str
     severity: Severity
     remedy: str = ""
-    """ID of the action that mends it; empty if the health check tells more."""
+    """ID of the action that fixes the problem; empty to point to the health check instead."""
     row: str = ""
-    """Key of the member's row that the action is for; empty for the cluster."""
+    """Key of the row that the action applies to; empty for the whole cluster."""
     healthy: bool = False
-    """Whether the number of healthy voters is said before it, as most problems do not concern it."""
+    """Whether to show the number of healthy voters before the text. Most problems do not affect quorum."""
 
 
 @lru_cache(maxsize=2)
 def headline(snapshot: ClusterSnapshot, interrupted: str = "", *, demo: bool = False) -> Headline | None:
-    """Return the worst problem; None if there is none, or too little is known of the cluster.
+    """Return the worst problem; None if there is none or too little is known about the cluster.
 
     Args:
-        interrupted: title of an interrupted operation; it may be why nothing serves.
-        demo: whether the faults of its release do not matter.
+        interrupted: the title of an interrupted operation, which may be the cause of an outage.
+        demo: whether to ignore the known issues of the etcd version.
     """
     now, worst = quorum_status(snapshot), _worst(snapshot, demo=demo)
     lost = too_few_run(snapshot) or (now.known and not now.has_quorum and not now.is_uncertain)
@@ -79,14 +79,14 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
 
 
 def _of_ended(snapshot: ClusterSnapshot) -> Headline | None:
-    """Return which nodes have certainly ended while no member answers; None if none has."""
+    """Return a headline for the stopped nodes when no member responds; None if none is known to be stopped."""
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
     read = any(row.reading.read_at for row in snapshot.rows)
     return _of_rows(ended, _are(ended, "down"), Severity.CRITICAL) if ended and read else None
 
 
 def _of_rows(down: Sequence[EndpointRow], text: str, severity: Severity) -> Headline:
-    """Return a problem that starting these members mends, if their nodes have ended."""
+    """Return a headline whose remedy is to start these members, if their nodes are stopped."""
     ended = [row for row in down if row.node is not None and row.node.run_state.has_ended]
     if len(ended) == 1:
         return Headline(text, severity, "start-node", ended[0].key)

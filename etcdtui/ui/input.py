@@ -1,4 +1,4 @@
-"""The base of the console and the wizard: handles input in order, in panels only once they are visible."""
+"""Base app of the console and the wizard. It handles input in order, and only once a panel is visible."""
 
 from __future__ import annotations
 
@@ -27,20 +27,20 @@ if TYPE_CHECKING:
     from etcdtui.ui.threads import FromThread
 
 PAUSE = 0.3
-"""Seconds without a key or click before a guarded panel accepts any: nobody reads it in less."""
+"""Seconds without input before a guarded panel accepts input. A panel cannot be read faster than this."""
 DRAWN_WAIT = 2.0
-"""Seconds until a terminal is asked again whether it has drawn a panel."""
+"""Seconds to wait for the terminal to confirm that it has drawn a panel, before querying it again."""
 _ROUNDS = 2
-"""Visits to every widget on a key's path: its action posts a message, whose handler may post another."""
+"""Passes over the widgets on a key's path. Two are needed: a message handler may post another message."""
 
 
 class InputApp(App[ReturnType]):
-    """An application that finishes one key before it handles the next.
+    """An application that finishes handling one key before it handles the next.
 
     Textual queues keys at the widget that has the focus when they arrive, and runs bindings later. Keys that
-    arrive together would act in another order than typed: in the wrong field, or in a panel that was not
-    open yet. A guarded panel (`Panel.GUARDED`) also discards keys pressed before the terminal has drawn it,
-    however slow the connection: the terminal's answer arrives after those keys.
+    arrive together could therefore act out of order: in the wrong field, or before a panel has opened. A
+    guarded panel (`Panel.GUARDED`) also discards keys that were pressed before the terminal drew it. This
+    works on any connection, because the terminal's reply to a cursor query arrives after those keys.
     """
 
     ENABLE_COMMAND_PALETTE = False
@@ -51,11 +51,11 @@ class InputApp(App[ReturnType]):
         self._handling = False
         self._pressed_at = float("-inf")
         self._hidden: Panel[object] | None = None
-        """The panel that waits until the terminal has drawn it."""
+        """The guarded panel that the terminal has not drawn yet."""
         self.own_theme = ""
-        """The theme that was chosen by itself; empty if one was named."""
+        """The automatically selected theme; empty if the user chose one."""
         self._column = 0
-        """Column of the last cursor query, by which the terminal's answers are told apart."""
+        """The column of the last cursor query. It identifies the matching reply."""
         self._terminal_answers = False
 
     def get_driver_class(self) -> type[Driver]:
@@ -71,7 +71,7 @@ class InputApp(App[ReturnType]):
         return () if self.theme == themes.PLAIN else super().get_line_filters()
 
     def exit_on_signal(self) -> Callable[[], None]:
-        """Exit when a signal asks for it; return a function that ends this."""
+        """Exit on a termination signal. Return a function that unregisters the handler."""
         loop = asyncio.get_running_loop()
 
         def request() -> None:
@@ -80,7 +80,7 @@ class InputApp(App[ReturnType]):
         return on_request(request)
 
     def on_background(self, message: Background) -> None:
-        """Use the theme for a light background, unless one was named."""
+        """Match the theme to the terminal's background, unless the user chose a theme."""
         if self.own_theme == self.theme:
             self.use_theme(themes.for_background(self.theme, light=message.light))
 
@@ -96,12 +96,12 @@ class InputApp(App[ReturnType]):
         message.callback()
 
     def _handle_exception(self, error: Exception) -> None:
-        """Exit with the error, unless already exiting: a screen that opens then has no widgets to find."""
+        """Exit with the error. NoMatches is ignored during shutdown, when a new screen has no widgets."""
         if not (self._exit and isinstance(error, NoMatches)):
             super()._handle_exception(error)
 
     async def on_event(self, event: Event) -> None:
-        """Queue input; handle all other events at once."""
+        """Queue input events and handle all other events immediately."""
         if isinstance(event, CursorPosition):
             self._terminal_answers = True
             if (event.x, event.y) == (self._column - 1, 1):
@@ -125,7 +125,7 @@ class InputApp(App[ReturnType]):
             discarded = self.discards(event)
             self._pressed_at = time.monotonic()
             if discarded:
-                # The other half of a click may not be discarded; alone it must not count as one.
+                # Keep the other half of a discarded click (mouse up or down) from counting as a click.
                 self.screen.suppress_click()
                 continue
             path = [*self._target(event).ancestors_with_self]
@@ -143,34 +143,35 @@ class InputApp(App[ReturnType]):
         return self.focused or self.screen
 
     async def _pass_on(self, path: Sequence[MessagePump]) -> None:
-        """Visit these in turn, each once it has handled its messages; skip those that were removed."""
+        """Wait for each widget in turn to process its queued messages, skipping removed widgets."""
         for at, node in enumerate(path):
             if node.call_later(self._pass_on, path[at + 1 :]):
                 return
         await self._handle_next()
 
     def is_bound(self, key: str) -> bool:
-        """Return whether an Alt+key has a function here; every other one is Esc, and the key is dropped.
+        """Return whether an Alt+key is bound here. An unbound Alt+key is treated as Esc and its key is
+        dropped.
 
-        Esc and a key typed quickly cannot be told from it, see `keyboard`. A panel that stays open would take
-        the next key for an answer.
+        Esc followed quickly by a key looks the same as Alt+key (see `keyboard`). If the panel stayed open, it
+        would take the next key as an answer.
         """
         del key
         return False
 
     def discards(self, event: Event) -> bool:
-        """Return whether a key or click was not meant for what has the focus now."""
+        """Return whether to discard a key or click because it was not intended for the current screen."""
         screen = self.screen
         if not isinstance(screen, Panel) or screen.ready:
             return False
         return not (isinstance(event, Key) and event.key == "escape" and screen.ESCAPABLE)
 
-    # -- panels that must be seen ----------------------------------------------------------
+    # -- guarded panels --------------------------------------------------------------------
 
     def guard(self, panel: Panel[object]) -> None:
-        """Make a panel that was just drawn ready once the operator can see it."""
+        """Let a newly drawn panel accept input once the user can see it."""
         self._hidden = panel
-        # Row 2: a function key's code looks like an answer from row 1.
+        # Query row 2, because a reply for row 1 looks like the escape sequence of a function key.
         self._column = self._column % 8 + 2
         self._ask(self._column)
 
@@ -189,7 +190,7 @@ class InputApp(App[ReturnType]):
                 self._drawn()
 
     def _drawn(self) -> None:
-        """Wait for a pause, then accept keys."""
+        """Accept input once no key has been pressed for `GUARDED_PANEL_DELAY`."""
         panel = self._hidden
         if panel is None or self.screen is not panel:
             return

@@ -1,8 +1,8 @@
-"""What the terminal sends: Esc and a key after it, function keys that nobody knows, its background.
+"""Parses terminal input: Esc followed by a key, unknown function keys, and the background color.
 
-A terminal sends Alt+y as Esc and y. So does an operator who closes a panel and types on, and tmux waits up
-to half a second for that second key. Nothing tells the two apart, so both are read as Alt+y here, and
-`InputApp` takes every Alt+key for Esc.
+A terminal sends Alt+y as Esc followed by y. The same bytes arrive when a user closes a panel and keeps
+typing, especially in tmux, which waits up to half a second for the second key. The two cannot be
+distinguished, so both are parsed as Alt+y, and `InputApp` treats an unbound Alt+key as Esc.
 """
 
 from __future__ import annotations
@@ -17,22 +17,22 @@ from textual.message import Message
 
 _ESC = "\x1b"
 _INTRODUCERS = "[O]P"
-"""After Esc these may begin a longer sequence."""
+"""Characters that can start a longer sequence after Esc."""
 _FUNCTION_KEY = re.compile(r"\x1b\[[\d;:]+[~@-LN-Z^-ln-z]")
-"""A complete sequence with numbers, which nobody types: it is one key. Mouse reports end in M or m."""
+"""A complete CSI sequence with numbers, which is always a single key. Excludes mouse reports (M, m)."""
 _MODIFIED = re.compile(r"\x1b\[27;(\d+);(\d+)~")
-"""A key as xterm and tmux send it with ``modifyOtherKeys``: modifiers and character."""
+"""A key in the ``modifyOtherKeys`` format of xterm and tmux: modifiers and character code."""
 _COLOR = re.compile(r"\x1b\]11;rgba?:([\da-fA-F]+)/([\da-fA-F]+)/([\da-fA-F]+)[^\x07\x1b]*(?:\x07|\x1b\\)")
-"""The answer to `ASK_BACKGROUND`."""
+"""The reply to `ASK_BACKGROUND`."""
 _BEGUN = re.compile(r"\x1b\]1[^\x07\x1b]*\x1b?$")
-"""The beginning of an answer of which more is to come."""
+"""An incomplete reply to `ASK_BACKGROUND`."""
 ASK_BACKGROUND = "\x1b]11;?\x07"
-"""Asks the terminal for its background color."""
+"""Queries the terminal's background color."""
 ALT = "alt+"
 
 
 class Background(Message):
-    """The terminal has told its background."""
+    """The terminal has reported its background color."""
 
     def __init__(self, light: bool) -> None:
         super().__init__()
@@ -40,16 +40,16 @@ class Background(Message):
 
 
 class KeyParser(XTermParser):
-    """Textual's parser, which loses Alt with some keys: Esc and Enter would be Enter, Esc and 2 a ™.
+    """Fixes Textual's parser, which drops Alt for some keys: Esc Enter becomes Enter, and Esc 2 becomes ™.
 
-    If another sequence follows at once, such as an answer of the terminal, it even types both keys.
+    If another sequence follows immediately, for example a terminal reply, Textual even emits both keys.
     """
 
     _after_esc = False
     _rest = ""
 
     def feed(self, data: str) -> Iterable[Message]:
-        """Return what was sent."""
+        """Parse terminal input into messages."""
         if not data:
             # The end of the input.
             return super().feed(data)
@@ -63,7 +63,7 @@ class KeyParser(XTermParser):
 
     def _sequence_to_key_events(self, sequence: str, alt: bool = False) -> Iterable[Key]:
         if sequence == _ESC:
-            # The parser gives up a sequence and repeats it as keys.
+            # The parser has abandoned an escape sequence and is replaying it as individual keys.
             self._after_esc = True
             return
         sequence = _MODIFIED.sub("\x1b[\\2;\\1u", sequence)
@@ -79,6 +79,6 @@ class KeyParser(XTermParser):
 
 
 def _is_light(color: Iterable[str]) -> bool:
-    """Return whether a color, given as three hexadecimal numbers of any length, is nearer to white."""
+    """Return whether a color is light. Its three components are hexadecimal numbers of any length."""
     red, green, blue = (int(part, 16) / int("f" * len(part), 16) for part in color)
     return 0.299 * red + 0.587 * green + 0.114 * blue > 0.5

@@ -1,4 +1,4 @@
-"""Key table of the console; does not import textual, so that the configuration can be checked quickly."""
+"""The console's key bindings. Does not import Textual, so that validating the configuration is fast."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Key(NamedTuple):
     title: str
     group: str
     footer: bool = False
-    """Whether the footer shows it if there is room."""
+    """Whether the footer shows the key if there is room."""
 
 
 GROUPS: tuple[str, ...] = ("Cluster", "Time", "View", "Move", "Console")
@@ -81,7 +81,7 @@ _SHOWN = {
 
 
 def shown(keys: str) -> str:
-    """Return the first of several keys as displayed: ``^p``, ``?``, ``G``."""
+    """Format the first key of a binding for display, for example ``^p``, ``?`` or ``G``."""
     first = keys.split(",")[0].strip()
     if first == UNBOUND:
         return ""
@@ -92,7 +92,7 @@ def shown(keys: str) -> str:
 
 
 def effective(keymap: Mapping[str, str]) -> dict[str, str]:
-    """Return the keys by ID, with those of a keymap instead of the default ones."""
+    """Return the keys by binding ID, with the keymap's overrides applied to the defaults."""
     return {key.id: keymap.get(key.id, key.keys) for key in KEYS}
 
 

@@ -1,4 +1,4 @@
-"""What ends with the console: the clusters that it has started and keeps alive."""
+"""The confirmation shown when quitting would stop clusters that the console started."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ if TYPE_CHECKING:
 
 @runtime_checkable
 class Keeper(Protocol):
-    """A provider that stops the nodes it has started when the console ends."""
+    """A provider that stops the nodes it started when the console exits."""
 
     name: str
     keep_running: bool
-    """Whether they go on running instead."""
+    """Whether to leave the nodes running instead."""
 
     @property
     def started_here(self) -> tuple[str, ...]:
@@ -29,13 +29,13 @@ class Keeper(Protocol):
 
 
 def keepers(sessions: Iterable[Session]) -> list[Keeper]:
-    """Return the providers whose nodes end with the console."""
+    """Return the providers whose nodes stop when the console exits."""
     found = dict.fromkeys(getattr(session, "whole_provider", None) for session in sessions)
     return [p for p in found if isinstance(p, Keeper) and not p.keep_running and p.started_here]
 
 
 class LeavePanel(Panel[str]):
-    """Asks what becomes of clusters that end with the console; the answer is ``stop``, ``keep`` or None."""
+    """Asks whether to stop the clusters that the console started. Returns ``stop``, ``keep`` or None."""
 
     GUARDED = True
     BINDINGS = [  # noqa: RUF012
@@ -54,5 +54,5 @@ class LeavePanel(Panel[str]):
         super().__init__("Quit?", "y: stop and quit · k: keep running and quit · Esc: stay", lines)
 
     def action_answer(self, answer: str) -> None:
-        """Close with the answer."""
+        """Close the panel and return the answer."""
         self.dismiss(answer)

@@ -18,7 +18,7 @@ from etcdtui.ui.widgets import strip_of
 
 
 class Entry(NamedTuple):
-    """Lines that belong together. An entry with a key is cut to one line each unless it is selected."""
+    """A group of lines. If the entry has a key, its lines are truncated unless it is selected."""
 
     lines: tuple[Line, ...]
     key: str = ""
@@ -26,9 +26,9 @@ class Entry(NamedTuple):
     words: str = ""
     """Additional text for the filter."""
     more: tuple[Line, ...] = ()
-    """Lines that are shown while it is selected."""
+    """Extra lines that are shown while the entry is selected."""
     whole: bool = False
-    """Wrap its lines even if it is not selected."""
+    """Whether to wrap the lines even if the entry is not selected."""
 
 
 def text_of(line: Line) -> str:
@@ -60,10 +60,10 @@ def matching(entries: Sequence[Entry], words: str) -> tuple[Entry, ...]:
 
 
 class Listing(ScrollView, can_focus=False):
-    """Shows entries; repaints only the lines that changed.
+    """Shows entries and repaints only the lines that changed.
 
     Args:
-        free: lines of the screen to leave free above the panel; 0 for a fifth of them.
+        free: the number of screen lines to leave free above the panel; 0 for a fifth of the screen.
     """
 
     class Selected(Message):
@@ -77,7 +77,7 @@ class Listing(ScrollView, can_focus=False):
         self._entries: tuple[Entry, ...] = ()
         """The entries that match the filter."""
         self._lines: list[tuple[int, bool, Line]] = []
-        """The wrapped lines, each with the index of its entry and whether that is selected."""
+        """The wrapped lines, each with its entry's index and whether the entry is selected."""
         self._cursor = 0
 
     @property
@@ -93,7 +93,7 @@ class Listing(ScrollView, can_focus=False):
         )
 
     def show(self, entries: Sequence[Entry]) -> None:
-        """Replace the entries; the one with the same key stays selected."""
+        """Replace the entries, keeping the selection by key."""
         self._all = tuple(entries)
         self._match(self.selected)
 
@@ -121,7 +121,7 @@ class Listing(ScrollView, can_focus=False):
 
     @property
     def _room(self) -> int:
-        # Panels are as wide as the screen; a scroll bar may appear.
+        # Panels span the full screen width. Leave room for a scroll bar.
         return max(20, self.app.size.width - 3)
 
     def _wrapped(self) -> Iterator[tuple[int, bool, Line]]:
@@ -135,7 +135,7 @@ class Listing(ScrollView, can_focus=False):
                     mark = (Span("  "),) if mark else ()
 
     def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
-        """Return the number of lines, or of those that the screen has room for."""
+        """Return the number of lines, limited to the space available on the screen."""
         del container, width
         beside = 1 + sum(widget.display for widget in self.siblings)
         most = viewport.height - (self._free or viewport.height // 5) - beside
@@ -165,7 +165,7 @@ class Listing(ScrollView, can_focus=False):
             self.scroll_to(y=min(rows[0], rows[-1] - height + 1), animate=False, force=True)
 
     def on_click(self, event: Click) -> None:
-        """Select the clicked entry; send `Selected` if it was selected already."""
+        """Select the clicked entry. Send `Selected` if it was already selected."""
         row = event.y + self.scroll_offset.y
         if self.selected and row < len(self._lines):
             index = self._lines[row][0]
@@ -184,6 +184,6 @@ class Listing(ScrollView, can_focus=False):
             return strip
         cursor = tone_style("cursor", variables_of(self.app))
         if cursor.reverse:
-            # Colors of the text would be blocks of color.
+            # In reverse video, colored text would appear as blocks of color, so drop the colors.
             return Strip([Segment(text, cursor) for text, _, _ in strip])
         return Strip([Segment(text, (style or cursor) + cursor) for text, style, _ in strip])

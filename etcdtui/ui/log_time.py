@@ -1,4 +1,4 @@
-"""The time that an operator types to read a log from there on."""
+"""Parses the start time that a user enters in the log viewer."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ _FORMAT = "%Y-%m-%d %H:%M:%S"
 
 
 def parse_time(text: str, newest: str) -> str:
-    """Return the time entered as ``YYYY-MM-DD HH:MM:SS``. Raises UsageError if it is invalid.
+    """Return the entered time as ``YYYY-MM-DD HH:MM:SS``. Raises UsageError if it is invalid.
 
-    A time without a date is the latest one that is not after the newest line.
+    A time without a date means its latest occurrence up to the newest log line.
 
     Args:
-        newest: timestamp of the newest line in the same format; if empty, this machine's clock is used.
+        newest: timestamp of the newest line in the same format; if empty, the local clock is used.
     """
     typed = text.strip()
     last = datetime.strptime(newest, _FORMAT) if newest else datetime.now()

@@ -1,4 +1,4 @@
-"""Log lines between the thread that reads them and the screen; bounded and non-blocking."""
+"""A bounded, non-blocking buffer of log lines between the reader thread and the screen."""
 
 from __future__ import annotations
 
@@ -13,28 +13,28 @@ if TYPE_CHECKING:
     from etcdtui.providers.base import Logged
 
 RING = 20_000
-"""Lines kept; older ones are dropped."""
+"""Older lines are dropped."""
 TAIL = 500
-"""Lines shown from before the log was opened."""
+"""The number of existing lines shown when the log is opened."""
 GAP = "-- lines missing: the log grew faster than it was read --"
 FROM = RING // 2
-"""Lines shown from a given time on; half of `RING`, so that new lines do not push them out at once."""
+"""The number of lines loaded from a given time. Half the buffer, so new lines do not evict them at once."""
 
 
 @runtime_checkable
 class HasPrevious(Protocol):
-    """A source with the log of the previous run, such as a container's."""
+    """A log source that also has the log of the previous run, as a container does."""
 
     def log_previous(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return its last lines; empty if there was no previous run."""
+        """Return the last lines of the previous run; empty if there was none."""
 
 
 class LogFeed:
-    """Reads the log of a node in a daemon thread until closed.
+    """Reads a node's log in a daemon thread until closed.
 
     Args:
-        moment: timestamp of the log from which on to read, ``YYYY-MM-DD HH:MM:SS``; empty for its end.
-        previous: read the log of the previous run, if the source has it.
+        moment: the log timestamp to start at, ``YYYY-MM-DD HH:MM:SS``; empty to start at the end.
+        previous: whether to read the log of the previous run, if the source has it.
     """
 
     def __init__(self, source: Logged, node: str, moment: str = "", *, previous: bool = False) -> None:
@@ -47,16 +47,16 @@ class LogFeed:
         self._lock = threading.Lock()
         self._closed = False
         self.error = ""
-        """Why there are no more lines; empty while there may be."""
+        """The reason why the feed stopped; empty while it is running."""
         threading.Thread(target=self._read, name=f"etcdtui-log-{node}", daemon=True).start()
 
     def restart(self, moment: str) -> LogFeed:
-        """Return a feed of the same log that starts at a given time; closes this one."""
+        """Close this feed and return a new feed of the same log that starts at the given time."""
         self.close()
         return LogFeed(self._source, self._node, moment)
 
     def other_run(self) -> LogFeed:
-        """Return a feed of the previous run, or of the current one again; closes this one."""
+        """Close this feed and return a feed of the other run: previous or current."""
         self.close()
         return LogFeed(self._source, self._node, previous=not self.previous)
 
@@ -90,7 +90,6 @@ class LogFeed:
         self.error = "end of previous run" if lines else "no previous run"
 
     def _before(self) -> list[str]:
-        """Return the existing lines."""
         if not self.moment:
             return list(self._source.log_tail(self._node, TAIL))
         lines = list(self._source.log_from(self._node, self.moment, FROM))

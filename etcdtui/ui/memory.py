@@ -1,4 +1,4 @@
-"""Remembers the operator's choice of columns from one launch to the next."""
+"""Stores the user's column choice between launches."""
 
 from __future__ import annotations
 
@@ -19,16 +19,16 @@ def _file() -> Path:
 
 
 def remembered(settings: UiSettings) -> ColumnChoice | None:
-    """Return the operator's last choice, or the configured columns; None for the default ones.
+    """Return the user's last column choice, or the configured columns; None for the defaults.
 
-    The configured columns replace a choice that was made before they changed.
+    The stored choice is ignored if the configured columns have changed since it was saved.
     """
     keys, sort, configured_then = _read()
     if configured_then != [list(settings.columns), settings.sort]:
         keys, sort = settings.columns, settings.sort
     if not keys and not sort:
         return None
-    # Imported only if needed: the first frame waits for it.
+    # Imported late, because this function runs before the first frame.
     from etcdtui.model.choice import ColumnChoice, is_column
 
     listed = keys if isinstance(keys, list | tuple) else ()
@@ -37,7 +37,7 @@ def remembered(settings: UiSettings) -> ColumnChoice | None:
 
 
 def _read() -> tuple[object, object, object]:
-    """Return the chosen columns and order, and what was configured at that time."""
+    """Return the stored columns, the sort order, and the configuration at the time they were saved."""
     try:
         text = _file().read_bytes()[:10_000]
     except OSError:
