@@ -73,11 +73,11 @@ class AppActions(Console):
 
     def is_bound(self, key: str) -> bool:
         """Return whether the user has bound this Alt+key and it applies to the current screen."""
-        types = self.focused is not None and self.focused.check_consume_key("x", "x")
-        if types or not isinstance(self.screen, MainScreen | AboutMember):
+        is_typing = self.focused is not None and self.focused.check_consume_key("x", "x")
+        if is_typing or not isinstance(self.screen, MainScreen | AboutMember):
             return False
-        own = (*self.settings.keymap.values(), *(command.key for command in self.settings.commands))
-        return any(key in (each.strip() for each in keys.split(",")) for keys in own)
+        user_bindings = (*self.settings.keymap.values(), *(command.key for command in self.settings.commands))
+        return any(key in (bound_key.strip() for bound_key in keys.split(",")) for keys in user_bindings)
 
     async def action_quit(self) -> None:
         """Quit. Textual's built-in Ctrl+Q binding also calls this."""
@@ -87,18 +87,18 @@ class AppActions(Console):
         """Quit, asking first if quitting would stop any clusters."""
         from etcdtui.ui.leaving import LeavePanel, keepers
 
-        found = keepers(self.opened)
+        providers = keepers(self.opened)
 
         def decided(answer: str | None) -> None:
-            for each in found:
-                each.keep_running = answer == "keep"
+            for provider in providers:
+                provider.keep_running = answer == "keep"
             if answer is not None:
                 self.exit(0)
 
-        if not found:
+        if not providers:
             self.exit(0)
         elif not isinstance(self.screen, LeavePanel):
-            self.push_screen(LeavePanel(found), decided)
+            self.push_screen(LeavePanel(providers), decided)
 
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         self.flow.change(title, make, ended)
@@ -114,14 +114,14 @@ class AppActions(Console):
             return
         for action in self.actions:
             if action.id == action_id:
-                if row := row or self._to_start(action_id):
+                if row := row or self._row_to_start(action_id):
                     self.main.endpoints.move_to(row)
                 self.flow.begin(action, self.main.snapshot.row_by_key(row) if row else self.main.selected)
                 return
-        why = "in read-only mode" if self.session.read_only else "for this cluster"
-        self.say(f"{_title(action_id)} is not available {why}", "warning")
+        reason = "in read-only mode" if self.session.read_only else "for this cluster"
+        self.say(f"{_title(action_id)} is not available {reason}", "warning")
 
-    def _to_start(self, action_id: str) -> str:
+    def _row_to_start(self, action_id: str) -> str:
         """Return the stopped row named in the header, if the user starts a node while a running one is
         selected.
         """
@@ -149,11 +149,11 @@ class AppActions(Console):
         """Open the health check and run it."""
         from etcdtui.ui.screens.reports import HealthScreen, known_already
 
-        now = self.past.at is None
+        is_live = self.past.at is None
 
         def check() -> HealthReport:
-            if not now:
-                return known
+            if not is_live:
+                return cached_report
             return self.session.diagnose(lambda each: post(self, lambda: screen.show_endpoint(each)))
 
         def start() -> None:
@@ -166,8 +166,8 @@ class AppActions(Console):
         def compare() -> None:
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
 
-        known = known_already(self.main.snapshot, checked=now)
-        screen = HealthScreen(known, start, compare, self.remedies(), self.bound)
+        cached_report = known_already(self.main.snapshot, checked=is_live)
+        screen = HealthScreen(cached_report, start, compare, self.remedies(), self.bound)
         self.push_screen(screen, fix)
 
     def remedies(self) -> dict[str, str]:
@@ -206,23 +206,23 @@ class AppActions(Console):
         """Return all entries of the command palette."""
         from etcdtui.ui.screens.commands import Command, commands
 
-        found = list(commands(self.actions, self.bound, self.keys, self.run_action))
-        found += [
+        entries = list(commands(self.actions, self.bound, self.keys, self.run_action))
+        entries += [
             Command(f"Theme: {name}", partial(setattr, self, "theme", name), synonyms="colors colours skin")
             for name in self.theme_names
         ]
-        found += [
+        entries += [
             Command(
                 sanitize(own.name), partial(self.action_own, number), " ".join(own.run), own.key, on_row=True
             )
             for number, own in enumerate(self.settings.commands)
         ]
         if self.fleet is not None:
-            found += [
-                Command(f"Cluster: {sanitize(each.name)}", partial(self.action_clusters, each.name))
-                for each in self.fleet().summaries()
+            entries += [
+                Command(f"Cluster: {sanitize(summary.name)}", partial(self.action_clusters, summary.name))
+                for summary in self.fleet().summaries()
             ]
-        return found
+        return entries
 
     def action_run_command(self) -> None:
         """Open the command palette, which runs an action or opens a view or cluster by name."""
@@ -304,8 +304,8 @@ class AppActions(Console):
         from etcdtui.ui.screens.clusters import ClustersScreen
 
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
-            why = summary.finding or summary.condition.value
-            self.say(f"{summary.name}: {why}. {shown(self.keys['clusters'])}: clusters", "error")
+            problem = summary.finding or summary.condition.value
+            self.say(f"{summary.name}: {problem}. {shown(self.keys['clusters'])}: clusters", "error")
 
     def open_cluster(self, session: Session) -> None:
         """Switch the console to another cluster."""

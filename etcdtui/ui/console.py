@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.runtime.session import Session
 
-TOLD = 12.0
+RESULT_TOAST_DURATION = 12.0
 """Seconds to show the result of an action."""
 
 
@@ -41,15 +41,15 @@ class Console(InputApp[int]):
 
     def tell(self, title: str, text: str) -> None:
         """Show the result of an action for a few seconds. Esc dismisses it; other keys work as usual."""
-        self.notify(sanitize(text), title=sanitize(title), timeout=TOLD, markup=False)
-        self._told = self.screen, time.monotonic() + TOLD
+        self.notify(sanitize(text), title=sanitize(title), timeout=RESULT_TOAST_DURATION, markup=False)
+        self._told = self.screen, time.monotonic() + RESULT_TOAST_DURATION
 
     def discards(self, event: InputEvent) -> bool:
         """Consume Esc if it dismisses the displayed result."""
         if super().discards(event):
             return True
-        where, until = self._told
-        if not isinstance(event, Key) or event.key != "escape" or self.screen is not where:
+        screen, until = self._told
+        if not isinstance(event, Key) or event.key != "escape" or self.screen is not screen:
             return False
         self._told = None, 0.0
         if time.monotonic() >= until:

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from etcdtui.ui.screens.text import Sheet
 
 T = TypeVar("T")
-_PAUSE = 0.1
+_DELIVERY_INTERVAL = 0.1
 
 
 class Feed(Generic[T]):
@@ -73,7 +73,7 @@ class Feed(Generic[T]):
 
     def _schedule(self) -> None:
         """Deliver now, or once the minimum interval since the last delivery has passed."""
-        left = self._delivered + _PAUSE - time.monotonic()
+        left = self._delivered + _DELIVERY_INTERVAL - time.monotonic()
         if left > 0:
             self._app.set_timer(left, self._deliver)
         else:

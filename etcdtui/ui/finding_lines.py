@@ -18,8 +18,8 @@ def finding_lines(findings: Iterable[Finding], remedies: Mapping[str, str]) -> I
     Args:
         remedies: the title and key of every available action, by ID.
     """
-    found, previous = tuple(findings), ""
-    for finding in (*ranked(found), *(each for each in found if each.severity is Severity.OK)):
+    all_findings, previous = tuple(findings), ""
+    for finding in (*ranked(all_findings), *(item for item in all_findings if item.severity is Severity.OK)):
         if finding.follows:
             yield (Span(f"{'':<12}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
             continue
@@ -39,8 +39,8 @@ def first_lines(
     findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int
 ) -> list[Line]:
     """Return as many finding lines as fit on the screen. The last line shows how many were left out."""
-    found = tuple(findings)
-    brief = (*in_brief(found), *(each for each in found if each.severity is Severity.OK))
+    all_findings = tuple(findings)
+    brief = (*in_brief(all_findings), *(item for item in all_findings if item.severity is Severity.OK))
     lines = [(Span(" "), *fitted(line, width - 2)) for line in finding_lines(brief, remedies)]
     if len(lines) <= height:
         return lines

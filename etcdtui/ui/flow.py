@@ -116,13 +116,13 @@ class ActionFlow:
         failed: Callable[[EtcdtuiError], object],
     ) -> None:
         """Prepare a panel in the background. Only Esc works until the panel opens."""
-        this = self._preparation = object()
+        token = self._preparation = object()
         self.preparing = title
         self._app.set_timer(0.3, self._show_preparing)
 
         def unless_cancelled(callback: Callable[[Any], object]) -> Callable[[Any], None]:
             def call(value: Any) -> None:
-                if self._preparation is this:
+                if self._preparation is token:
                     self.preparing = ""
                     self._show_preparing()
                     callback(value)
@@ -171,8 +171,8 @@ class ActionFlow:
         self._app.clear_notifications()
         self._prepare("Interrupted operations", self._session.interrupted, self._choose, self._refused)
 
-    def _choose(self, found: Sequence[InterruptedPlan]) -> None:
-        if not found:
+    def _choose(self, plans: Sequence[InterruptedPlan]) -> None:
+        if not plans:
             self._busy = False
             self._app.say("No interrupted operations")
             return
@@ -201,7 +201,7 @@ class ActionFlow:
             self._busy, self._app.main.interrupted = False, ""
             self._app.say("Dismissed; its completed steps remain in the audit log")
 
-        self._app.push_screen(InterruptedScreen(found), decided)
+        self._app.push_screen(InterruptedScreen(plans), decided)
 
     def snapshot_arrived(self) -> None:
         """Check the plan under review against the latest snapshot."""

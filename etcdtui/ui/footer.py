@@ -13,14 +13,14 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ui.headline import Headline
 
-ALWAYS = ("help", "palette", "quit")
+PINNED_KEYS = ("help", "palette", "quit")
 """IDs of the keys that are always shown, at the right end."""
-BEHIND_COLON = frozenset({
+HIDDEN_ACTIONS = frozenset({
     "kill-node", "stop-all", "destroy", "remove-member", "replace-member", "downgrade", "update-peer-urls",
     "disarm-alarm", "auth-disable",
 })  # fmt: skip
 """IDs of rare or dangerous actions that the footer omits. Their keys still work and are in the help."""
-SHORT = {"help": "help", "palette": "commands", "quit": "quit", "health": "health", "wide": "columns",
+FOOTER_LABELS = {"help": "help", "palette": "commands", "quit": "quit", "health": "health", "wide": "columns",
          "details": "details", "pause": "pause"}  # fmt: skip
 
 
@@ -35,16 +35,16 @@ def footer_line(
 
     def entry(key: str, text: str, action: str) -> Line:
         # The binding has no key if the user assigned its only key to something else.
-        found = shown(key)
-        return (Span(f" {found}", "key", action), Span(f" {text} ", "", action)) if found else ()
+        label = shown(key)
+        return (Span(f" {label}", "key", action), Span(f" {text} ", "", action)) if label else ()
 
-    own = {k.id: entry(keys[k.id], SHORT[k.id], k.action) for k in KEYS if k.footer}
-    right: Line = tuple(span for name in ALWAYS for span in own.pop(name))
+    own = {k.id: entry(keys[k.id], FOOTER_LABELS[k.id], k.action) for k in KEYS if k.footer}
+    right: Line = tuple(span for name in PINNED_KEYS for span in own.pop(name))
     middle: dict[str, Line] = {}
     for action in actions:
-        mends = worst is not None and action.id == worst.remedy
-        if bound.get(action.id) and (mends or action.id not in BEHIND_COLON):
-            row = worst.row if worst is not None and mends else ""
+        is_remedy = worst is not None and action.id == worst.remedy
+        if bound.get(action.id) and (is_remedy or action.id not in HIDDEN_ACTIONS):
+            row = worst.row if worst is not None and is_remedy else ""
             call = f"app.perform('{action.id}','{row}')" if row else f"app.perform('{action.id}')"
             middle[action.id] = entry(bound[action.id], sanitize(action.title).lower(), call)
     first = [middle.pop(worst.remedy)] if worst is not None and worst.remedy in middle else []

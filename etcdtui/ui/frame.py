@@ -40,9 +40,9 @@ class Frame:
         Like all of Textual's output, the result starts and ends with the default style.
         """
         out: list[str] = []
-        wanted: Place | None = None
+        position: Place | None = None
         cursor: Place | None = None
-        style, now, moved = "", "", False
+        style, active_style, moved = "", "", False
         for token in _TOKENS.finditer(output):
             kind, text = token.lastgroup, token[0]
             if kind == "style":
@@ -51,26 +51,26 @@ class Frame:
                 continue
             moved = kind == "column"
             if kind == "column":
-                wanted = int(token["row"]), int(token["column"])
-            elif kind == "line" and wanted is not None:
-                wanted = wanted[0] + 1, 1
-            elif kind == "text" and wanted is not None and self._shows(wanted, text, style):
-                wanted = wanted[0], wanted[1] + cell_len(text)
+                position = int(token["row"]), int(token["column"])
+            elif kind == "line" and position is not None:
+                position = position[0] + 1, 1
+            elif kind == "text" and position is not None and self._shows(position, text, style):
+                position = position[0], position[1] + cell_len(text)
             else:
                 needed = style if kind == "text" else ""
-                if wanted is not None and wanted != cursor:
-                    out.append(f"\x1b[{wanted[0]};{wanted[1]}H")
-                out += (_change(now, needed), text)
-                now = needed
-                if kind == "text" and wanted is not None:
-                    wanted = wanted[0], wanted[1] + cell_len(text)
+                if position is not None and position != cursor:
+                    out.append(f"\x1b[{position[0]};{position[1]}H")
+                out += (_style_transition(active_style, needed), text)
+                active_style = needed
+                if kind == "text" and position is not None:
+                    position = position[0], position[1] + cell_len(text)
                 elif kind != "harmless":
                     self.forget()
-                    wanted = None
-                cursor = wanted
-        out.append(_change(now, ""))
-        if moved and wanted is not None and wanted != cursor:
-            out.append(f"\x1b[{wanted[0]};{wanted[1]}H")
+                    position = None
+                cursor = position
+        out.append(_style_transition(active_style, ""))
+        if moved and position is not None and position != cursor:
+            out.append(f"\x1b[{position[0]};{position[1]}H")
         return "".join(out)
 
     def _shows(self, place: Place, text: str, style: str) -> bool:
@@ -83,8 +83,8 @@ class Frame:
             if width != 1:
                 # Terminals disagree about the width of wide and zero-width characters, so always redraw them.
                 same = False
-                for each in range(column - 1, column + 2):
-                    row.pop(each, None)
+                for neighbor in range(column - 1, column + 2):
+                    row.pop(neighbor, None)
             elif row.get(column) != cell:
                 same = False
                 row[column] = cell
@@ -93,13 +93,13 @@ class Frame:
 
 
 @lru_cache(maxsize=4096)
-def _change(now: str, wanted: str) -> str:
+def _style_transition(now: str, wanted: str) -> str:
     """Return the shortest escape sequence that switches from one style to another."""
     if now == wanted:
         return ""
     if not wanted:
         return "\x1b[0m"
-    (attributes, front, back), (new_attributes, new_front, new_back) = _parts(now), _parts(wanted)
+    (attributes, front, back), (new_attributes, new_front, new_back) = _parse_style(now), _parse_style(wanted)
     if not attributes <= new_attributes:
         return f"\x1b[0;{wanted}m"
     codes = sorted(new_attributes - attributes)
@@ -109,7 +109,7 @@ def _change(now: str, wanted: str) -> str:
 
 
 @lru_cache(maxsize=4096)
-def _parts(style: str) -> tuple[frozenset[str], str, str]:
+def _parse_style(style: str) -> tuple[frozenset[str], str, str]:
     """Split a style into attributes, foreground and background. Default colors are empty."""
     colors = {"3": "", "4": ""}
 

@@ -11,7 +11,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
 
-IN_OTHER_WORDS = frozenset({"quorum", "members", "leader agreement"})
+CHECKS_IMPLIED_BY_DOWN_MEMBERS = frozenset({"quorum", "members", "leader agreement"})
 """Checks whose findings are skipped while members are down, because the headline already covers them."""
 INTERRUPTED = "unfinished"
 """The ID of the key binding for interrupted operations, used as a remedy instead of an action ID."""
@@ -49,43 +49,53 @@ def headline(snapshot: ClusterSnapshot, interrupted: str = "", *, demo: bool = F
 
 
 def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
-    now = quorum_status(snapshot)
+    quorum = quorum_status(snapshot)
     if not snapshot.answers:
-        return _of_ended(snapshot)
-    if not now.known or now.is_uncertain:
+        return _stopped_nodes_headline(snapshot)
+    if not quorum.known or quorum.is_uncertain:
         return None
     down = [row for row in snapshot.rows if row.member is not None and row.state is State.DOWN]
-    if not now.has_quorum:
-        which = f": {_are(down, 'down')}" if down else ""
-        return _of_rows(down, f"writes are rejected{which}", Severity.CRITICAL)
+    if not quorum.has_quorum:
+        detail = f": {_describe_rows(down, 'down')}" if down else ""
+        return _headline_with_start(down, f"writes are rejected{detail}", Severity.CRITICAL)
     if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
         return Headline("writes rejected: database full", Severity.CRITICAL, "free-space")
     # Imported late, because the first frame has no findings yet.
     from etcdtui.model.findings import findings
     from etcdtui.model.findings.rules import in_brief
 
-    found = [f for f in in_brief(findings(snapshot)) if not down or f.check not in IN_OTHER_WORDS]
+    candidates = [
+        f for f in in_brief(findings(snapshot)) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS
+    ]
     if demo:
-        found = [f for f in found if f.check != "known issues"]
-    if down and not any(f.severity is Severity.CRITICAL for f in found):
+        candidates = [f for f in candidates if f.check != "known issues"]
+    if down and not any(f.severity is Severity.CRITICAL for f in candidates):
         frozen = [row for row in down if row.node is not None and row.node.run_state is RunState.FROZEN]
-        return _of_rows(down, _are(down, "frozen" if frozen == down else "down"), Severity.WARNING)
+        return _headline_with_start(
+            down, _describe_rows(down, "frozen" if frozen == down else "down"), Severity.WARNING
+        )
     unread = snapshot.alarms is None and not snapshot.alarms_error
-    worst = next((f for f in found if f.check != "quorum" and not (unread and f.check == "alarms")), None)
+    worst = next(
+        (f for f in candidates if f.check != "quorum" and not (unread and f.check == "alarms")), None
+    )
     if worst is None:
         return None
     text = f"Alarm {worst.message}" if worst.check == "alarms" and snapshot.alarms else worst.message
     return Headline(sanitize(text), worst.severity, worst.remedy, worst.row, healthy=True)
 
 
-def _of_ended(snapshot: ClusterSnapshot) -> Headline | None:
+def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
     """Return a headline for the stopped nodes when no member responds; None if none is known to be stopped."""
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
     read = any(row.reading.read_at for row in snapshot.rows)
-    return _of_rows(ended, _are(ended, "down"), Severity.CRITICAL) if ended and read else None
+    return (
+        _headline_with_start(ended, _describe_rows(ended, "down"), Severity.CRITICAL)
+        if ended and read
+        else None
+    )
 
 
-def _of_rows(down: Sequence[EndpointRow], text: str, severity: Severity) -> Headline:
+def _headline_with_start(down: Sequence[EndpointRow], text: str, severity: Severity) -> Headline:
     """Return a headline whose remedy is to start these members, if their nodes are stopped."""
     ended = [row for row in down if row.node is not None and row.node.run_state.has_ended]
     if len(ended) == 1:
@@ -93,7 +103,7 @@ def _of_rows(down: Sequence[EndpointRow], text: str, severity: Severity) -> Head
     return Headline(text, severity, "start-all" if ended else "")
 
 
-def _are(rows: Sequence[EndpointRow], state: str) -> str:
+def _describe_rows(rows: Sequence[EndpointRow], state: str) -> str:
     few = len(rows) <= MAX_NAMES
     names = ", ".join(sanitize(row.name, 24) for row in rows) if few else f"{len(rows)} members"
     return f"{names} {'is' if len(rows) == 1 else 'are'} {state}"

@@ -26,11 +26,11 @@ from etcdtui.ui.terminal import Terminal, robust_driver
 if TYPE_CHECKING:
     from etcdtui.ui.threads import FromThread
 
-PAUSE = 0.3
+GUARDED_PANEL_DELAY = 0.3
 """Seconds without input before a guarded panel accepts input. A panel cannot be read faster than this."""
 DRAWN_WAIT = 2.0
 """Seconds to wait for the terminal to confirm that it has drawn a panel, before querying it again."""
-_ROUNDS = 2
+_MESSAGE_ROUNDS = 2
 """Passes over the widgets on a key's path. Two are needed: a message handler may post another message."""
 
 
@@ -130,7 +130,7 @@ class InputApp(App[ReturnType]):
                 continue
             path = [*self._target(event).ancestors_with_self]
             await super().on_event(event)
-            await self._pass_on([*path * _ROUNDS, self])
+            await self._pass_on([*path * _MESSAGE_ROUNDS, self])
             return
         self._handling = False
 
@@ -194,7 +194,7 @@ class InputApp(App[ReturnType]):
         panel = self._hidden
         if panel is None or self.screen is not panel:
             return
-        left = self._pressed_at + PAUSE - time.monotonic()
+        left = self._pressed_at + GUARDED_PANEL_DELAY - time.monotonic()
         if left > 0:
             self.set_timer(left, self._drawn)
         else:

@@ -24,7 +24,7 @@ _MODIFIED = re.compile(r"\x1b\[27;(\d+);(\d+)~")
 """A key in the ``modifyOtherKeys`` format of xterm and tmux: modifiers and character code."""
 _COLOR = re.compile(r"\x1b\]11;rgba?:([\da-fA-F]+)/([\da-fA-F]+)/([\da-fA-F]+)[^\x07\x1b]*(?:\x07|\x1b\\)")
 """The reply to `ASK_BACKGROUND`."""
-_BEGUN = re.compile(r"\x1b\]1[^\x07\x1b]*\x1b?$")
+_PARTIAL_COLOR = re.compile(r"\x1b\]1[^\x07\x1b]*\x1b?$")
 """An incomplete reply to `ASK_BACKGROUND`."""
 ASK_BACKGROUND = "\x1b]11;?\x07"
 """Queries the terminal's background color."""
@@ -54,12 +54,12 @@ class KeyParser(XTermParser):
             # The end of the input.
             return super().feed(data)
         data, self._rest = self._rest + data, ""
-        told = _COLOR.search(data)
+        color = _COLOR.search(data)
         data = _COLOR.sub("", data)
-        if begun := _BEGUN.search(data):
-            data, self._rest = data[: begun.start()], begun[0]
-        found = [Background(_is_light(told.groups()))] if told is not None else []
-        return [*found, *(super().feed(data) if data else ())]
+        if partial := _PARTIAL_COLOR.search(data):
+            data, self._rest = data[: partial.start()], partial[0]
+        messages = [Background(_is_light(color.groups()))] if color is not None else []
+        return [*messages, *(super().feed(data) if data else ())]
 
     def _sequence_to_key_events(self, sequence: str, alt: bool = False) -> Iterable[Key]:
         if sequence == _ESC:

@@ -72,7 +72,7 @@ KEYS: tuple[Key, ...] = (
 KEYMAP_IDS: frozenset[str] = frozenset(key.id for key in KEYS)
 """IDs that ``ui.keymap`` accepts, besides ``action.<id>`` for actions."""
 
-_SHOWN = {
+_KEY_SYMBOLS = {
     "question_mark": "?", "plus": "+", "minus": "-", "enter": "⏎", "escape": "esc", "space": "space",
     "up": "↑", "down": "↓", "left": "←", "right": "→", "slash": "/", "colon": ":",
     "left_square_bracket": "[", "right_square_bracket": "]",
@@ -86,7 +86,7 @@ def shown(keys: str) -> str:
     if first == UNBOUND:
         return ""
     *modifiers, key = first.split("+")
-    name = _SHOWN.get(key, key)
+    name = _KEY_SYMBOLS.get(key, key)
     prefix = "".join("^" if m == "ctrl" else f"{m}+" for m in modifiers)
     return prefix + name
 

@@ -30,8 +30,8 @@ class Keeper(Protocol):
 
 def keepers(sessions: Iterable[Session]) -> list[Keeper]:
     """Return the providers whose nodes stop when the console exits."""
-    found = dict.fromkeys(getattr(session, "whole_provider", None) for session in sessions)
-    return [p for p in found if isinstance(p, Keeper) and not p.keep_running and p.started_here]
+    providers = dict.fromkeys(getattr(session, "whole_provider", None) for session in sessions)
+    return [p for p in providers if isinstance(p, Keeper) and not p.keep_running and p.started_here]
 
 
 class LeavePanel(Panel[str]):
@@ -46,10 +46,10 @@ class LeavePanel(Panel[str]):
     def __init__(self, found: Sequence[Keeper]) -> None:
         lines: list[Line] = [
             (
-                Span(f"{sanitize(each.name)} ends with this console: ", "strong"),
-                Span(f"{', '.join(map(sanitize, each.started_here))} will be stopped. The data is kept."),
+                Span(f"{sanitize(provider.name)} ends with this console: ", "strong"),
+                Span(f"{', '.join(map(sanitize, provider.started_here))} will be stopped. The data is kept."),
             )
-            for each in found
+            for provider in found
         ]
         super().__init__("Quit?", "y: stop and quit · k: keep running and quit · Esc: stay", lines)
 

@@ -27,11 +27,11 @@ def parse_time(text: str, newest: str) -> str:
     last = datetime.strptime(newest, _FORMAT) if newest else datetime.now()
     if ago := _AGO.fullmatch(typed):
         return (last - timedelta(seconds=int(ago[1]) * _UNITS[ago[2]])).strftime(_FORMAT)
-    found = _TYPED.fullmatch(typed)
+    match = _TYPED.fullmatch(typed)
     try:
-        if found is None or not typed:
+        if match is None or not typed:
             raise ValueError
-        day, hour, minute, second = found.groups()
+        day, hour, minute, second = match.groups()
         clock = f"{int(hour or 0):02}:{minute or '00'}:{second or '00'}"
         moment = datetime.strptime(f"{day or last.date()} {clock}", _FORMAT)
     except ValueError:

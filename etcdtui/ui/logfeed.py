@@ -17,7 +17,7 @@ RING = 20_000
 TAIL = 500
 """The number of existing lines shown when the log is opened."""
 GAP = "-- lines missing: the log grew faster than it was read --"
-FROM = RING // 2
+MAX_HISTORY_LINES = RING // 2
 """The number of lines loaded from a given time. Half the buffer, so new lines do not evict them at once."""
 
 
@@ -84,7 +84,11 @@ class LogFeed:
             self.error = error.message
 
     def _read_previous(self) -> None:
-        lines = self._source.log_previous(self._node, FROM) if isinstance(self._source, HasPrevious) else ()
+        lines = (
+            self._source.log_previous(self._node, MAX_HISTORY_LINES)
+            if isinstance(self._source, HasPrevious)
+            else ()
+        )
         with self._lock:
             self._lines.extend(lines)
         self.error = "end of previous run" if lines else "no previous run"
@@ -92,9 +96,9 @@ class LogFeed:
     def _before(self) -> list[str]:
         if not self.moment:
             return list(self._source.log_tail(self._node, TAIL))
-        lines = list(self._source.log_from(self._node, self.moment, FROM))
-        if len(lines) == FROM:
-            lines.append(f"-- first {FROM} lines since {self.moment}; later ones are omitted --")
+        lines = list(self._source.log_from(self._node, self.moment, MAX_HISTORY_LINES))
+        if len(lines) == MAX_HISTORY_LINES:
+            lines.append(f"-- first {MAX_HISTORY_LINES} lines since {self.moment}; later ones are omitted --")
         return lines
 
     def _follow(self, before: list[str]) -> None:
@@ -103,9 +107,9 @@ class LogFeed:
         stream = self._source.log_follow(self._node, lambda: self._closed, TAIL)
         for number, line in enumerate(stream):
             reached = reached or number >= TAIL or stamp_of(line) >= self.moment
-            known = number < TAIL and (shown[line] > 0 or not reached)
-            gap = [GAP] if number == 0 and before and not known else []
-            if known:
+            skip = number < TAIL and (shown[line] > 0 or not reached)
+            gap = [GAP] if number == 0 and before and not skip else []
+            if skip:
                 shown[line] -= 1
                 continue
             with self._lock:

@@ -47,8 +47,8 @@ def _read() -> tuple[object, object, object]:
     from etcdtui.model.formats import newer
 
     try:
-        found = dict(json.loads(text))
-        return ([], "", None) if newer(found) else (found["columns"], found["sort"], found["configured"])
+        stored = dict(json.loads(text))
+        return ([], "", None) if newer(stored) else (stored["columns"], stored["sort"], stored["configured"])
     except (ValueError, TypeError, KeyError):
         return [], "", None
 
