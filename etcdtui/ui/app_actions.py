@@ -110,7 +110,7 @@ class AppActions(Console):
     def action_perform(self, action_id: str, row: str = "") -> None:
         """Start an action on the cluster, or on the row with the given key (default: the selected row)."""
         if self.past.at is not None:
-            self.say("This is an earlier moment; press Esc to return to now", "warning")
+            self.say("You are viewing history; press Esc to return to the live view", "warning")
             return
         for action in self.actions:
             if action.id == action_id:
@@ -188,7 +188,7 @@ class AppActions(Console):
         if source is None:
             self.say("Logs are not available for these members", "warning")
         elif row is None or row.node is None:
-            self.say("No log: the node of this row is unknown", "warning")
+            self.say("No log: no node is known for this row", "warning")
         else:
             from etcdtui.ui.logfeed import LogFeed
             from etcdtui.ui.screens.log import LogScreen
@@ -244,7 +244,9 @@ class AppActions(Console):
 
         row = self.main.selected
         if row is None or not (self.session.history or self.session.prometheus):
-            self.say("No metrics: no history is kept" if row else "No metrics: select a member", "warning")
+            self.say(
+                "No metrics: no history is recorded" if row else "No metrics: select a member", "warning"
+            )
         else:
             self.push_screen(ChartsScreen(self.session, self.main.snapshot.rows, row, self.past.at))
 

@@ -113,9 +113,9 @@ def _parse_style(style: str) -> tuple[frozenset[str], str, str]:
     """Split a style into attributes, foreground and background. Default colors are empty."""
     colors = {"3": "", "4": ""}
 
-    def take(found: re.Match[str]) -> str:
-        kind = found[1] or {"9": "3", "10": "4"}.get(found[2], found[2])
-        colors[kind] = found[0].rstrip(";")
+    def take(match: re.Match[str]) -> str:
+        kind = match[1] or {"9": "3", "10": "4"}.get(match[2], match[2])
+        colors[kind] = match[0].rstrip(";")
         return ""
 
     rest = _COLOR.sub(take, style)

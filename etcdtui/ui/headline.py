@@ -85,7 +85,7 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
 
 
 def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
-    """Return a headline for the stopped nodes when no member responds; None if none is known to be stopped."""
+    """Return a headline for the stopped nodes when no member responds; None if no node has stopped."""
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
     read = any(row.reading.read_at for row in snapshot.rows)
     return (

@@ -46,7 +46,7 @@ class LeavePanel(Panel[str]):
     def __init__(self, found: Sequence[Keeper]) -> None:
         lines: list[Line] = [
             (
-                Span(f"{sanitize(provider.name)} ends with this console: ", "strong"),
+                Span(f"{sanitize(provider.name)} stops when this console exits: ", "strong"),
                 Span(f"{', '.join(map(sanitize, provider.started_here))} will be stopped. The data is kept."),
             )
             for provider in found

@@ -63,4 +63,6 @@ def remember(choice: ColumnChoice, settings: UiSettings) -> None:
         _file().parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         replace_file(_file(), json.dumps(values) + "\n", durable=False)
     except OSError as error:
-        raise EtcdtuiError(f"choice of columns not saved: {_file()}: {error.strerror or error}") from None
+        raise EtcdtuiError(
+            f"could not save the column choice: {_file()}: {error.strerror or error}"
+        ) from None

@@ -31,7 +31,7 @@ async def test_quitting_asks_what_becomes_of_the_cluster(key: str, keeps: bool) 
     made = session()
     async with console(made) as (app, pilot):
         await pilot.press("q")
-        await shows(app, pilot, "demo ends with this console: n1, n2 will be stopped", "y: stop")
+        await shows(app, pilot, "demo stops when this console exits: n1, n2 will be stopped", "y: stop")
         await pilot.press("q")
         await until(pilot, lambda: app.screen is app.main)
         await pilot.press("ctrl+q")

@@ -34,7 +34,7 @@ async def test_the_last_failure_is_shown_as_it_was_and_nothing_runs_there(sessio
         assert "Failure tolerance: 0" in text
         session.feed(healthy())
         await pilot.press("x")
-        await shows(app, pilot, "This is an earlier moment", "✖ down")
+        await shows(app, pilot, "You are viewing history", "✖ down")
         assert session.prepared == []
         await pilot.press("c")
         await shows(app, pilot, "▲ warning   members: n1 is down")
