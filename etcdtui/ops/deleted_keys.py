@@ -21,6 +21,7 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
+from etcdtui.model.kubernetes_keys import group_of
 from etcdtui.model.text import sanitize
 
 FORMAT = 1
@@ -57,6 +58,28 @@ class Origin(NamedTuple):
     time: float
     """Of the deletion, in Unix seconds."""
     command: str
+
+
+def count_by_kind(keys: Iterable[bytes], max_groups: int) -> dict[str, int]:
+    """Count keys by Kubernetes resource, or else by prefix; the largest group first. Names are sanitized.
+
+    To fit into `max_groups`, the longest prefixes are shortened. If that is not enough, the smallest groups
+    are summed up in one more entry.
+    """
+    groups = Counter(group_of(key, "kind") for key in keys)
+    depth = max((name.count(b"/") for name in groups), default=0)
+    while len(groups) > max_groups and depth > 2:
+        depth = min(depth - 1, 16)
+        shortened = Counter[bytes]()
+        for name, count in groups.items():
+            is_too_deep = name.endswith(b"/") and name.count(b"/") > depth
+            shortened[b"/".join(name.split(b"/")[:depth]) + b"/" if is_too_deep else name] += count
+        groups = shortened
+    counts = Counter[str]()
+    for rank, (name, count) in enumerate(groups.most_common()):
+        label = sanitize(name.decode(errors="replace"), 100) or "(no prefix)"
+        counts[label if rank < max_groups else f"({len(groups) - max_groups} more groups)"] += count
+    return dict(counts)
 
 
 def new_path(profile: str) -> Path:

@@ -19,7 +19,7 @@ from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError,
 from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.errors import may_have_happened
 from etcdtui.exit_codes import REFUSED
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 
@@ -36,6 +36,10 @@ _IN_DOUBT = {
     "LeaseRevoke": "the lease and its keys may be gone",
 }
 """What may have happened although no answer came in time, by call."""
+
+
+class InDoubtError(LineError):
+    """A change was sent but not answered, so it may have been applied."""
 
 
 def select(args: argparse.Namespace, default: str) -> None:
@@ -173,13 +177,15 @@ class Cluster:
             if isinstance(error, EtcdError) and may_have_happened(error):
                 note(Phase.END, "unknown", reason(error))
                 doubt = _IN_DOUBT.get(call, "the change may have been made")
-                raise LineError(f"{doubt}: {reason(error)}; check before you try again", ERROR) from None
+                raise InDoubtError(f"{doubt}: {reason(error)}; check before you try again", ERROR) from None
             note(Phase.END, "failed", reason(error))
             raise LineError(failed.format(reason(error)), _code(error, ERROR)) from None
         except BaseException:
             note(Phase.END, "unknown", "interrupted")
             raise
-        note(Phase.END, "done", f"revision {answer.header.revision}")
+        count = deleted_count(call, answer)
+        deleted = "" if count is None else f", {plural(count, 'key')} deleted"
+        note(Phase.END, "done", f"revision {answer.header.revision}{deleted}")
         return answer
 
     def check_writable(self) -> None:
@@ -192,6 +198,14 @@ class Cluster:
         for connection in self._connections.values():
             connection.close()
         self.provider.close()
+
+
+def deleted_count(call: str, response: Any) -> int | None:
+    """Return the number of keys that a call deleted; None if it contained no deletion."""
+    if call == "Txn":
+        parts = [part for part in response.responses if part.HasField("response_delete_range")]
+        return sum(part.response_delete_range.deleted for part in parts) if parts else None
+    return int(response.deleted) if call == "DeleteRange" else None
 
 
 def _address(url: str) -> str:

@@ -6,19 +6,17 @@ import argparse
 import sys
 import time
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
-from etcdtui.cli.etcdctl.cluster import Cluster, opened
+from etcdtui.cli.etcdctl.cluster import opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, BAD_FEATURE, ERROR, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, form_of, header, show, write
 from etcdtui.etcd.values import prefix_end
-from etcdtui.exit_codes import REFUSED
 
 _TARGETS = {"": 0, "KEY": 0, "VERSION": 1, "CREATE": 2, "MODIFY": 3, "VALUE": 4}
 _ORDERS = {"": 0, "ASCEND": 1, "DESCEND": 2}
-KUBERNETES = b"/registry/"
-"""Prefix of Kubernetes' objects."""
 
 
 def get(args: argparse.Namespace) -> int:
@@ -45,8 +43,11 @@ def put(args: argparse.Namespace) -> int:
 
 def delete(args: argparse.Namespace) -> int:
     """Run `etcdtui del`."""
+    from etcdtui.cli.etcdctl import deletion
+
     fields = delete_fields(args)
-    if len(args.words) > 1 and not args.range:
+    form_of(args)  # A wrong format must fail before the deletion, not after it.
+    if len(args.words) > 1 and not args.range and not args.dry_run:
         first, last = (quoted(word) for word in args.words)
         print(
             f"Warning: Keys between {first} and {last} will be deleted. Please interrupt the command within "
@@ -54,40 +55,17 @@ def delete(args: argparse.Namespace) -> int:
             file=sys.stderr,
         )
         time.sleep(2)
+    flag = " --prefix" if args.prefix else " --from-key" if args.from_key else ""
+    command, ranges = f"DeleteRange {' '.join(args.words)}{flag}", deletion.ranges_of([fields])
     with opened(args) as cluster:
-        check_deletion(cluster, args.override, fields)
-        answer = cluster.change("DeleteRange", f"DeleteRange {' '.join(args.words)}{_kind(args)}", **fields)
+        if args.dry_run:
+            return deletion.preview(cluster, args, [fields])
+        send = partial(cluster.change, "DeleteRange", command, **fields)
+        answer = deletion.delete_ranges(
+            cluster, args, ranges, send, lambda response: ranges if response.deleted else [], command
+        )
     show(args, answer, lambda: simple_delete(answer, args), lambda: delete_lines(answer, args))
     return 0
-
-
-def _kind(args: argparse.Namespace) -> str:
-    return " --prefix" if args.prefix else " --from-key" if args.from_key else ""
-
-
-def check_deletion(cluster: Cluster, override: str | None, fields: dict[str, Any]) -> None:
-    """Refuse to delete a range with all keys or those of Kubernetes: a script may have an empty variable."""
-    start, end = fields["key"], fields.get("range_end", b"")
-    name = cluster.provider.name
-    if not end or override == name:
-        return
-    everything = start <= b"\0" and end == b"\0"
-    registry = start <= KUBERNETES and (end == b"\0" or end > KUBERNETES)
-    if not (everything or registry):
-        return
-    if holds_kubernetes(cluster):
-        what = "this deletes all Kubernetes objects"
-    elif everything:
-        what = "this deletes every key"
-    else:
-        return
-    raise LineError(f"{what}; override with --override={name}", REFUSED)
-
-
-def holds_kubernetes(cluster: Cluster) -> bool:
-    """Return whether a cluster has Kubernetes' objects."""
-    where = {"key": KUBERNETES, "range_end": prefix_end(KUBERNETES), "limit": 1, "keys_only": True}
-    return bool(cluster.ask("Range", **where).kvs)
 
 
 def compaction(args: argparse.Namespace) -> int:
@@ -102,7 +80,7 @@ def compaction(args: argparse.Namespace) -> int:
 
 
 def integer(text: str, base: int = 10, what: str = "{}", code: int = ERROR) -> int:
-    """Return a number of the command line. Raises LineError in etcdctl's words."""
+    """Parse an integer argument. Raises LineError with etcdctl's message."""
     try:
         return int(text, base)
     except ValueError:
@@ -111,7 +89,7 @@ def integer(text: str, base: int = 10, what: str = "{}", code: int = ERROR) -> i
         raise LineError(what.format(error), code) from None
 
 
-# -- requests, which transactions need too ---------------------------------------------------
+# -- requests, shared with `txn` -----------------------------------------------------------
 
 
 def key_range(args: argparse.Namespace, command: str) -> dict[str, Any]:
@@ -140,12 +118,12 @@ def range_fields(args: argparse.Namespace) -> dict[str, Any]:
         raise LineError(f"bad sort order {args.order}", BAD_FEATURE)
     if by not in _TARGETS:
         raise LineError(f"bad sort target {args.sort_by}", BAD_FEATURE)
-    for one, least, most in (
+    for field, minimum, maximum in (
         ("Create", args.min_create_rev, args.max_create_rev),
         ("Mod", args.min_mod_rev, args.max_mod_rev),
     ):
-        if most and (least or 0) > most:
-            raise LineError(f"getMin{one}Rev(={least}) > getMax{one}Rev(={most})", BAD_FEATURE)
+        if maximum and (minimum or 0) > maximum:
+            raise LineError(f"getMin{field}Rev(={minimum}) > getMax{field}Rev(={maximum})", BAD_FEATURE)
     # As etcd's client does: keys are in ascending order anyway, so the server need not sort them.
     ascending_keys = order == "ASCEND" and _TARGETS[by] == 0
     return fields | {
@@ -199,7 +177,7 @@ def delete_fields(args: argparse.Namespace) -> dict[str, Any]:
     return key_range(args, "del") | {"prev_kv": bool(args.prev_kv)}
 
 
-# -- answers -------------------------------------------------------------------------------
+# -- responses -----------------------------------------------------------------------------
 
 
 def simple_key(kv: Any, args: argparse.Namespace) -> Iterator[bytes]:
@@ -232,14 +210,14 @@ def simple_delete(answer: Any, args: argparse.Namespace) -> Texts:
         yield from simple_key(kv, args)
 
 
-def key_lines(kv: Any, args: argparse.Namespace, before: str = "") -> Iterator[str]:
+def key_lines(kv: Any, args: argparse.Namespace, label: str = "") -> Iterator[str]:
     """Yield a key for ``-w fields``."""
-    yield f'"{before}Key" : {quoted(kv.key)}'
-    yield f'"{before}CreateRevision" : {kv.create_revision}'
-    yield f'"{before}ModRevision" : {kv.mod_revision}'
-    yield f'"{before}Version" : {kv.version}'
-    yield f'"{before}Value" : {quoted(kv.value)}'
-    yield f'"{before}Lease" : {f"{kv.lease:016x}" if args.hex else kv.lease}'
+    yield f'"{label}Key" : {quoted(kv.key)}'
+    yield f'"{label}CreateRevision" : {kv.create_revision}'
+    yield f'"{label}ModRevision" : {kv.mod_revision}'
+    yield f'"{label}Version" : {kv.version}'
+    yield f'"{label}Value" : {quoted(kv.value)}'
+    yield f'"{label}Lease" : {f"{kv.lease:016x}" if args.hex else kv.lease}'
 
 
 def range_lines(answer: Any, args: argparse.Namespace) -> Texts:
@@ -252,14 +230,14 @@ def range_lines(answer: Any, args: argparse.Namespace) -> Texts:
 
 
 def put_lines(answer: Any, args: argparse.Namespace) -> Texts:
-    """Yield the answer to a put for ``-w fields``."""
+    """Yield a put response for ``-w fields``."""
     yield from header(answer, args)
     if answer.HasField("prev_kv"):
         yield from key_lines(answer.prev_kv, args, "Prev")
 
 
 def delete_lines(answer: Any, args: argparse.Namespace) -> Texts:
-    """Yield the answer to a deletion for ``-w fields``."""
+    """Yield a delete response for ``-w fields``."""
     yield from header(answer, args)
     yield f'"Deleted" : {answer.deleted}'
     for kv in answer.prev_kvs:

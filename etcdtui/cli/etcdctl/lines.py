@@ -65,6 +65,11 @@ _CLUSTER = ("--cluster", bool, "use all endpoints of the member list")
 _PEER_URLS = ("--peer-urls", str, "peer URLs, separated by commas")
 _REV = ("--rev", int, "revision (default: the latest)")
 _CONSISTENCY = ("--consistency", str, "l: linearizable (default), s: serializable")
+_DELETION = (
+    ("--dry-run", bool, "count the keys that would be deleted, and change nothing"),
+    ("--yes,-y", bool, "do not ask before deleting a range"),
+    ("--no-save", bool, "do not save a range to a file before deleting it"),
+)
 
 LINES: Mapping[str, Line] = {
     "get": Line(
@@ -91,11 +96,11 @@ LINES: Mapping[str, Line] = {
     ),
     "del": Line(
         "KEY [RANGE_END]", "delete a key or a range of keys", "keys:delete",
-        (_PREFIX, _FROM_KEY, _PREV_KV, ("--range", bool, "with RANGE_END: skip the delay of 2 s")),
+        (_PREFIX, _FROM_KEY, _PREV_KV, ("--range", bool, "with RANGE_END: skip the 2 s delay"), *_DELETION),
     ),
     "txn": Line(
         "", "run a transaction from standard input", "transactions:txn",
-        (("--interactive,-i", bool, "prompt for each part"),),
+        (("--interactive,-i", bool, "prompt for each part"), *_DELETION),
     ),
     "watch": Line(
         "[KEY [RANGE_END]] [-- COMMAND ...]", "print changes of keys as they happen", "watching:watch",

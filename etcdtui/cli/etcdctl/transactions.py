@@ -5,10 +5,11 @@ from __future__ import annotations
 import argparse
 import re
 import sys
+from functools import partial
 from typing import Any
 
-from etcdtui.cli.etcdctl import keys
-from etcdtui.cli.etcdctl.cluster import opened
+from etcdtui.cli.etcdctl import deletion, keys
+from etcdtui.cli.etcdctl.cluster import deleted_count, opened
 from etcdtui.cli.etcdctl.go_text import truth
 from etcdtui.cli.etcdctl.lines import INVALID_INPUT, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, write
@@ -45,19 +46,29 @@ def txn(args: argparse.Namespace) -> int:
         success = _requests(args, "success requests (get, put, del):")
         failure = _requests(args, "failure requests (get, put, del):")
         requests = [*success, *failure]
-        for _, fields in requests:
-            if "request_delete_range" in fields:
-                keys.check_deletion(cluster, args.override, fields["request_delete_range"])
+        deletions = _deletions(requests)
+        if args.dry_run:
+            return deletion.preview(cluster, args, deletions)
         changes = {" ".join(line.split()[:2]) for line, _ in requests if not line.startswith("get")}
         parts = {
             "compare": compare,
             "success": [fields for _, fields in success],
             "failure": [fields for _, fields in failure],
         }
-        what = f"Txn {'; '.join(sorted(changes)) or 'of reads'}"
-        answer = cluster.change("Txn", what, **parts)
+        command = f"Txn {'; '.join(sorted(changes)) or 'of reads'}"
+
+        def executed(response: Any) -> list[deletion.KeyRange]:
+            branch = success if response.succeeded else failure
+            return deletion.ranges_of(_deletions(branch)) if deleted_count("Txn", response) else []
+
+        send = partial(cluster.change, "Txn", command, **parts)
+        answer = deletion.delete_ranges(cluster, args, deletion.ranges_of(deletions), send, executed, command)
     show(args, answer, lambda: _simple(answer, args), lambda: _lines(answer, args))
     return 0
+
+
+def _deletions(requests: list[tuple[str, dict[str, Any]]]) -> list[dict[str, Any]]:
+    return [fields["request_delete_range"] for _, fields in requests if "request_delete_range" in fields]
 
 
 def _section(args: argparse.Namespace, title: str) -> list[str]:
@@ -132,7 +143,10 @@ def _request(line: str) -> dict[str, Any]:
     if words[0] not in _REQUESTS:
         raise LineError(f"invalid txn request: {line}", INVALID_INPUT)
     name, fields = _REQUESTS[words[0]]
-    return {name: fields(build_parser(words[0]).parse_args(words))}
+    args = build_parser(words[0]).parse_args(words)
+    if getattr(args, "dry_run", False) or getattr(args, "no_save", False):
+        raise LineError(f"--dry-run and --no-save are flags of txn, not of a request: {line}", INVALID_INPUT)
+    return {name: fields(args)}
 
 
 def _simple(answer: Any, args: argparse.Namespace) -> Texts:

@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from etcdtui.cli.etcdctl import keys
+from etcdtui.cli.etcdctl import deletion
 from etcdtui.cli.etcdctl.cluster import Cluster, opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
@@ -38,7 +38,7 @@ def auth(args: argparse.Namespace) -> int:
 def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
     name, missing = cluster.provider.name, "root user does not have root role"
-    if args.override != name and keys.holds_kubernetes(cluster):
+    if args.override != name and deletion.holds_kubernetes(cluster):
         raise LineError(f"this locks Kubernetes out; override with --override={name}", REFUSED)
     try:
         cluster.change("AuthEnable", "AuthEnable")

@@ -1,0 +1,282 @@
+"""Safeguards for range deletions in `del` and `txn`: a refusal, a preview, a question and a saved copy."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import os
+import shlex
+import sys
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
+from etcdtui.cli.etcdctl.lines import LineError
+from etcdtui.cli.printing import confirm
+from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
+from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
+from etcdtui.exit_codes import REFUSED
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops import deleted_keys
+from etcdtui.runtime.key_cursor import Cursor
+
+KUBERNETES = b"/registry/"
+MAX_UNCONFIRMED_KEYS = 5
+"""Up to this many keys of one kind are deleted without a question."""
+_MAX_GROUPS = 20
+_FIRST_PAGE_KEYS, _MAX_PAGE_KEYS, _PAGE_BYTES = 16, 4000, 2 << 20
+_SELECTORS = (
+    "config", "local", "dir", "ssh", "jump", "endpoints", "cacert", "cert", "key", "server_name",
+    "insecure_skip_tls_verify", "user", "context", "namespace", "statefulset", "static_pods", "tls_secret",
+)  # fmt: skip
+"""The flags that select a cluster."""
+
+
+class KeyRange(NamedTuple):
+    """The keys from `start` up to, but not including, `end`. An `end` of ``\\0`` means no upper bound."""
+
+    start: bytes
+    end: bytes
+
+    def contains(self, key: bytes) -> bool:
+        return self.start <= key and (self.end == b"\0" or key < self.end)
+
+
+def ranges_of(requests: Iterable[Mapping[str, Any]]) -> list[KeyRange]:
+    """Return the ranges of DeleteRange requests, without the requests for a single key."""
+    return [KeyRange(fields["key"], fields["range_end"]) for fields in requests if fields.get("range_end")]
+
+
+def holds_kubernetes(cluster: Cluster) -> bool:
+    """Return whether a cluster stores Kubernetes objects."""
+    where = {"key": KUBERNETES, "range_end": prefix_end(KUBERNETES), "limit": 1, "keys_only": True}
+    return bool(cluster.ask("Range", **where).kvs)
+
+
+def _refuse_everything(cluster: Cluster, override: str | None, ranges: Sequence[KeyRange]) -> None:
+    """Refuse to delete all keys or all of Kubernetes. The usual cause is an empty variable in a script."""
+    name = cluster.provider.name
+    if override == name:
+        return
+    if any(span.contains(KUBERNETES) for span in ranges) and holds_kubernetes(cluster):
+        raise LineError(f"this deletes all Kubernetes objects; override with --override={name}", REFUSED)
+    if any(span.contains(b"\0") and span.end == b"\0" for span in ranges):
+        raise LineError(f"this deletes every key; override with --override={name}", REFUSED)
+
+
+def preview(cluster: Cluster, args: argparse.Namespace, requests: Sequence[Mapping[str, Any]]) -> int:
+    """Print what DeleteRange requests would delete, for ``--dry-run``. Raises LineError on a refusal."""
+    ranges = [
+        KeyRange(fields["key"], fields.get("range_end") or fields["key"] + b"\0") for fields in requests
+    ]
+    with explained():
+        groups = _count(cluster, ranges)
+    if args.write_out == "json":
+        import json
+
+        print(json.dumps({"would_delete": sum(groups.values()), "groups": groups}))
+    else:
+        print(_summary("Would delete", groups))
+    _refuse_everything(cluster, args.override, ranges_of(requests))
+    return 0
+
+
+def delete_ranges(
+    cluster: Cluster,
+    args: argparse.Namespace,
+    ranges: Sequence[KeyRange],
+    send: Callable[[], Any],
+    executed: Callable[[Any], Sequence[KeyRange]],
+    command: str,
+) -> Any:
+    """Send a request that may delete ranges, with all safeguards, and return etcd's response.
+
+    Without a terminal nothing is asked, and keys that cannot be saved are still deleted, with a warning.
+
+    Args:
+        ranges: every range that the request may delete.
+        executed: returns the ranges that were deleted according to a response; none if they were empty.
+        command: the request without its values, for the saved file.
+    """
+    if not ranges:
+        return send()
+    cluster.check_writable()
+    _refuse_everything(cluster, args.override, ranges)
+    asks = not args.yes and sys.stdin.isatty() and sys.stderr.isatty()
+    if asks:
+        _confirm_size(cluster, ranges)
+    if args.no_save:
+        return send()
+    copy = _SavedCopy(cluster, command)
+    with explained():
+        copy.save(ranges)
+    if copy.problem and asks:
+        _ask(f"The keys cannot be saved first: {copy.problem}", "Delete them without a copy")
+    try:
+        response = send()
+    except BaseException as error:
+        if isinstance(error, EtcdtuiError) and not isinstance(error, InDoubtError):
+            copy.discard()
+        else:
+            copy.report(args)
+        raise
+    if not (deleted := executed(response)):
+        copy.discard()
+        return response
+    try:
+        copy.catch_up(deleted, response.header.revision - 1)
+    finally:
+        copy.report(args)
+    return response
+
+
+def _confirm_size(cluster: Cluster, ranges: Sequence[KeyRange]) -> None:
+    """Show the keys by kind or prefix and ask, unless they are few and of one kind."""
+    with explained():
+        try:
+            groups = _count(cluster, ranges)
+        except EtcdError as error:
+            if isinstance(error, Unreachable | LoginRefused):
+                raise
+            _ask(f"The keys cannot be counted: {sanitize(reason(error))}", "Delete the whole range")
+            return
+    if len(groups) > 1 or sum(groups.values()) > MAX_UNCONFIRMED_KEYS:
+        _ask(_summary("This deletes", groups), f"Delete them from {sanitize(cluster.profile.name)}")
+
+
+def _ask(facts: str, question: str) -> None:
+    print(facts, file=sys.stderr)
+    confirm(question, "--yes", "cancelled: nothing was deleted")
+
+
+def _count(cluster: Cluster, ranges: Sequence[KeyRange]) -> dict[str, int]:
+    keys = _RangeReader(cluster, keys_only=True).keys(ranges)
+    return deleted_keys.count_by_kind((kv.key for kv in keys), _MAX_GROUPS)
+
+
+def _summary(verb: str, groups: Mapping[str, int]) -> str:
+    lines = [f"{verb} {plural(sum(groups.values()), 'key')}{':' if groups else ''}"]
+    return "\n".join(lines + [f"{count:>9}  {name}" for name, count in groups.items()])
+
+
+class _RangeReader:
+    """Reads ranges in pages at one revision; by default, the revision of the first response."""
+
+    def __init__(self, cluster: Cluster, revision: int = 0, *, keys_only: bool = False) -> None:
+        self._cluster, self._keys_only = cluster, keys_only
+        self.revision = revision
+        self.cluster_id = 0
+
+    def keys(self, ranges: Sequence[KeyRange]) -> Iterator[KeyValue]:
+        """Yield each key of the ranges once, even if they overlap. Raises EtcdError or ProviderError."""
+        for index, span in enumerate(ranges):
+            cursor, limit = Cursor(self.read, *span), _FIRST_PAGE_KEYS
+            while page := cursor.next(limit):
+                yield from (kv for kv in page.keys if not any(r.contains(kv.key) for r in ranges[:index]))
+                cursor.pass_keys(page, len(page.keys))
+                mean_size = sum(len(kv.key) + len(kv.value) for kv in page.keys) // len(page.keys)
+                limit = max(1, min(4 * limit, _PAGE_BYTES // mean_size, _MAX_PAGE_KEYS))
+
+    def read(self, start: bytes, end: bytes, limit: int) -> KeyPage:
+        """Return up to `limit` keys; fewer if the response would exceed gRPC's message size."""
+        cluster = self._cluster
+        fields = {"key": start, "range_end": end, "revision": self.revision, "keys_only": self._keys_only}
+        try:
+            response = cluster.first(lambda api: api.ask("Range", cluster.timeout, limit=limit, **fields))
+        except EtcdError as error:
+            if limit == 1 or "message larger than max" not in error.details:
+                raise
+            return self.read(start, end, max(1, limit // 8))
+        self.revision, self.cluster_id = self.revision or response.header.revision, response.header.cluster_id
+        keys = [
+            KeyValue(kv.key, kv.value, kv.create_revision, kv.mod_revision, kv.version, kv.lease)
+            for kv in response.kvs
+        ]
+        return KeyPage(keys, response.count, response.more, response.header.revision)
+
+
+class _SavedCopy:
+    """The file that holds the keys of one deletion."""
+
+    def __init__(self, cluster: Cluster, command: str) -> None:
+        self._cluster, self._command = cluster, command
+        self._path = deleted_keys.new_path(cluster.profile.name)
+        self._saved: tuple[Sequence[KeyRange], int] | None = None
+        """The ranges in the file, and the revision at which they were read."""
+        self._count = 0
+        self.problem = ""
+        """Why the last attempt to save failed."""
+
+    def save(self, ranges: Sequence[KeyRange], revision: int = 0) -> None:
+        """Write the file, or set `problem`. Raises only if the cluster cannot be reached at all."""
+        reader = _RangeReader(self._cluster, revision)
+        try:
+            # The first response fixes the revision. Reading a single key is cheap for any size of range.
+            reader.read(ranges[0].start, b"", 1)
+            origin = deleted_keys.Origin(
+                f"{reader.cluster_id:x}", reader.revision, time.time(), self._command
+            )
+            self._count = deleted_keys.save(self._path, origin, reader.keys(ranges))
+        except EtcdError as error:
+            if isinstance(error, Unreachable | LoginRefused):
+                raise
+            if not revision and "has been compacted" in error.details and not self.problem:
+                self.problem = reason(error)
+                self.save(ranges)
+            else:
+                self.problem = sanitize(reason(error))
+        except OSError as error:
+            self.problem = f"cannot write to {self._path.parent}: {error.strerror}"
+        else:
+            self._saved, self.problem = (ranges, reader.revision), ""
+
+    def catch_up(self, ranges: Sequence[KeyRange], revision: int) -> None:
+        """Make the file match `revision`, the last one before the deletion, by reading etcd's history.
+
+        Other clients may have written or deleted keys of the range after it was saved.
+        """
+        if self._saved != (ranges, revision):
+            try:
+                self.save(ranges, revision)
+            except (EtcdError, ProviderError) as error:
+                self.problem = sanitize(reason(error))
+
+    def discard(self) -> None:
+        with contextlib.suppress(OSError):
+            self._path.unlink()
+
+    def report(self, args: argparse.Namespace) -> None:
+        """Print the file and the command that restores it, or a warning. Applies the retention limits."""
+        lines = []
+        if self._saved is not None and self._count:
+            deleted_keys.prune(self._path)
+            lines.append(f"Saved {plural(self._count, 'key')} to {self._path}")
+            lines.append(f"Restore with: {_undelete_command(args, self._path)}")
+            if self.problem:
+                lines.append(f"Warning: writes after revision {self._saved[1]} are not saved: {self.problem}")
+        else:
+            self.discard()
+            if self.problem:
+                lines.append(f"Warning: the keys were not saved: {self.problem}")
+                lines.append("`etcdtui undelete` can restore them only until the next compaction.")
+        # The keys are already deleted, so a closed stderr must not turn the command into a failure.
+        with contextlib.suppress(OSError, ValueError):
+            for line in lines if sys.stderr is not None else ():
+                print(sanitize(line), file=sys.stderr, flush=True)
+
+
+def _undelete_command(args: argparse.Namespace, path: Path) -> str:
+    """Return the command that restores a file to the same cluster. Passwords are left out."""
+    words = ["etcdtui", "undelete", "", *([args.profile] if args.profile else []), "--from", os.fspath(path)]
+    for name in _SELECTORS:
+        value = getattr(args, name, None)
+        if not value:
+            continue
+        words.append("-J" if name == "jump" else f"--{name.replace('_', '-')}")
+        if name == "user":
+            words.append(value.partition(":")[0])
+        elif value is not True:
+            words.append(value if isinstance(value, str) else ",".join(value))
+    return shlex.join(words)
