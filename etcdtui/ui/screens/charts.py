@@ -23,17 +23,17 @@ if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
 PERIODS = {900.0: "15 minutes", 3600.0: "hour", 21_600.0: "6 hours", 86_400.0: "day"}
-"""Periods of the charts in seconds, with their names."""
+"""Selectable chart periods in seconds, with their labels."""
 PROMETHEUS_PERIODS = {604_800.0: "week", 2_419_200.0: "4 weeks"}
 """Additional periods if the metrics come from Prometheus."""
 _TITLE, _VALUE = 16, 9
-"""Cells of a chart's title and of its value."""
+"""Widths of a chart's title and value, in cells."""
 _INTERVAL = 5.0
-"""Seconds between two readings of the history."""
+"""Interval in seconds for reloading the history."""
 _OLD = 45.0
-"""Seconds from which on a member's last values are marked as such."""
+"""Age in seconds after which a member's latest values are marked as stale."""
 _MAX_AGE = 60.0
-"""Seconds after which charts on the main screen are redrawn even without a notable change."""
+"""Maximum time in seconds between redraws of the main screen's charts, even if little has changed."""
 
 
 def _text(chart: Chart, value: float | None) -> str:
@@ -43,10 +43,10 @@ def _text(chart: Chart, value: float | None) -> str:
 def strip_lines(
     charts: Mapping[str, Values], now: Mapping[str, float | None], width: int, *, old: bool = False
 ) -> list[Line]:
-    """Return the charts of the main screen in two columns: title, sparkline and latest value each.
+    """Return the main screen's charts in two columns, each with a title, sparkline and latest value.
 
     Args:
-        old: whether the member has given no values for a while.
+        old: True if the member's latest values are stale.
     """
     column = width // 2
     room = column - _TITLE - _VALUE - 3
@@ -61,25 +61,25 @@ def strip_lines(
 
 
 _Subject = tuple[str, float | None, int]
-"""What charts are drawn for: key of the row, moment (None for now), width of the screen."""
+"""Identifies a drawing of the charts: row key, point in time (None for live), screen width."""
 
 
 class ChartStrip:
-    """The charts of the selected member on the main screen; redrawn only after notable changes."""
+    """The selected member's charts on the main screen. They are only redrawn after significant changes."""
 
     def __init__(self, app: Console, session: Session, history: History) -> None:
         self._app = app
         self._session = session
         self._history = history
         self._read: tuple[_Subject | None, float] = (None, 0.0)
-        """What was read last, and when."""
+        """The subject and time of the last history query."""
         self._drawn: tuple[_Subject | None, float] = (None, 0.0)
-        """What was drawn last, and when."""
+        """The subject and time of the last redraw."""
         self._shown: dict[str, float | None] = {}
         """The latest values, as displayed."""
 
     def update(self, at: float | None) -> None:
-        """Read the history up to a moment (None for now) if that is due."""
+        """Reload the history up to the time `at` (None for now), if a reload is due."""
         app, row = self._app, self._app.main.selected
         if row is None:
             return
@@ -95,7 +95,7 @@ class ChartStrip:
 
     def _show(self, charts: Mapping[str, Values], row: EndpointRow, subject: _Subject) -> None:
         if self._session is not self._app.session or subject != self._read[0]:
-            # Another cluster or member was selected meanwhile.
+            # The user selected another cluster or member while the history was loading.
             return
         found = {chart.key: latest(charts[chart.key]) for chart in CHARTS}
         if subject != self._drawn[0]:
@@ -110,7 +110,7 @@ class ChartStrip:
         last = f"{duration(old)} ago" if known and old > _OLD else ""
         about = f"metrics of {sanitize(row.name, 40)}, {last or f'last {PERIODS[min(PERIODS)]}'} "
         title = (Span(" m ", "key", "app.metrics"), Span(about, "dim"))
-        # The pane stays, so that what is below it does not move with the first values.
+        # Keep the pane visible while empty, so that the layout does not shift when the first values arrive.
         lines: list[Line] = [(Span(" No metrics yet", "dim"),)]
         if known:
             lines = strip_lines(charts, self._shown, subject[-1], old=bool(last))
@@ -125,12 +125,12 @@ def chart_lines(
     seconds: float,
     quota: int | None = None,
 ) -> list[Line]:
-    """Return large charts in two columns, each with its latest and its highest value, and a time axis.
+    """Return large charts in two columns, each with its latest and highest value, and a time axis.
 
     Args:
-        until: where they end, in Unix seconds.
-        seconds: how long they are.
-        quota: bytes that the database may have; None if unknown.
+        until: end of the time range, as Unix time.
+        seconds: length of the time range.
+        quota: the backend quota in bytes, or None if unknown.
     """
     column = width // 2 - 1
     lines: list[Line] = []
@@ -161,7 +161,7 @@ class ChartsScreen(Panel[None], AboutMember):
     """Shows a member's charts.
 
     Args:
-        at: where the charts end, in Unix seconds; None for now.
+        at: end of the time range as Unix time, or None for now.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -187,11 +187,10 @@ class ChartsScreen(Panel[None], AboutMember):
         self._read_at = 0.0
 
     def on_mount(self) -> None:
-        """Read the history."""
         self._read()
 
     def update_snapshot(self, snapshot: ClusterSnapshot) -> None:
-        """Read the history again if that is due."""
+        """Reload the history if a reload is due."""
         del snapshot
         if self._at is None and time.monotonic() - self._read_at > _INTERVAL:
             self._read()

@@ -1,4 +1,4 @@
-"""The list of clusters, those with problems first."""
+"""The cluster list screen. Clusters with problems are listed first."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
 POLL = 0.25
-"""Seconds between two checks for changes."""
+"""Interval in seconds for checking the clusters for changes."""
 KEYS = (("⏎", "open", "open"), ("/", "filter", "filter"), ("1-9", "open by number", ""),
         ("^r", "connect again", "again"), ("esc", "back", "back"), ("q", "quit", "close"))  # fmt: skip
-"""Keys of the last line: key, function and the action of a click."""
+"""Footer entries: key, label, and the action to run on a click."""
 FIRST_STEPS = (
     ("⏎ on demo", "a cluster to play with, on this machine"),
     ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
@@ -33,15 +33,15 @@ FIRST_STEPS = (
     ("etcdtui launch --context CTX", "in Kubernetes"),
     ("etcdtui adopt NAME ...", "keep one of these as a profile"),
 )
-"""Commands that open a cluster, and which one."""
+"""Ways to open a cluster, each with a description. Shown if no cluster is configured."""
 
 
 class ClustersScreen(ModalScreen[None]):
     """The list of clusters.
 
     Args:
-        current: name of the cluster on the main screen; empty for none.
-        last: name of the one that was shown there before; empty for none.
+        current: name of the cluster on the main screen, or empty.
+        last: name of the previously shown cluster, or empty.
         opened: called with the name of the cluster to open.
     """
 
@@ -75,7 +75,7 @@ class ClustersScreen(ModalScreen[None]):
         self._opened = opened
         self._words = ""
         self.opening = ""
-        """The cluster that is being opened; empty for none."""
+        """Name of the cluster that is being opened, or empty."""
         self._drawn: object = None
         self._title = Lines(id="clusters-title")
         self._grid = Grid(id="clusters")
@@ -83,7 +83,6 @@ class ClustersScreen(ModalScreen[None]):
         self._keys = Lines(id="clusters-keys")
 
     def compose(self) -> ComposeResult:
-        """Return title, list, filter and keys."""
         yield self._title
         yield self._grid
         yield self._start
@@ -91,7 +90,7 @@ class ClustersScreen(ModalScreen[None]):
         yield self._keys
 
     def on_mount(self) -> None:
-        """Open all clusters, and draw their changes."""
+        """Connect to all clusters and start redrawing the list when they change."""
         self._fleet.start()
         self.set_interval(POLL, self._draw_changes)
 
@@ -119,7 +118,7 @@ class ClustersScreen(ModalScreen[None]):
         self._keys.show([tuple(span for key in keys for span in _key(*key))])
 
     def _first_steps(self) -> list[Line]:
-        """Return where clusters were searched and how to open one, if none is configured."""
+        """If no cluster is configured, return the places that discovery searched and tips for opening one."""
         if self._fleet.configured:
             return []
         width = self.size.width - 3
@@ -141,7 +140,7 @@ class ClustersScreen(ModalScreen[None]):
         return Span(f"{shown} with '{sanitize(self._words, 30)}' " if self._words else "", "warn")
 
     def failed(self, text: str) -> None:
-        """Show why a cluster could not be opened."""
+        """Show the error that prevented opening a cluster."""
         self.opening = ""
         self._draw()
         self.notify(sanitize(text), severity="error", markup=False)
@@ -174,7 +173,7 @@ class ClustersScreen(ModalScreen[None]):
         self.open(self._last or None)
 
     def action_again(self) -> None:
-        """Connect again to clusters without a connection."""
+        """Reconnect to the disconnected clusters now."""
         self._fleet.connect_now()
 
     def action_go(self, where: str) -> None:
@@ -196,7 +195,7 @@ class ClustersScreen(ModalScreen[None]):
         self._grid.focus()
 
     async def action_close(self) -> None:
-        """Quit if the console began with the list; else return to its cluster."""
+        """Quit if the console was started on this list. Otherwise return to the current cluster."""
         if self._first:
             await self.run_action("app.quit")
         else:
@@ -204,11 +203,11 @@ class ClustersScreen(ModalScreen[None]):
 
     @property
     def _first(self) -> bool:
-        """Return whether the console began with the list."""
+        """Whether the console was started on this list."""
         return cast("Console", self.app).from_list
 
     def action_back(self) -> None:
-        """Remove the filter, else cancel opening a cluster, else return to the main screen."""
+        """Clear the filter, cancel opening a cluster, or return to the main screen, whichever applies first."""
         field = self.query_one(FilterField)
         if field.has_focus or self._words:
             field.value = ""

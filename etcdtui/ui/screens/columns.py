@@ -1,4 +1,4 @@
-"""Chooses and sorts the columns of the endpoint table."""
+"""Panel for choosing, ordering and sorting by the columns of the endpoint table."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from etcdtui.ui.spans import Span
 
 
 class ColumnsScreen(Panel[None]):
-    """Lists all columns; changes take effect at once.
+    """Lists all columns. Changes take effect immediately.
 
     Args:
         columns: all columns.
         usual: keys of the default columns.
-        choice: the current choice.
-        changed: called with every new choice.
+        choice: the current selection.
+        changed: called with the new selection after every change.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -76,7 +76,7 @@ class ColumnsScreen(Panel[None]):
         self._choose(self._choice.toggled(self.selected, self._usual))
 
     def action_sort(self) -> None:
-        """Sort by the selected column: largest first, smallest first, not at all."""
+        """Cycle the sort order of the selected column: descending, ascending, unsorted."""
         self._choose(self._choice.sorted_by(self.selected))
 
     def action_shift(self, by: int) -> None:

@@ -1,4 +1,4 @@
-"""The command line of the console: `:` runs an action or opens a view by name or synonym."""
+"""The command palette. `:` runs an action or opens a view by its name or a synonym."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ SYNONYMS: Mapping[str, str] = {
     "quit": "exit q q!",
     "pane.timeline": "events",
 }
-"""Other words that find an action or a view, by its ID in the keymap."""
+"""Additional search terms for actions and views, by keymap ID."""
 HIDDEN = frozenset({"palette", "down", "up", "left", "right", "top", "bottom", "page_down", "page_up"})
 """IDs of keys that are not listed as commands."""
 _ON_ROW = frozenset({"details", "log", "metrics", "copy"})
@@ -75,7 +75,7 @@ _ON_ROW = frozenset({"details", "log", "metrics", "copy"})
 
 
 class Command(NamedTuple):
-    """Something that can be run by name."""
+    """An entry of the command palette."""
 
     title: str
     run: Callable[[], object]
@@ -83,7 +83,7 @@ class Command(NamedTuple):
     key: str = ""
     synonyms: str = ""
     on_row: bool = False
-    """Whether it acts on the selected member."""
+    """Whether the command acts on the selected member."""
 
 
 def commands(
@@ -92,12 +92,12 @@ def commands(
     keys: Mapping[str, str],
     run: Callable[[str], object],
 ) -> Iterator[Command]:
-    """Yield a command for every action and every key of the console.
+    """Yield a command for every action and every key binding of the console.
 
     Args:
         bound: keys by action ID.
-        keys: keys by ID of the key table.
-        run: runs one of Textual's action strings.
+        keys: keys by keymap ID.
+        run: runs a Textual action string.
     """
     for action in actions:
         key = shown(bound[action.id]) if bound.get(action.id) else ""
@@ -122,7 +122,7 @@ def commands(
 
 
 def _distance(word: str, command: Command) -> int | None:
-    """Return how far a typed word is from a command, 0 for an exact match; None if it does not match."""
+    """Score how well a typed word matches a command. 0 is an exact match, None is no match."""
     title, synonyms = command.title.lower(), command.synonyms.lower()
     names, others = re.findall(r"[\w-]+", title), synonyms.split()
     if word in names:
@@ -146,7 +146,7 @@ def _distance(word: str, command: Command) -> int | None:
 
 
 def search(found: Sequence[Command], typed: str) -> list[Command]:
-    """Return the commands that match all typed words, the closest first."""
+    """Return the commands that match all typed words, best match first."""
     ranked = []
     for place, command in enumerate(found):
         distances = [_distance(word, command) for word in typed.lower().split()]
@@ -156,10 +156,10 @@ def search(found: Sequence[Command], typed: str) -> list[Command]:
 
 
 def split_target(typed: str, rows: Mapping[str, str]) -> tuple[str, str]:
-    """Split ``kill n2`` into the command and the key of the member's row; empty if no member is named.
+    """Split input like ``kill n2`` into the command and the member's row key (empty if there is none).
 
     Args:
-        rows: keys of the rows by name.
+        rows: row keys by member name.
     """
     words = typed.split()
     target = next((word for word in words if word in rows), "")
@@ -170,11 +170,11 @@ def split_target(typed: str, rows: Mapping[str, str]) -> tuple[str, str]:
 
 
 class CommandScreen(Panel[Command]):
-    """Finds a command by name and returns it; `row` is the key of the member that was named with it.
+    """Searches for a command by name and returns it. If a member was also typed, `row` holds its row key.
 
     Args:
         found: all commands.
-        rows: keys of the members' rows by name.
+        rows: row keys by member name.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -184,7 +184,7 @@ class CommandScreen(Panel[Command]):
 
     def __init__(self, found: Sequence[Command], rows: Mapping[str, str]) -> None:
         super().__init__("Run", "↑↓: select · Enter: run · with a member's name: kill n2 · Esc: close")
-        # So that its height does not change while typing.
+        # Use a fixed height so that the panel does not resize while the user types.
         self.add_class("-tall")
         self._found = tuple(found)
         self._rows = rows

@@ -1,4 +1,4 @@
-"""The list of keys."""
+"""The help panel, which lists the key bindings."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ def help_lines(
     read_only: bool,
     own: Sequence[OwnCommand] = (),
 ) -> list[Line]:
-    """Return all keys by group, then the symbols.
+    """Return all key bindings by group, followed by a legend of the symbols.
 
     Args:
-        keys: current keys by ID.
+        keys: current keys by keymap ID.
         actions: the available actions.
         bound: keys by action ID.
-        own: the operator's own commands.
+        own: the user-defined commands.
     """
 
     def entry(key: str, text: str, more: str = "") -> Line:

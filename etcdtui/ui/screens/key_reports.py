@@ -1,4 +1,4 @@
-"""Reports about keys: space used by prefix, writes by prefix, changes as they happen."""
+"""Key space reports: space used by prefix, write rates by prefix, and a live watch."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Span
 
 COUNTING = 10.0
-"""Seconds for which writes are counted."""
+"""Length of the period in which writes are counted, in seconds."""
 MAX_CHANGES = 5000
-"""Changes that are kept on the screen."""
+"""Maximum number of changes kept on the watch screen."""
 
 
 def _text(key: bytes) -> str:
@@ -29,7 +29,7 @@ def _text(key: bytes) -> str:
 
 
 class ReportScreen(Sheet[None]):
-    """Shows what a feed reads about a key or prefix, until the screen is closed."""
+    """Base class for screens that show data streamed by a `Feed` for a key or prefix."""
 
     def __init__(self, reader: KeyReader, key: bytes) -> None:
         super().__init__()
@@ -39,7 +39,7 @@ class ReportScreen(Sheet[None]):
         self._error = ""
 
     def on_mount(self) -> None:
-        """Focus the text; Textual calls this after the subclass's own method."""
+        """Focus the text. Textual calls this after the subclass's `on_mount`."""
         self.query_one(TextView).focus()
         self.about(())
 
@@ -60,14 +60,14 @@ class ReportScreen(Sheet[None]):
         raise NotImplementedError
 
     def _title(self, title: str, *spans: Span) -> None:
-        """Draw the title, the key, these spans and the error that ended the feed."""
+        """Draw the heading: title, key, extra spans, and the feed's error if it failed."""
         key = Span(f"{sanitize(_text(self._key), 80)}  ", "strong")
         error = Span(f"  {sanitize(self._error)}" if self._error else "", "bad")
         self.heading(Span(f"{title}  ", "title"), key, *spans, error)
 
 
 class SpaceScreen(ReportScreen):
-    """Measures which prefixes below a prefix use most space or have most keys."""
+    """Shows which sub-prefixes of a prefix use the most space or contain the most keys."""
 
     BINDINGS = [Binding("o", "order", show=False)]  # noqa: RUF012
 
@@ -77,7 +77,7 @@ class SpaceScreen(ReportScreen):
         self._latest: Space | None = None
 
     def on_mount(self) -> None:
-        """Start to read all values."""
+        """Start reading all values."""
         self.hint("o: by keys or by bytes", "/: filter", "Esc: stop and close")
         self._feed = Feed(self, lambda _: self._reader.space(self._key), self._arrived, self._ended)
         self._draw()
@@ -87,7 +87,7 @@ class SpaceScreen(ReportScreen):
         self._draw()
 
     def action_order(self) -> None:
-        """Switch between the order by bytes and by keys."""
+        """Toggle between sorting by size and by key count."""
         self._by_keys = not self._by_keys
         self._draw()
 
@@ -109,7 +109,7 @@ class SpaceScreen(ReportScreen):
 
 
 class WritersScreen(ReportScreen):
-    """Counts writes by prefix for some seconds."""
+    """Counts the writes to each prefix during a short period."""
 
     BINDINGS = [Binding("r", "again", show=False)]  # noqa: RUF012
 
@@ -119,13 +119,12 @@ class WritersScreen(ReportScreen):
         self._total = 0
 
     def on_mount(self) -> None:
-        """Start to count."""
         self.hint("r: again", "/: filter", "Esc: stop and close")
         self.set_interval(0.5, self._draw)
         self.action_again()
 
     def action_again(self) -> None:
-        """Count again."""
+        """Restart the count."""
         if not self._reading:
             self._began, self._total, self._error = time.monotonic(), 0, ""
             self.query_one(TextView).show(())
@@ -157,10 +156,10 @@ class WritersScreen(ReportScreen):
 
 
 class WatchScreen(ReportScreen):
-    """Lists changes of a key or a prefix as they happen.
+    """Lists the changes to a key or prefix as they happen.
 
     Args:
-        one: whether `key` is a key and not a prefix.
+        one: True if `key` is a single key, False if it is a prefix.
     """
 
     def __init__(self, reader: KeyReader, key: bytes, *, one: bool) -> None:
@@ -170,7 +169,6 @@ class WatchScreen(ReportScreen):
         self._state = Span("connecting", "dim")
 
     def on_mount(self) -> None:
-        """Start to watch."""
         self.hint("/: filter", "Esc: stop and close")
         self._draw()
         self._feed = Feed(self, self._watch, self._arrived, self._ended)

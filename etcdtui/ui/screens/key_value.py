@@ -1,4 +1,4 @@
-"""A key: its value, earlier revisions and differences between them; an editor."""
+"""Screens for a single key: its value, older revisions, diffs between revisions, and an editor."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class Opened(NamedTuple):
     kv: KeyValue
     value: StoredValue
     ttl: int | None
-    """Seconds until its lease expires; None without one."""
+    """Remaining TTL of the key's lease in seconds, or None if it has no lease."""
 
     @property
     def is_secret(self) -> bool:
@@ -42,7 +42,7 @@ class Opened(NamedTuple):
 
 
 def opened(reader: KeyReader, kv: KeyValue) -> Opened:
-    """Return a key with its decoded value; reads the TTL of its lease."""
+    """Decode a key's value and query the TTL of its lease."""
     return Opened(kv, describe(kv.value), reader.lease_ttl(kv.lease) if kv.lease else None)
 
 
@@ -71,12 +71,12 @@ def about_lines(shown: Opened) -> list[Line]:
 
 
 def difference_line(text: str) -> Line:
-    """Return a line of a diff in its color."""
+    """Color one line of a diff."""
     return (Span(text, {"+": "ok", "-": "bad", "@": "dim"}.get(text[:1], "")),)
 
 
 class ValueScreen(Sheet[bool]):
-    """Shows a key; returns whether it was changed."""
+    """Shows a key. The screen's result is True if the key was changed."""
 
     BINDINGS = [  # noqa: RUF012
         Binding("left_square_bracket", "earlier", show=False),
@@ -100,7 +100,7 @@ class ValueScreen(Sheet[bool]):
         self._kubernetes = kubernetes
         self._shown: Opened | None = None
         self._later: list[KeyValue] = []
-        """The revisions after the displayed one, newest first."""
+        """The revisions that are newer than the displayed one, newest first."""
         self._marked: KeyValue | None = None
         self._comparing = False
         self._revealed = False
@@ -187,13 +187,13 @@ class ValueScreen(Sheet[bool]):
             self._read(lambda: following, "")
 
     def action_mark(self) -> None:
-        """Mark this revision to compare others with it."""
+        """Mark this revision as the base for comparisons."""
         if self._shown is not None:
             self._marked = self._shown.kv
             self._say(f"revision {self._marked.mod_revision} marked; c compares with it")
 
     def action_compare(self) -> None:
-        """Show the difference to the marked or else the previous revision, or the value again."""
+        """Toggle between the value and a diff against the marked revision (default: the previous one)."""
         shown, marked = self._shown, self._marked
         if shown is None or self._hidden:
             return
@@ -241,7 +241,7 @@ class ValueScreen(Sheet[bool]):
         self.app.push_screen(WatchScreen(self._reader, self._key, one=True))
 
     def action_edit(self) -> None:
-        """Edit the displayed value; that of an earlier revision can be written again this way."""
+        """Edit the displayed value. Saving an older revision's value restores that value."""
         shown = self._shown
         if shown is None or self._session.read_only:
             return
@@ -278,17 +278,16 @@ class ValueScreen(Sheet[bool]):
             self._shown = None
 
     def on_screen_resume(self) -> None:
-        """Close after the key was deleted."""
+        """Close the screen if the key was deleted."""
         if self._changed and self._shown is None:
             self.dismiss(True)
 
     def action_close(self) -> None:
-        """Close."""
         self.dismiss(self._changed)
 
 
 def is_editable(value: bytes) -> bool:
-    """Return whether the editor preserves a value: text without control characters such as ``\\r``."""
+    """Return whether the editor can preserve a value: UTF-8 without control characters such as CR."""
     try:
         text = value.decode()
     except UnicodeDecodeError:
@@ -297,11 +296,11 @@ def is_editable(value: bytes) -> bool:
 
 
 class EditScreen(Sheet[bool]):
-    """Edits a value; returns whether it was written. Stays open until it is written or discarded.
+    """Edits a value until it is saved or discarded. The screen's result is True if it was saved.
 
     Args:
-        latest: the latest revision of the key; None for a new key.
-        value: initial text; the latest value by default.
+        latest: the latest revision of the key, or None for a new key.
+        value: initial text. Defaults to the latest value.
     """
 
     DEFAULT_CSS = """
@@ -330,7 +329,7 @@ class EditScreen(Sheet[bool]):
         self._initial_text = to_text(present if value is None else value)
         self._written = False
         self._confirming = False
-        """Whether Esc was pressed once although the text was changed."""
+        """True after the first Esc with unsaved changes. A second Esc discards them."""
 
     def content(self) -> ComposeResult:
         """Return the editor."""
@@ -350,7 +349,7 @@ class EditScreen(Sheet[bool]):
         self.hint("Ctrl+S: review", "Esc again: discard the changes" if self._confirming else "Esc: cancel")
 
     def on_text_area_changed(self) -> None:
-        """Require Esc twice again."""
+        """Reset the discard confirmation when the user continues typing."""
         if self._confirming:
             self._confirming = False
             self._hints()
@@ -370,12 +369,12 @@ class EditScreen(Sheet[bool]):
         self._written = result.outcome is Outcome.DONE
 
     def on_screen_resume(self) -> None:
-        """Close after the value was written."""
+        """Close the screen if the value was written."""
         if self._written:
             self.dismiss(True)
 
     def action_back(self) -> None:
-        """Close; if the text was changed, only when pressed twice."""
+        """Close the editor. With unsaved changes, Esc must be pressed twice."""
         if self.query_one(TextArea).text == self._initial_text or self._confirming:
             self.dismiss(False)
         else:

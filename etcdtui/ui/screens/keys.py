@@ -1,4 +1,4 @@
-"""The key browser: prefixes as a tree."""
+"""The key browser, which shows key prefixes as a tree."""
 
 from __future__ import annotations
 
@@ -35,15 +35,15 @@ if TYPE_CHECKING:
 
 ORDERS = ("name", "keys", "size")
 MAX_ROWS = 5000
-"""Entries that are listed; a search finds the others."""
+"""Maximum number of listed entries. Others can be found by searching."""
 MAX_FOUND = 1000
-"""Keys that a search lists."""
+"""Maximum number of search results."""
 PREVIEW_WIDTH = 120
-"""Width of the screen from which on the selected value is shown beside the list."""
+"""Minimum screen width for showing the selected value next to the list."""
 PREVIEW_DELAY = 0.15
-"""Seconds that a key must stay selected before its value is read."""
+"""Delay in seconds between selecting a key and reading its value for the preview."""
 _IS_PREFIX = Found((), 0, -1)
-"""Result of a search for text that some keys begin with."""
+"""Sentinel search result: the search text is itself a prefix of existing keys."""
 
 
 def name_of(key: bytes, prefix: bytes) -> str:
@@ -52,10 +52,10 @@ def name_of(key: bytes, prefix: bytes) -> str:
 
 
 class KeysScreen(ListSheet[None]):
-    """Lists prefixes and keys below a prefix; Enter opens, Esc goes up.
+    """Lists the prefixes and keys below a prefix. Enter opens an entry and Esc goes up one level.
 
     Args:
-        is_file: whether the cluster is a snapshot: nobody writes there.
+        is_file: True when browsing a snapshot file, which is never written to.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -86,25 +86,25 @@ class KeysScreen(ListSheet[None]):
         self._searched: Found | None = None
         """Progress of the search."""
         self._search = ""
-        """Text that is searched for; empty while the tree is shown."""
+        """The search text, or empty while the tree is shown."""
         self._feed: Feed[Entry] | Feed[Found] | None = None
         self._size_feed: Feed[tuple[bytes, Size]] | None = None
         self._came_from = b""
-        """Entry to select once it is read."""
+        """The entry to select once it has been loaded."""
         self._asking = ""
-        """What the input field is for: ``search`` or ``new``."""
+        """Purpose of the input field: ``search`` or ``new``."""
         self._note = ""
         self._kubernetes = False
         """Whether Kubernetes keeps its objects in this cluster."""
         self._unread = ""
-        """Why nothing could be read yet."""
+        """The connection error that has prevented reading any keys so far, or empty."""
         self._stale = False
         """Whether a key was deleted since the entries were read."""
         self._previewed = b""
         self._preview_timer: Timer | None = None
 
     def content(self) -> ComposeResult:
-        """Return the list, the value beside it where there is room, and the input field."""
+        """Return the list, the value preview and the input field."""
         with Horizontal():
             yield Grid("keys")
             yield TextView("preview")
@@ -124,7 +124,7 @@ class KeysScreen(ListSheet[None]):
         run(self.app, self._reader.renew().has_kubernetes, self._set_kubernetes, lambda _: None)
 
     def _read_once_answered(self) -> None:
-        """Read as soon as a member answers: the console may still be connecting."""
+        """Retry the read as soon as a member responds, because the console may still be connecting."""
         if self._unread and self._reader.can_read and not (self._feed and self._feed.running):
             self._find_kubernetes()
             self.action_renew()
@@ -144,7 +144,7 @@ class KeysScreen(ListSheet[None]):
     # -- reading ---------------------------------------------------------------------------
 
     def _open(self, prefix: bytes, came_from: bytes = b"") -> None:
-        """Show the entries below a prefix, and select the one that was left."""
+        """Show the entries below a prefix and select the entry `came_from`."""
         self._stop()
         self._prefix, self._came_from, self._search, self._searched = prefix, came_from, "", None
         self._entries, self._sizes = {}, {}
@@ -201,7 +201,7 @@ class KeysScreen(ListSheet[None]):
 
     @property
     def _selected_prefix(self) -> bytes:
-        """Return the selected prefix, else the displayed one."""
+        """Return the selected prefix, or the current prefix if a key is selected."""
         entry = self._entry
         return entry.key if entry is not None and entry.is_prefix else self._prefix
 
@@ -218,7 +218,7 @@ class KeysScreen(ListSheet[None]):
 
     def _draw(self) -> None:
         grid, wide = self.query_one(Grid), self.size.width >= PREVIEW_WIDTH
-        # Only keys have a value, prefixes have none.
+        # Prefixes have no value, so show the preview only if the list contains keys.
         preview = wide and any(not entry.is_prefix for entry in self._entries.values())
         self.query_one(TextView).display = preview
         width = (self.size.width // 2 if preview else self.size.width) - 3
@@ -282,7 +282,7 @@ class KeysScreen(ListSheet[None]):
             self._read(prefix_end(last) if self._entries[last].is_prefix else last + b"\0")
 
     def _preview_soon(self) -> None:
-        """Read the selected value unless another one is selected soon."""
+        """Schedule the preview after a short delay, so that scrolling does not read every value."""
         if self._preview_timer is not None:
             self._preview_timer.stop()
         self._preview_timer = self.set_timer(PREVIEW_DELAY, self._preview)
@@ -327,19 +327,19 @@ class KeysScreen(ListSheet[None]):
         self.app.push_screen(screen, self._changed)
 
     def _changed(self, changed: bool | None) -> None:
-        """Read again after something was written."""
+        """Reload the list if a key was changed."""
         if changed:
             self.action_renew()
 
     def action_up(self) -> None:
-        """Leave a search, or go to the prefix above."""
+        """Leave the search results, or go to the parent prefix."""
         if self._search:
             self._open(self._prefix)
         elif self._prefix:
             self._open(parent_of(self._prefix), self._prefix)
 
     def action_back(self) -> None:
-        """Close the input field, stop reading, go up, or close the browser: the first that applies."""
+        """Close the input field, stop reading, go up, or close the browser, whichever applies first."""
         if self.asking:
             self.close_field()
         elif self._feed is not None and self._feed.running:
@@ -360,7 +360,7 @@ class KeysScreen(ListSheet[None]):
             self._open(self._prefix, self._selected)
 
     def action_order(self) -> None:
-        """Order by name, keys or size."""
+        """Cycle the sort order: name, key count, size."""
         self._order = ORDERS[(ORDERS.index(self._order) + 1) % len(ORDERS)]
         self._draw()
 
@@ -375,12 +375,12 @@ class KeysScreen(ListSheet[None]):
         if what == "search":
             self.ask("a prefix, or a part of a key")
         else:
-            # It begins like those that are shown.
+            # Prefill the new key with the current prefix.
             here = to_text(self._prefix)
             self.ask("name of the new key", here if here.isprintable() else "")
 
     def answered(self, text: str) -> None:
-        """Search, or edit a new key."""
+        """Run the search, or open the editor for the new key."""
         if self._asking == "search":
             self._find(text)
             return
@@ -390,11 +390,14 @@ class KeysScreen(ListSheet[None]):
         self.app.push_screen(screen, self._changed)
 
     def _find(self, text: str) -> None:
-        """Open a prefix, or search for keys that contain a text below the displayed one."""
+        """Open `text` if it is an existing prefix.
+
+        Otherwise search the current prefix for keys containing it.
+        """
         wanted, reader, prefix = to_bytes(text), self._reader, self._prefix
 
         def read(_feed: Feed[Found]) -> Iterator[Found]:
-            # Without permission for that prefix, a search below the displayed one may still work.
+            # If the user may not read that prefix, searching below the current prefix can still work.
             with suppress(NotPermitted):
                 if reader.read(*prefix_range(wanted), keys_only=True).keys:
                     yield _IS_PREFIX
@@ -420,13 +423,13 @@ class KeysScreen(ListSheet[None]):
     # -- reports and changes ---------------------------------------------------------------
 
     def action_space(self) -> None:
-        """Measure which prefixes below the selected or else the displayed one use most space."""
+        """Show the space used below the selected prefix, or below the current prefix."""
         from etcdtui.ui.screens.key_reports import SpaceScreen
 
         self.app.push_screen(SpaceScreen(self._reader.renew(), self._selected_prefix))
 
     def action_undelete(self) -> None:
-        """List what was deleted below the selected or else the displayed prefix, to bring it back."""
+        """Open the undelete screen for the selected prefix, or for the current prefix."""
         from etcdtui.ui.screens.undelete import UndeleteScreen
 
         self.app.push_screen(UndeleteScreen(self._session, self._selected_prefix), self._changed)
@@ -465,7 +468,7 @@ class KeysScreen(ListSheet[None]):
         self._stale = result.outcome is Outcome.DONE
 
     def on_screen_resume(self) -> None:
-        """Read again after a change."""
+        """Reload the list if a key was deleted."""
         if self._stale:
             self._stale = False
             self.action_renew()

@@ -1,4 +1,4 @@
-"""The base of the screens that are a list with a field below it, open while something is asked."""
+"""Base class for screens with a list and an input field that opens below it on demand."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ T = TypeVar("T")
 
 
 class ListSheet(Sheet[T]):
-    """A screen with a `Grid`, and the field that `field` returns."""
+    """A screen with a `Grid` and the input field created by `field`."""
 
     BINDINGS = [  # noqa: RUF012
         Binding("j", "go('down')", show=False),
@@ -31,8 +31,8 @@ class ListSheet(Sheet[T]):
 
     @staticmethod
     def field() -> Input:
-        """Return the field, which is closed at first."""
-        # What is in it may be typed on, not over.
+        """Create the input field, initially hidden."""
+        # Do not select the prefilled text, so that typing appends to it.
         field = Input(compact=True, select_on_focus=False)
         field.cursor_blink = False
         field.display = False
@@ -44,10 +44,10 @@ class ListSheet(Sheet[T]):
         return self.query_one(Input).display
 
     def ask(self, placeholder: str, value: str = "") -> None:
-        """Open the field; `answered` gets what is typed.
+        """Open the input field. The submitted text is passed to `answered`.
 
         Args:
-            value: what is in it already.
+            value: the prefilled text.
         """
         field = self.query_one(Input)
         field.placeholder, field.value = placeholder, value
@@ -61,12 +61,12 @@ class ListSheet(Sheet[T]):
         self.query_one(Input).display = False
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
-        """Close the field, and use what was typed."""
+        """Close the field and pass its text to `answered`."""
         event.stop()
         self.close_field()
         if event.value:
             self.answered(event.value)
 
     def answered(self, text: str) -> None:
-        """Use what was typed into the field."""
+        """Handle the text that the user submitted."""
         raise NotImplementedError
