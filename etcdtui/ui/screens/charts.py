@@ -26,11 +26,11 @@ PERIODS = {900.0: "15 minutes", 3600.0: "hour", 21_600.0: "6 hours", 86_400.0: "
 """Selectable chart periods in seconds, with their labels."""
 PROMETHEUS_PERIODS = {604_800.0: "week", 2_419_200.0: "4 weeks"}
 """Additional periods if the metrics come from Prometheus."""
-_TITLE, _VALUE = 16, 9
+_TITLE_WIDTH, _VALUE = 16, 9
 """Widths of a chart's title and value, in cells."""
 _INTERVAL = 5.0
 """Interval in seconds for reloading the history."""
-_OLD = 45.0
+_STALE_AGE = 45.0
 """Age in seconds after which a member's latest values are marked as stale."""
 _MAX_AGE = 60.0
 """Maximum time in seconds between redraws of the main screen's charts, even if little has changed."""
@@ -49,12 +49,12 @@ def strip_lines(
         old: True if the member's latest values are stale.
     """
     column = width // 2
-    room = column - _TITLE - _VALUE - 3
+    room = column - _TITLE_WIDTH - _VALUE - 3
     cells = []
     for chart in CHARTS:
         line = small(steady(chart, charts[chart.key][-room:]))
         value, tones = _text(chart, now[chart.key]), ("dim", "dim") if old else ("", "strong")
-        cells.append((Span(f" {chart.title:<{_TITLE}}", "dim"), Span(f"{line:<{room}} ", tones[0]),
+        cells.append((Span(f" {chart.title:<{_TITLE_WIDTH}}", "dim"), Span(f"{line:<{room}} ", tones[0]),
                       Span(f"{value:<{_VALUE}} ", tones[1])))  # fmt: skip
     half = len(cells) // 2
     return [(*one, *other) for one, other in zip(cells[:half], cells[half:], strict=True)]
@@ -97,17 +97,17 @@ class ChartStrip:
         if self._session is not self._app.session or subject != self._read[0]:
             # The user selected another cluster or member while the history was loading.
             return
-        found = {chart.key: latest(charts[chart.key]) for chart in CHARTS}
+        current = {chart.key: latest(charts[chart.key]) for chart in CHARTS}
         if subject != self._drawn[0]:
-            self._shown = found
-        changed = {c.key: found[c.key] for c in CHARTS if c.tells(self._shown[c.key], found[c.key])}
+            self._shown = current
+        changed = {c.key: current[c.key] for c in CHARTS if c.tells(self._shown[c.key], current[c.key])}
         if subject == self._drawn[0] and not changed and time.monotonic() - self._drawn[1] < _MAX_AGE:
             return
         self._drawn = (subject, time.monotonic())
         self._shown |= changed
-        known = any(value is not None for value in found.values())
-        old = min(age_of(values, min(PERIODS)) for values in charts.values())
-        last = f"{duration(old)} ago" if known and old > _OLD else ""
+        known = any(value is not None for value in current.values())
+        age = min(age_of(values, min(PERIODS)) for values in charts.values())
+        last = f"{duration(age)} ago" if known and age > _STALE_AGE else ""
         about = f"metrics of {sanitize(row.name, 40)}, {last or f'last {PERIODS[min(PERIODS)]}'} "
         title = (Span(" m ", "key", "app.metrics"), Span(about, "dim"))
         # Keep the pane visible while empty, so that the layout does not shift when the first values arrive.
@@ -139,11 +139,15 @@ def chart_lines(
         for chart in pair:
             values = charts[chart.key]
             highest = max((value for value in values if value is not None), default=None)
-            old = age_of(values, seconds)
-            ago = f", {duration(old)} ago" if old > max(_OLD, seconds / 50) and highest is not None else ""
+            age = age_of(values, seconds)
+            ago = (
+                f", {duration(age)} ago"
+                if age > max(_STALE_AGE, seconds / 50) and highest is not None
+                else ""
+            )
             now = cut(f"{chart.title}: {_text(chart, latest(values))}{ago}", column)
-            limit, limited = limit_of(chart, quota)
-            facts = " · ".join(filter(None, (limited, f"highest {_text(chart, highest)}")))
+            limit, limit_label = limit_of(chart, quota)
+            facts = " · ".join(filter(None, (limit_label, f"highest {_text(chart, highest)}")))
             top = "" if highest is None else cut(facts, column - len(now) - 2)
             heads.append(spread((Span(now, "dim" if ago else "strong"),), (Span(top, "dim"),), column))
             bodies.append(plot(values, height, limit))

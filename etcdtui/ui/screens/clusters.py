@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.fleet import Fleet
     from etcdtui.ui.console import Console
 
-POLL = 0.25
+CHANGE_POLL_INTERVAL = 0.25
 """Interval in seconds for checking the clusters for changes."""
 KEYS = (("⏎", "open", "open"), ("/", "filter", "filter"), ("1-9", "open by number", ""),
         ("^r", "connect again", "again"), ("esc", "back", "back"), ("q", "quit", "close"))  # fmt: skip
@@ -92,7 +92,7 @@ class ClustersScreen(ModalScreen[None]):
     def on_mount(self) -> None:
         """Connect to all clusters and start redrawing the list when they change."""
         self._fleet.start()
-        self.set_interval(POLL, self._draw_changes)
+        self.set_interval(CHANGE_POLL_INTERVAL, self._draw_changes)
 
     def on_resize(self) -> None:
         """Fit the columns."""

@@ -129,7 +129,7 @@ def _distance(word: str, command: Command) -> int | None:
         return 0
     if word in others:
         return 1
-    for distance, found in enumerate(
+    for distance, matched in enumerate(
         (
             title.startswith(word),
             any(name.startswith(word) for name in names),
@@ -140,7 +140,7 @@ def _distance(word: str, command: Command) -> int | None:
         ),
         2,
     ):
-        if found:
+        if matched:
             return distance
     return None
 
@@ -203,11 +203,11 @@ class CommandScreen(Panel[Command]):
 
     def _typed(self, text: str) -> None:
         typed, self.row = split_target(text, self._rows)
-        found = [each for each in search(self._found, typed) if each.on_row or not self.row]
-        if found != self._shown:
-            self._shown = found
+        matching = [each for each in search(self._found, typed) if each.on_row or not self.row]
+        if matching != self._shown:
+            self._shown = matching
             self.offer([])
-            self.offer([_entry(number, command) for number, command in enumerate(found)])
+            self.offer([_entry(number, command) for number, command in enumerate(matching)])
 
     def action_take(self) -> None:
         """Close with the selected command."""

@@ -55,7 +55,10 @@ def help_lines(
                 lines.append(entry(key_text, sanitize(action.title), sanitize(action.help)))
     if own:
         lines.append((Span("Own commands", "title"),))
-        lines += [entry(shown(each.key), sanitize(each.name), sanitize(" ".join(each.run))) for each in own]
+        lines += [
+            entry(shown(command.key), sanitize(command.name), sanitize(" ".join(command.run)))
+            for command in own
+        ]
     lines.append((Span("Symbols", "title"),))
     lines += [entry(glyph, state.value) for state, glyph in GLYPHS.items()]
     lines.append((Span("  Arrow keys, page keys and the mouse also work. Esc closes any panel.", "dim"),))

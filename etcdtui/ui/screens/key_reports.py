@@ -18,7 +18,7 @@ from etcdtui.ui.feed import Feed
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Span
 
-COUNTING = 10.0
+WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""
 MAX_CHANGES = 5000
 """Maximum number of changes kept on the watch screen."""
@@ -82,8 +82,8 @@ class SpaceScreen(ReportScreen):
         self._feed = Feed(self, lambda _: self._reader.space(self._key), self._arrived, self._ended)
         self._draw()
 
-    def _arrived(self, found: list[Space]) -> None:
-        self._latest = found[-1]
+    def _arrived(self, results: list[Space]) -> None:
+        self._latest = results[-1]
         self._draw()
 
     def action_order(self) -> None:
@@ -92,17 +92,17 @@ class SpaceScreen(ReportScreen):
         self._draw()
 
     def _draw(self) -> None:
-        found = self._latest
+        space = self._latest
         spans = []
-        if found is not None:
-            of = f" of {found.total:,}" if found.read.keys < found.total else ""
-            spans.append(Span(f"{si_bytes(found.read.bytes)} in {found.read.keys:,}{of} keys", "dim"))
+        if space is not None:
+            of = f" of {space.total:,}" if space.read.keys < space.total else ""
+            spans.append(Span(f"{si_bytes(space.read.bytes)} in {space.read.keys:,}{of} keys", "dim"))
         self._title("Space used", *spans, Span("  reading" if self._reading else "", "leader"))
-        if found is None:
+        if space is None:
             return
         lines = [f"{'bytes':>8} {'share':>6} {'keys':>11}  prefix"]
-        for prefix, usage in found.by_keys if self._by_keys else found.by_bytes:
-            whole, part = (found.read.keys, usage.keys) if self._by_keys else (found.read.bytes, usage.bytes)
+        for prefix, usage in space.by_keys if self._by_keys else space.by_bytes:
+            whole, part = (space.read.keys, usage.keys) if self._by_keys else (space.read.bytes, usage.bytes)
             share = f"{100 * part / max(1, whole):.1f}%"
             lines.append(f"{si_bytes(usage.bytes):>8} {share:>6} {usage.keys:>11,}  {_text(prefix)}")
         self.query_one(TextView).show(lines, top=False)
@@ -134,13 +134,13 @@ class WritersScreen(ReportScreen):
     def _count(self, feed: Feed[tuple[int, list[Writes]]]) -> Iterator[tuple[int, list[Writes]]]:
         watch = self._reader.watch(self._key)
         feed.on_stop(watch.close)
-        return count_writes(watch, COUNTING)
+        return count_writes(watch, WRITE_COUNT_WINDOW)
 
-    def _arrived(self, found: list[tuple[int, list[Writes]]]) -> None:
-        self._total, most = found[-1]
-        seconds = max(1.0, min(COUNTING, time.monotonic() - self._began))
+    def _arrived(self, results: list[tuple[int, list[Writes]]]) -> None:
+        self._total, busiest = results[-1]
+        seconds = max(1.0, min(WRITE_COUNT_WINDOW, time.monotonic() - self._began))
         lines = [f"{'writes/s':>9} {'deletes':>8} {'bytes/s':>8}  prefix"]
-        for writes in most:
+        for writes in busiest:
             rate = (writes.puts + writes.deletes) / seconds
             who = f"  by {', '.join(writes.managers)}" if writes.managers else ""
             size = si_bytes(int(writes.bytes / seconds))
@@ -148,8 +148,8 @@ class WritersScreen(ReportScreen):
         self.query_one(TextView).show(lines, top=False)
 
     def _draw(self) -> None:
-        left = int(self._began + COUNTING - time.monotonic()) + 1
-        state = Span(f"in {COUNTING:g} seconds", "dim")
+        left = int(self._began + WRITE_COUNT_WINDOW - time.monotonic()) + 1
+        state = Span(f"in {WRITE_COUNT_WINDOW:g} seconds", "dim")
         if self._reading:
             state = Span(f"watching, {max(1, left)}s left", "leader")
         self._title("Who writes", Span(f"{plural(self._total, 'write')}  ", "dim"), state)

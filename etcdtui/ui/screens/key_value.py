@@ -48,7 +48,7 @@ def opened(reader: KeyReader, kv: KeyValue) -> Opened:
 
 def about_lines(shown: Opened) -> list[Line]:
     """Return the description of a key: revisions, lease, size, Kubernetes object."""
-    kv, found = shown.kv, shown.value.object
+    kv, kube_object = shown.kv, shown.value.object
     parts = [
         f"changed at revision {kv.mod_revision}",
         f"version {kv.version}",
@@ -58,12 +58,14 @@ def about_lines(shown: Opened) -> list[Line]:
         left = "expired" if shown.ttl < 0 else f"expires in {duration(shown.ttl)}"
         parts.append(f"lease {kv.lease:x} {left}")
     lines: list[Line] = [(Span(" · ".join([*parts, si_bytes(len(kv.value)), shown.value.form]), "dim"),)]
-    if found is not None:
-        name = f"{found.namespace}/{found.name}" if found.namespace else found.name
-        spans = [Span(f"{sanitize(found.kind, 60)} ", "title"), Span(sanitize(name, 120), "strong")]
-        spans += [Span(f" · owner {sanitize(', '.join(found.owners), 120)}")] if found.owners else []
-        if found.writes:
-            write = found.writes[0]
+    if kube_object is not None:
+        name = f"{kube_object.namespace}/{kube_object.name}" if kube_object.namespace else kube_object.name
+        spans = [Span(f"{sanitize(kube_object.kind, 60)} ", "title"), Span(sanitize(name, 120), "strong")]
+        spans += (
+            [Span(f" · owner {sanitize(', '.join(kube_object.owners), 120)}")] if kube_object.owners else []
+        )
+        if kube_object.writes:
+            write = kube_object.writes[0]
             when = f" at {sanitize(write.time, 30)}" if write.time else ""
             spans.append(Span(f" · last written by {sanitize(write.manager, 60)}{when}"))
         lines.append(tuple(spans))

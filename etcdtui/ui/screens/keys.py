@@ -129,8 +129,8 @@ class KeysScreen(ListSheet[None]):
             self._find_kubernetes()
             self.action_renew()
 
-    def _set_kubernetes(self, found: bool) -> None:
-        self._kubernetes = found
+    def _set_kubernetes(self, detected: bool) -> None:
+        self._kubernetes = detected
 
     def on_unmount(self) -> None:
         """Stop reading."""
@@ -251,10 +251,10 @@ class KeysScreen(ListSheet[None]):
     def _draw_title(self) -> None:
         reading = self._feed is not None and self._feed.running
         if self._search:
-            found = plural(len(self._entries), "key")
-            done = self._searched
-            progress = f"{done.searched:,} of {done.total:,} searched" if done is not None else ""
-            parts = [f"{found} with {sanitize(self._search, 30)!r}", progress]
+            match_count = plural(len(self._entries), "key")
+            search = self._searched
+            progress = f"{search.searched:,} of {search.total:,} searched" if search is not None else ""
+            parts = [f"{match_count} with {sanitize(self._search, 30)!r}", progress]
         else:
             keys = sum(entry.keys for entry in self._entries.values())
             parts = [f"{keys:,}{'+' if self._more or reading else ''} {'key' if keys == 1 else 'keys'}"]
@@ -299,8 +299,8 @@ class KeysScreen(ListSheet[None]):
 
         def read() -> list[str]:
             kv = reader.get(entry.key)
-            found = opened(reader, kv) if kv is not None else None
-            return [] if found is None else [HIDDEN] if found.is_secret else found.value.lines
+            decoded = opened(reader, kv) if kv is not None else None
+            return [] if decoded is None else [HIDDEN] if decoded.is_secret else decoded.value.lines
 
         def show(lines: list[str]) -> None:
             if self._previewed == entry.key and self.is_attached:
@@ -409,7 +409,7 @@ class KeysScreen(ListSheet[None]):
                 self._open(wanted)
                 return
             self._searched = found[-1]
-            keys = [entry for each in found for entry in each.entries]
+            keys = [entry for result in found for entry in result.entries]
             self._entries.update((entry.key, entry) for entry in keys[: MAX_FOUND - len(self._entries)])
             if len(self._entries) >= MAX_FOUND:
                 self._stop()
