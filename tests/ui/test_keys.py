@@ -216,7 +216,7 @@ async def test_a_compaction_begins_again_at_the_latest_revision(
         api.put(b"/app/new", b"1", 20)
         api.compact(api.put(b"/app/newer", b"1", 20), 5)
         await pilot.press("enter")
-        await shows(app, pilot, "was compacted meanwhile: showing the latest", "newer", "5 keys")
+        await shows(app, pilot, "has been compacted: showing the latest", "newer", "5 keys")
 
 
 async def test_keys_are_read_once_a_member_answers(

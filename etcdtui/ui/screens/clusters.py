@@ -29,9 +29,9 @@ KEYS = (("⏎", "open", "open"), ("/", "filter", "filter"), ("1-9", "open by num
 FIRST_STEPS = (
     ("⏎ on demo", "a cluster to play with, on this machine"),
     ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
-    ("etcdtui launch --ssh HOST", "by a host, in /etc/hosts or ~/.ssh/config"),
+    ("etcdtui launch --ssh HOST", "via a host in /etc/hosts or ~/.ssh/config"),
     ("etcdtui launch --context CTX", "in Kubernetes"),
-    ("etcdtui adopt NAME ...", "keep one of these as a profile"),
+    ("etcdtui adopt NAME ...", "save one of these as a profile"),
 )
 """Ways to open a cluster, each with a description. Shown if no cluster is configured."""
 
@@ -207,7 +207,7 @@ class ClustersScreen(ModalScreen[None]):
         return cast("Console", self.app).from_list
 
     def action_back(self) -> None:
-        """Clear the filter, cancel opening a cluster, or return to the main screen, whichever applies first."""
+        """Clear the filter, cancel opening a cluster, or go to the main screen, whichever applies first."""
         field = self.query_one(FilterField)
         if field.has_focus or self._words:
             field.value = ""

@@ -152,7 +152,7 @@ def search(found: Sequence[Command], typed: str) -> list[Command]:
         distances = [_distance(word, command) for word in typed.lower().split()]
         if None not in distances:
             ranked.append((sum(d for d in distances if d is not None), place, command))
-    return [command for _, _, command in sorted(ranked, key=lambda each: each[:2])]
+    return [command for _, _, command in sorted(ranked, key=lambda entry: entry[:2])]
 
 
 def split_target(typed: str, rows: Mapping[str, str]) -> tuple[str, str]:
@@ -203,7 +203,7 @@ class CommandScreen(Panel[Command]):
 
     def _typed(self, text: str) -> None:
         typed, self.row = split_target(text, self._rows)
-        matching = [each for each in search(self._found, typed) if each.on_row or not self.row]
+        matching = [match for match in search(self._found, typed) if match.on_row or not self.row]
         if matching != self._shown:
             self._shown = matching
             self.offer([])

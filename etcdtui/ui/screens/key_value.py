@@ -144,13 +144,13 @@ class ValueScreen(Sheet[bool]):
             kv = read()
             return None if kv is None else opened(reader, kv)
 
-        def done(found: Opened | None) -> None:
-            if found is None:
+        def done(decoded: Opened | None) -> None:
+            if decoded is None:
                 self._say(missing)
                 return
-            if self._shown is not None and found.kv.mod_revision < self._shown.kv.mod_revision:
+            if self._shown is not None and decoded.kv.mod_revision < self._shown.kv.mod_revision:
                 self._later.append(self._shown.kv)
-            self._shown, self._comparing = found, False
+            self._shown, self._comparing = decoded, False
             self._draw()
 
         run(self.app, work, self.while_open(done), self.while_open(self._failed))
@@ -211,14 +211,14 @@ class ValueScreen(Sheet[bool]):
             old, new = sorted((other, shown.kv), key=lambda kv: kv.mod_revision)
             return other.mod_revision, compare(old.value, new.value)
 
-        def done(found: tuple[int, list[str]] | None) -> None:
-            if found is None:
+        def done(diff: tuple[int, list[str]] | None) -> None:
+            if diff is None:
                 self._say("no earlier revision")
                 return
             self._comparing = True
-            first, last = sorted((found[0], shown.kv.mod_revision))
+            first, last = sorted((diff[0], shown.kv.mod_revision))
             self._say(f"changes from revision {first} to {last}")
-            self.query_one(TextView).show(found[1] or ["(no difference)"], difference_line)
+            self.query_one(TextView).show(diff[1] or ["(no difference)"], difference_line)
 
         run(self.app, work, self.while_open(done), self.while_open(self._failed))
 

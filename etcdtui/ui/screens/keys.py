@@ -168,7 +168,7 @@ class KeysScreen(ListSheet[None]):
 
     def _ended(self, error: EtcdtuiError | None) -> None:
         if error is not None and was_compacted(error) and self._reader.revision:
-            self._note = f"revision {self._reader.revision} was compacted meanwhile: showing the latest"
+            self._note = f"revision {self._reader.revision} has been compacted: showing the latest"
             self._reader = self._reader.renew()
             self._open(self._prefix, self._selected)
             return
@@ -404,12 +404,12 @@ class KeysScreen(ListSheet[None]):
                     return
             yield from reader.search(prefix, wanted)
 
-        def arrived(found: list[Found]) -> None:
-            if found[0] is _IS_PREFIX:
+        def arrived(results: list[Found]) -> None:
+            if results[0] is _IS_PREFIX:
                 self._open(wanted)
                 return
-            self._searched = found[-1]
-            keys = [entry for result in found for entry in result.entries]
+            self._searched = results[-1]
+            keys = [entry for result in results for entry in result.entries]
             self._entries.update((entry.key, entry) for entry in keys[: MAX_FOUND - len(self._entries)])
             if len(self._entries) >= MAX_FOUND:
                 self._stop()
@@ -454,7 +454,11 @@ class KeysScreen(ListSheet[None]):
         if self._session.read_only or entry is None:
             return
         if entry.is_prefix:
-            self.notify("Select a key; `etcdtui del --prefix` deletes many", severity="warning", markup=False)
+            self.notify(
+                "Select a key. To delete a prefix, use `etcdtui del --prefix`",
+                severity="warning",
+                markup=False,
+            )
             return
         warning = kubernetes_warning(entry.key) if self._kubernetes else ""
         session = self._session
