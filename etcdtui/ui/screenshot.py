@@ -12,13 +12,13 @@ from etcdtui.paths import replace_file, state_dir
 
 
 def screen_text(app: App[Any]) -> str:
-    """Return the screen as plain text, panels included."""
+    """Return the screen as plain text, including open panels."""
     strips = app.screen._compositor.render_strips(app.size)
     return "\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips)
 
 
 def save(app: App[Any], name: str) -> Path:
-    """Save the screen as SVG and as text; return the path of the SVG file. Raises OSError."""
+    """Save the screen as SVG and as text, and return the path of the SVG file. Raises OSError."""
     folder = state_dir() / "screenshots"
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     safe = "".join(each if each.isalnum() or each in "-_." else "_" for each in name)[:60]

@@ -1,4 +1,4 @@
-"""Styled text: its width, wrapping and colors."""
+"""Styled text: measuring, truncating, wrapping and coloring."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ class Span(NamedTuple):
 
     text: str
     tone: str = ""
-    """A key of `STYLES`; empty for the normal color."""
+    """A key of `STYLES`, or empty for the default color."""
     action: str = ""
-    """Textual action of a mouse click; empty for none."""
+    """Textual action to run on a mouse click, if any."""
 
 
 Line = tuple[Span, ...]
 _BULLET = re.compile(r" *(?:(?:\d+\.|\W) )?")
-"""The beginning of a line: indentation, and a symbol or a number."""
+"""Matches the start of a line: indentation and an optional bullet or number."""
 
 
 def width_of(line: Sequence[Span]) -> int:
@@ -43,7 +43,7 @@ def cut(text: str, width: int) -> str:
 
 
 def cut_words(text: str, width: int) -> str:
-    """Shorten a text to `width` cells after a word, unless that loses much."""
+    """Truncate text to `width` cells at a word boundary, unless that would waste over a third of the width."""
     shorter = cut(text, width)
     words, space, _ = shorter.rpartition(" ")
     return f"{words}…" if shorter != text and space and cell_len(words) > width * 2 // 3 else shorter
@@ -63,7 +63,7 @@ def fitted(line: Sequence[Span], width: int) -> Line:
 
 
 def without_middle(text: str, width: int) -> str:
-    """Shorten a text to `width` cells; keep a short reason after the last colon, as in ``URL: refused``."""
+    """Truncate text to `width` cells, keeping a short reason after the last colon, as in ``URL: refused``."""
     head, colon, why = text.rpartition(": ")
     if cell_len(text) <= width or cell_len(colon + why) > width // 2:
         return cut(text, width)
@@ -71,7 +71,7 @@ def without_middle(text: str, width: int) -> str:
 
 
 def spread(left: Sequence[Span], right: Sequence[Span], width: int) -> Line:
-    """Align `left` and `right` to the edges; shorten `left` if necessary."""
+    """Align `left` and `right` to the edges, truncating `left` if necessary."""
     right = fitted(right, width)
     room = max(0, width - width_of(right) - 1) if right else width
     left = fitted(left, room)
@@ -80,7 +80,7 @@ def spread(left: Sequence[Span], right: Sequence[Span], width: int) -> Line:
 
 
 def wrapped(line: Sequence[Span], width: int) -> list[Line]:
-    """Wrap a line at word boundaries; shorten words that exceed `width` cells."""
+    """Wrap a line at word boundaries. Words longer than `width` cells are truncated."""
     lines: list[list[Span]] = [[]]
     used = 0
     for span in line:
@@ -96,7 +96,10 @@ def wrapped(line: Sequence[Span], width: int) -> list[Line]:
 
 
 def folded(line: Line, width: int) -> list[Line]:
-    """Wrap a line at word boundaries, with a hanging indent after a symbol or number; break long words."""
+    """Wrap a line at word boundaries, with a hanging indent after a bullet or number.
+
+    Long words are split.
+    """
     text = "".join(span.text for span in line)
     if cell_len(text.rstrip()) <= width:
         return [line]
@@ -153,8 +156,11 @@ STYLES: Mapping[str, str] = {
     "cursor": "$cursor-style on $cursor",
     "cursor-blurred": "$cursor-blurred-style on $cursor-blurred",
 }
-"""Styles by tone, with variables of the theme. CSS component classes would do the same, but a dozen of them
-in each of eight widgets take a quarter of the time to the first frame."""
+"""Style for each tone, in terms of theme variables.
+
+CSS component classes would also work, but a dozen classes in each of eight widgets cost a quarter of the time
+to the first frame.
+"""
 
 _ATTRIBUTES = {"bold", "dim", "italic", "underline", "reverse", "strike"}
 Variables = tuple[str | None, ...]
@@ -168,7 +174,7 @@ def variables_of(app: App[Any]) -> Variables:
 
 @lru_cache(maxsize=256)
 def tone_style(tone: str, variables: Variables) -> Style:
-    """Return the rich style of a tone under `variables_of` a theme."""
+    """Return the Rich style for a tone, given the theme values from `variables_of`."""
     values = dict(zip(_NAMES, variables, strict=True))
     color: RichColor | None = None
     background: RichColor | None = None
@@ -189,6 +195,6 @@ def tone_style(tone: str, variables: Variables) -> Style:
 
 
 def prose(lines: Iterable[Line]) -> Content:
-    """Return lines as one wrapped text."""
+    """Join lines into one Textual `Content` that wraps automatically."""
     rows = [Content.assemble(*((span.text, STYLES.get(span.tone, "")) for span in line)) for line in lines]
     return Content("\n").join(rows)

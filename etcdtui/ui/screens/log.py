@@ -29,15 +29,15 @@ from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.widgets import strip_of
 
 _BEFORE = 15
-"""Cells before the text of a line: its time and its sign."""
+"""Width in cells of the timestamp and level marker that precede a line's text."""
 _SLACK = 2_000
-"""Surplus lines that are removed together."""
+"""Old lines are removed only when the buffer is this many lines over its limit."""
 _STYLES = {"warn": "warn", "error": "bad", "fatal": "bad", "panic": "bad", "dpanic": "bad", "debug": "dim"}
 _MARKS = {"warn": "▲", "error": "✖", "fatal": "✖", "panic": "✖", "dpanic": "✖"}
 
 
 class LogView(ScrollView, can_focus=True, inherit_bindings=False):
-    """A filtered list of log lines; follows the end until it is scrolled."""
+    """A filterable list of log lines. It follows new lines until the user scrolls up."""
 
     def __init__(self, id: str) -> None:
         super().__init__(id=id)
@@ -45,15 +45,15 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self._shown: list[str] = []
         self._words = ""
         self._marked: int | None = None
-        """Index of the last match."""
+        """Index of the current search match."""
         self._shift = 0
-        """Cells scrolled horizontally."""
+        """Horizontal scroll offset in cells."""
         self.wraps = False
-        """Whether long lines are broken instead of cut."""
+        """Whether long lines are wrapped instead of truncated."""
         self._ends: list[int] = []
-        """With `wraps`: by line, the number of rows up to its end."""
+        """When wrapping: the cumulative number of screen rows at the end of each log line."""
         self._room = 0
-        """With `wraps`: cells for the text of a line."""
+        """When wrapping: the width in cells available for a line's text."""
         self.following = True
 
     @property
@@ -62,7 +62,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         return len(self._shown), len(self._all)
 
     def add(self, lines: Sequence[str]) -> None:
-        """Append lines; a scrolled view keeps its position."""
+        """Append lines. If the user has scrolled up, the scroll position is kept."""
         if not lines:
             return
         self._all += lines
@@ -89,7 +89,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
 
     @property
     def newest(self) -> str:
-        """Return the timestamp of the newest line that has one."""
+        """Return the most recent timestamp in the log."""
         return next((stamp for line in reversed(self._all) if (stamp := stamp_of(line))), "")
 
     def filter(self, words: str) -> None:
@@ -103,7 +103,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.refresh()
 
     def find(self, text: str, backwards: bool = True) -> bool:
-        """Mark the next line that contains the text; return whether there is one."""
+        """Highlight the next line that contains the text, and return whether one was found."""
         wanted = text.lower()
         start = self._marked
         if start is None:
@@ -120,24 +120,24 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         return False
 
     def follow(self, on: bool) -> None:
-        """Start or stop following the end."""
+        """Start or stop following new lines."""
         self.following = on
         if on:
             self.scroll_to(y=self.max_scroll_y, animate=False, force=True)
 
     def go(self, lines: int) -> None:
-        """Scroll; follow again at the end."""
+        """Scroll by a number of lines, and resume following at the end of the log."""
         target = min(max(0, self.scroll_offset.y + lines), self.max_scroll_y)
         self.following = target >= self.max_scroll_y
         self.scroll_to(y=target, animate=False, force=True)
 
     def on_mouse_scroll_up(self, event: MouseScrollUp) -> None:
-        """Stop following."""
+        """Scroll up and stop following."""
         event.prevent_default().stop()
         self.go(-int(self.app.scroll_sensitivity_y))
 
     def on_mouse_scroll_down(self, event: MouseScrollDown) -> None:
-        """Follow again at the end."""
+        """Scroll down, and resume following at the end of the log."""
         event.prevent_default().stop()
         self.go(int(self.app.scroll_sensitivity_y))
 
@@ -149,7 +149,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
     def _resize(self) -> None:
         rows = len(self._shown)
         if self.wraps:
-            # With room for a scroll bar, which comes and goes with the lines.
+            # Always reserve space for the scroll bar, which appears only when there are enough lines.
             self._room = max(20, self.outer_size.width - 3 - _BEFORE)
             self._ends = list(accumulate(len(_broken(line, self._room)) for line in self._shown))
             rows = self._ends[-1] if self._ends else 0
@@ -158,16 +158,16 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.virtual_size = Size(self.scrollable_content_region.width or 80, rows)
 
     def _row_of(self, index: int) -> int:
-        """Return the first row of a line."""
+        """Return the first screen row of a log line."""
         return self._ends[index - 1] if self.wraps and index else index
 
     def _at(self, row: int) -> tuple[int, int]:
-        """Return the line at a row, and which of its pieces is there."""
+        """Return the index of the log line at a screen row, and the index of the wrapped piece in that row."""
         index = bisect_right(self._ends, row) if self.wraps else row
         return index, row - self._row_of(index)
 
     def wrap(self) -> None:
-        """Break long lines, or cut them again; the first visible line stays."""
+        """Toggle line wrapping, keeping the same line at the top."""
         first, _ = self._at(self.scroll_offset.y)
         self.wraps, self._shift = not self.wraps, 0
         self._resize()
@@ -176,13 +176,12 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.refresh()
 
     def on_resize(self) -> None:
-        """Keep following the end."""
+        """Rewrap the lines, and stay at the end of the log if following."""
         self._resize()
         if self.following:
             self.scroll_to(y=self.max_scroll_y, animate=False, force=True)
 
     def render_line(self, y: int) -> Strip:
-        """Return one visible line."""
         index, piece = self._at(y + self.scroll_offset.y)
         if index >= len(self._shown):
             return strip_of(self, (), self.size.width)
@@ -201,7 +200,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
 
 @lru_cache(maxsize=2 * RING)
 def _broken(line: str, room: int) -> list[str]:
-    """Return the text of a line in pieces of at most `room` cells."""
+    """Split the text of a log line into pieces of at most `room` cells."""
     text = sanitize(read_line(line).text)
     if text.isascii():
         return [text[at : at + room] for at in range(0, len(text), room)] or [""]
@@ -209,7 +208,7 @@ def _broken(line: str, room: int) -> list[str]:
 
 
 def _trim(lines: list[str]) -> int:
-    """Remove the oldest lines if there are too many; return their number."""
+    """Remove the oldest lines if the buffer is too large, and return the number removed."""
     surplus = len(lines) - RING
     if surplus < _SLACK:
         return 0
@@ -218,7 +217,7 @@ def _trim(lines: list[str]) -> int:
 
 
 DRAW = 0.2
-"""Seconds between two updates of the screen, however fast the log grows."""
+"""Interval in seconds between screen updates, regardless of how fast the log grows."""
 HINT = "w: wrap · f: filter · / n N: search · t: time · Space: follow · Esc: close"
 _PLACEHOLDERS = {
     "filter": "show lines that contain these words",
@@ -231,7 +230,7 @@ class LogScreen(ModalScreen[None], AboutMember):
     """The log viewer.
 
     Args:
-        row: key of the member's row.
+        row: key of the member's row in the endpoint table.
     """
 
     DEFAULT_CSS = """
@@ -272,12 +271,11 @@ class LogScreen(ModalScreen[None], AboutMember):
         self._node = sanitize(node, 40)
         self._feed = feed
         self._asking = ""
-        """What the input field is for: a key of `_PLACEHOLDERS`."""
+        """Current purpose of the input field, as a key of `_PLACEHOLDERS`."""
         self._filter = ""
         self._search = ""
 
     def compose(self) -> ComposeResult:
-        """Return title, lines, input field and key hints."""
         with Vertical(id="log-panel"):
             yield Static("", id="log-title", markup=False)
             yield LogView("log")
@@ -295,7 +293,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         return f"p: {'current' if self._feed.previous else 'previous'} run · {HINT}"
 
     def on_mount(self) -> None:
-        """Draw new lines."""
+        """Start redrawing new lines periodically."""
         self.query_one(LogView).focus()
         self._title()
         self.set_interval(DRAW, self._draw)
@@ -329,7 +327,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         field.placeholder = _PLACEHOLDERS[what]
         field.value = {"filter": self._filter, "search": self._search}.get(what, self._feed.moment)
         field.display = True
-        # At once, not with the next message: the next keys belong in the field.
+        # Focus immediately, not via the message queue, so that the next keystrokes reach the field.
         self.set_focus(field)
 
     def on_input_changed(self, event: Input.Changed) -> None:
@@ -351,7 +349,7 @@ class LogScreen(ModalScreen[None], AboutMember):
             self._read_from(event.value)
 
     def _read_from(self, typed: str) -> None:
-        """Show the log from a time on, or its end if the text is empty."""
+        """Show the log starting at the typed time, or the end of the log if the input is empty."""
         view = self.query_one(LogView)
         try:
             moment = parse_time(typed, view.newest) if typed.strip() else ""
@@ -364,7 +362,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         self._title()
 
     def action_other_run(self) -> None:
-        """Switch between the current and the previous run."""
+        """Switch between the logs of the current and the previous run of etcd."""
         if self._feed.has_previous:
             self._feed = self._feed.other_run()
             self.query_one(LogView).clear(following=True)
@@ -393,16 +391,15 @@ class LogScreen(ModalScreen[None], AboutMember):
         self._title()
 
     def action_wrap(self) -> None:
-        """Show long lines whole, or cut them again."""
+        """Toggle line wrapping."""
         self.query_one(LogView).wrap()
 
     def action_go(self, lines: int) -> None:
-        """Scroll."""
         self.query_one(LogView).go(lines)
         self._title()
 
     def action_page(self, pages: int) -> None:
-        """Scroll by pages, which share a line."""
+        """Scroll by pages, with one line of overlap."""
         self.action_go(pages * max(1, self.query_one(LogView).size.height - 1))
 
     def action_sideways(self, cells: int) -> None:
@@ -410,7 +407,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.query_one(LogView).sideways(cells)
 
     def action_leave(self) -> None:
-        """Close the input field, or the log."""
+        """Close the input field if it is open, otherwise close the log."""
         if self.query_one(Input).display:
             self._close_field()
         else:

@@ -33,19 +33,19 @@ if TYPE_CHECKING:
 PANES = ("endpoints", "members", "timeline")
 CHART_LINES = 4
 TIMELINE_WITH_CHARTS = 12
-"""Lines that must remain for the timeline if charts are shown above it."""
+"""Minimum timeline height in lines if charts are shown above it."""
 TIMELINE_WITH_FINDINGS = 10
-"""Lines that must remain for the timeline if findings are shown above it."""
+"""Minimum timeline height in lines if findings are shown above it."""
 FINDING_LINES = range(5, 16)
-"""Lines that the findings take, with their title."""
+"""Allowed heights of the findings pane in lines, including its title."""
 TIMELINE_WITH_MEMBERS = 4
-"""Lines that must remain for the timeline if the member list is shown above it; else one hides the other."""
+"""Minimum timeline height in lines below the member list. With less space, only one of the two is shown."""
 OVERDUE = 5.0
-"""Seconds after two refresh intervals without a new snapshot until the values are marked as not updated."""
+"""Values are marked as stale if no snapshot arrives for two refresh intervals plus this many seconds."""
 
 
 class MainScreen(Screen[None]):
-    """Draws snapshots and events."""
+    """Displays the cluster state and its events."""
 
     AUTO_FOCUS = "#endpoints"
     BINDINGS: ClassVar[list[BindingType]] = [
@@ -70,30 +70,30 @@ class MainScreen(Screen[None]):
         self._footer = footer
         self._key_of = key_of
         self._demo = demo
-        """Whether the header says what to try."""
+        """Whether the header shows the demo tour."""
         self.interrupted = ""
-        """Title of the last interrupted operation; empty if there is none."""
+        """Title of the last interrupted operation, or empty if there is none."""
         self._to_leader = demo
-        """Whether to select the leader once there is one."""
+        """Whether to move the cursor to the leader as soon as one is elected."""
         self._past = ""
-        """Description of the displayed moment; empty for now."""
+        """Label of the point in history that is displayed. Empty in the live view."""
         self.choice: ColumnChoice | None = None
-        """Columns of the endpoint table; None for the default ones."""
+        """The user's column selection for the endpoint table. None for the default columns."""
         self._wide = False
         self._zoomed = False
         self._words: dict[str, str] = {}
-        """Filters by pane."""
+        """Filter text of each pane."""
         self._field: FilterField | None = None
         self._pane = "endpoints"
-        """The pane that had the focus last."""
+        """The most recently focused pane."""
         self._lower = "timeline"
-        """What is shown if the member list and the timeline do not fit both."""
+        """The pane to show if there is no space for both the member list and the timeline."""
         self._hidden: tuple[Column, ...] = ()
         self._fitted: dict[str, tuple[object, tuple[Slot, ...]]] = {}
-        """By pane: what its columns were fitted to, and the columns."""
+        """Column layout cache: for each pane, the inputs of the layout and the resulting columns."""
         self._area = Size(0, 0)
         self._remedy = ("", "")
-        """The action that the footer begins with, and its row."""
+        """The suggested action that the footer shows first, and the key of the row it applies to."""
         self._header = Lines(id="header")
         self.endpoints = Grid(id="endpoints")
         self._detail = Lines(id="detail")
@@ -105,13 +105,13 @@ class MainScreen(Screen[None]):
         self._chart_lines: list[Line] = []
         self._findings = Lines(id="findings")
         self.room_for_findings = 0
-        """Lines for findings, without their title."""
+        """Number of lines available for findings, excluding the title."""
         self._timeline_rule = Lines(id="timeline-rule", classes="rule")
         self.timeline = Timeline(id="timeline")
         self._keys = Lines(id="footer")
 
     def compose(self) -> ComposeResult:
-        """Return all panes, already filled for the first frame."""
+        """Yield all panes, already populated for the first frame."""
         self._lay_out(self.app.size)
         yield self._header
         yield self.endpoints
@@ -135,7 +135,7 @@ class MainScreen(Screen[None]):
 
     @property
     def worst(self) -> Headline | None:
-        """Return the worst problem of the displayed moment."""
+        """Return the most severe problem in the displayed snapshot."""
         return headline(self.snapshot, self._unfinished, demo=self._demo)
 
     @property
@@ -148,7 +148,7 @@ class MainScreen(Screen[None]):
         return tuple(slot.key for slot in self.endpoints.slots)
 
     def choose(self, choice: ColumnChoice) -> None:
-        """Change the columns or the order of the endpoint table."""
+        """Change the columns or the sort order of the endpoint table."""
         self.choice = choice
         self.show(self.snapshot)
 
@@ -185,7 +185,7 @@ class MainScreen(Screen[None]):
         self._arrange()
 
     def turn_to(self, snapshot: ClusterSnapshot, read_only: bool) -> None:
-        """Show another cluster, with the first row selected."""
+        """Switch to another cluster and select its first row."""
         self._read_only, self._past, self.interrupted = read_only, "", ""
         self.unfilter()
         for grid in (self.endpoints, self._members):
@@ -197,10 +197,10 @@ class MainScreen(Screen[None]):
         self.action_pane("endpoints")
 
     def show_moment(self, snapshot: ClusterSnapshot, events: Iterable[Event], past: str = "") -> None:
-        """Show a moment and the events before it.
+        """Show a snapshot together with the events that preceded it.
 
         Args:
-            past: marks an earlier moment in the header; empty for now.
+            past: header label for a point in history. Empty for the live view.
         """
         self._past = past
         self.show(snapshot)
@@ -226,7 +226,7 @@ class MainScreen(Screen[None]):
 
     @property
     def _outdated(self) -> float:
-        """Return the seconds since the last snapshot if the next one is overdue, else 0."""
+        """Return the age of the snapshot in seconds if the next one is overdue, otherwise 0."""
         age = 0 if self._past else time.monotonic() - self._arrived
         return age if age > 2 * self.snapshot.refresh + OVERDUE else 0
 
@@ -236,13 +236,13 @@ class MainScreen(Screen[None]):
         self._detail.show(lines)
 
     def show_keys(self) -> None:
-        """Draw the footer, filters first."""
+        """Draw the footer, starting with the active filters."""
         found = [Span(f" {pane}: {words} ", "caution") for pane, words in self._words.items() if words]
         filters = (*found, Span(" esc", "key", "app.now"), Span(" all ", "", "app.now")) if found else ()
         self._keys.show([(*filters, *self._footer(self._area.width - width_of(filters)))])
 
     def show_charts(self, title: Line, lines: list[Line]) -> None:
-        """Draw charts of the selected member; hide them if there are no lines."""
+        """Draw the selected member's charts, or hide them if `lines` is empty."""
         rearrange = bool(lines) != bool(self._chart_lines)
         self._chart_lines = lines
         self._charts_rule.show([rule(title, self._area.width)])
@@ -251,7 +251,7 @@ class MainScreen(Screen[None]):
             self._arrange()
 
     def show_findings(self, lines: Sequence[Line]) -> None:
-        """Draw findings where there is room for them."""
+        """Draw the findings pane."""
         title = (Span(" c ", "key", "app.health"), Span("findings ", "dim", "app.health"))
         self._findings.show([rule(title, self._area.width), *lines])
 
@@ -264,7 +264,11 @@ class MainScreen(Screen[None]):
     def _slots(
         self, pane: str, columns: Sequence[ColumnLayout], texts: dict[str, list[str]], sheet: Sheet
     ) -> tuple[Slot, ...]:
-        """Return the visible columns; they change only if rows, the screen or wider values require it."""
+        """Return the visible columns.
+
+        To avoid jitter, the layout changes only if the rows or the screen size change, or a value needs more
+        width.
+        """
         lines = 2 if pane == "endpoints" else 1
         room = self._area.width
         new = everything(columns, texts, lines) if self._wide else fit(columns, texts, room, lines)
@@ -280,7 +284,10 @@ class MainScreen(Screen[None]):
     # -- layout ----------------------------------------------------------------------------
 
     def _arrange(self) -> None:
-        """Set the height of every pane; hide the member list or the timeline if both do not fit."""
+        """Set the height of every pane.
+
+        Hide the member list or the timeline if there is no space for both.
+        """
         width, height = self._area
         grid, members = self.endpoints, self._members
         grid.display = self._detail.display = not self._zoomed or self.pane == "endpoints"
@@ -344,7 +351,7 @@ class MainScreen(Screen[None]):
     # -- events ----------------------------------------------------------------------------
 
     def on_mount(self) -> None:
-        """Show in the header when snapshots cease to arrive."""
+        """Start a timer that marks the header as stale when snapshots stop arriving."""
         self.set_interval(1.0, self._show_age)
 
     def _show_age(self) -> None:
@@ -352,7 +359,6 @@ class MainScreen(Screen[None]):
             self.show_header()
 
     def on_resize(self, event: Resize) -> None:
-        """Lay out the screen again."""
         if event.size.width and event.size != self._area:
             self._lay_out(event.size)
 
@@ -362,7 +368,7 @@ class MainScreen(Screen[None]):
         self.show(self.snapshot)
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
-        """Update the details; select the same member in both tables."""
+        """Update the details, and select the same member in both tables."""
         event.stop()
         if event.grid is self._members and (key := self._members.selected_key) is not None:
             self.endpoints.move_to(key)
@@ -389,7 +395,7 @@ class MainScreen(Screen[None]):
     # -- actions ---------------------------------------------------------------------------
 
     def action_pane(self, pane: str) -> None:
-        """Focus a pane and show it if it is hidden."""
+        """Focus a pane, showing it if it is hidden."""
         if pane in ("members", "timeline"):
             self._lower = pane
             self._arrange()
@@ -417,7 +423,7 @@ class MainScreen(Screen[None]):
         self._field = FilterField(changed, self._end_filter, self._words.get(pane, ""))
         self._keys.display = False
         await self.mount(self._field)
-        # At once, not with the next message: the next keys belong in the field.
+        # Focus immediately, not via the message queue, so that the next keystrokes reach the field.
         self.set_focus(self._field)
 
     def _end_filter(self) -> None:
@@ -429,7 +435,7 @@ class MainScreen(Screen[None]):
             self.show_keys()
 
     def unfilter(self) -> bool:
-        """Remove all filters; return whether there were any."""
+        """Clear all filters, and return whether any was active."""
         filtered = self._field is not None or any(self._words.values())
         self._end_filter()
         if filtered:
@@ -440,12 +446,12 @@ class MainScreen(Screen[None]):
         return filtered
 
     def action_zoom(self) -> None:
-        """Show only the focused pane, or all panes again."""
+        """Toggle between showing only the focused pane and showing all panes."""
         self._zoomed = not self._zoomed
         self._arrange()
 
     def action_wide(self) -> None:
-        """Switch between all columns and those that fit."""
+        """Toggle between all columns and only the columns that fit."""
         self._wide = not self._wide
         grid = self.endpoints
         grid.set_class(self._wide, "-wide")

@@ -1,4 +1,4 @@
-"""The base of all panels."""
+"""Base class of all modal panels."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ T = TypeVar("T")
 
 
 class Guarding(Protocol):
-    """An application that knows when the operator can see a panel."""
+    """An application that can tell when a panel is visible to the operator."""
 
     def guard(self, panel: Panel[Any]) -> None:
-        """Make a panel that was just drawn ready once the operator can see it."""
+        """Enable input on a newly drawn panel once the operator has had time to see it."""
 
 
 class Panel(ModalScreen[T]):
-    """A titled panel with text, or with a list of entries; `/` filters them, Esc closes it with None.
+    """A titled panel that shows text or a list of entries.
 
-    Text that arrives after it was closed is dropped.
+    `/` filters the content, and Esc dismisses the panel with None. Updates after it has closed are ignored.
 
     Args:
-        title: its heading, sanitized.
-        hint: key hints below the text.
-        lines: text to begin with.
+        title: the heading, already sanitized.
+        hint: key hints shown below the text.
+        lines: the initial text.
     """
 
     DEFAULT_CSS = """
@@ -69,9 +69,9 @@ class Panel(ModalScreen[T]):
     ]
 
     GUARDED: ClassVar[bool] = False
-    """Whether keys and clicks are discarded until the panel is visible."""
+    """Whether keys and clicks are discarded until the panel is visible, to protect against type-ahead."""
     ESCAPABLE: ClassVar[bool] = True
-    """Whether Esc is accepted before that."""
+    """Whether Esc is accepted even before a guarded panel is visible."""
 
     def __init__(self, title: str, hint: str = "Esc: close", lines: Sequence[Line] = ()) -> None:
         super().__init__()
@@ -83,7 +83,6 @@ class Panel(ModalScreen[T]):
         self._filter: FilterField | None = None
 
     def compose(self) -> ComposeResult:
-        """Return title, text, additional widgets and key hints."""
         with Vertical(id="panel"):
             yield Static(prose([(Span(self._title, "title"),)]), id="panel-title")
             yield self._listing
@@ -91,16 +90,16 @@ class Panel(ModalScreen[T]):
             yield Static(Content(self._hint if self.ready else ""), id="panel-hint")
 
     def on_mount(self) -> None:
-        """Show the text; Textual calls this after the subclass's own method."""
+        """Show the initial text. Textual calls this after the subclass's `on_mount`."""
         if self._lines:
             self.show(self._lines)
 
     def on_screen_resume(self) -> None:
-        """Guard the panel when it opens and when a screen above it has closed."""
+        """Block input again when the panel opens or a screen above it closes."""
         self.guard()
 
     def guard(self) -> None:
-        """Discard keys and clicks, and hide the key hints, until what is shown now is visible."""
+        """Discard keys and clicks, and hide the key hints, until the current content is visible."""
         if self.GUARDED:
             self.ready = False
             self.hint(self._hint)
@@ -112,7 +111,7 @@ class Panel(ModalScreen[T]):
         self.hint(self._hint)
 
     def extra(self) -> ComposeResult:
-        """Return additional widgets."""
+        """Yield widgets to insert above the key hints. Subclasses can override this."""
         yield from ()
 
     def show(self, lines: Sequence[Line]) -> None:
@@ -120,13 +119,13 @@ class Panel(ModalScreen[T]):
         self.offer([Entry((line,)) for line in lines])
 
     def offer(self, entries: Sequence[Entry]) -> None:
-        """Replace the text by entries; Enter or a second click calls `action_take`."""
+        """Replace the text with selectable entries. Enter or a second click calls `action_take`."""
         if self.is_attached:
             self._listing.show(entries)
 
     @property
     def selected(self) -> str:
-        """Return the key of the selected entry; empty if there is none."""
+        """Return the key of the selected entry, or an empty string."""
         return self._listing.selected
 
     def heading(self, line: Line) -> None:
@@ -143,11 +142,11 @@ class Panel(ModalScreen[T]):
             there.update(content)
 
     def action_close(self) -> None:
-        """Close with None."""
+        """Dismiss the panel with the result None."""
         self.dismiss(None)
 
     def action_leave(self) -> None:
-        """Remove the filter; without one, close the panel."""
+        """Clear the filter if it is open, otherwise close the panel."""
         if self._filter is None:
             self.action_close()
         else:
@@ -156,7 +155,7 @@ class Panel(ModalScreen[T]):
             self._listing.filter("")
 
     def action_take(self) -> None:
-        """Handle Enter; does nothing by default."""
+        """Handle Enter. Does nothing by default."""
 
     def on_listing_selected(self) -> None:
         """Handle a click on the selected entry."""
@@ -169,21 +168,21 @@ class Panel(ModalScreen[T]):
 
             self._filter = FilterField(self._listing.filter, lambda: self.set_focus(None))
             await self.query_one("#panel").mount(self._filter, before="#panel-hint")
-        # At once, not with the next message: the next keys belong in the field.
+        # Focus immediately, not via the message queue, so that the next keystrokes reach the field.
         self.set_focus(self._filter)
 
     def action_copy_all(self) -> None:
-        """Copy the text through the terminal (OSC 52)."""
+        """Copy the panel's text to the clipboard through the terminal (OSC 52)."""
         self.copy(self._listing.text, "the text")
 
     def copy(self, text: str, name: str) -> None:
-        """Copy a text through the terminal, and confirm that in the key hints."""
+        """Copy text to the clipboard, and show a confirmation in place of the key hints."""
         if text:
             self.app.copy_to_clipboard(text)
             self.hint(f"Copied {name} to the clipboard · Esc: close")
 
     def action_zoom(self) -> None:
-        """Switch between the panel's own size and the whole screen."""
+        """Toggle full-screen mode."""
         self.toggle_class("-zoomed")
 
     def action_line(self, by: int) -> None:

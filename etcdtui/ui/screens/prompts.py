@@ -1,4 +1,4 @@
-"""Passwords, host keys, choices."""
+"""Panels that prompt for a password, a host key confirmation or a choice from a list."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class SecretPanel(Panel[str]):
         )
 
     def extra(self) -> ComposeResult:
-        """Return the input field; its value is not displayed or stored."""
+        """Yield the password field. Its value is not displayed or stored."""
         field = Input(password=True, compact=True)
         field.cursor_blink = False
         yield field
@@ -43,7 +43,7 @@ class SecretPanel(Panel[str]):
 
 
 class HostKeyPanel(Panel[bool]):
-    """Shows an unknown host key; only `y` accepts it."""
+    """Asks the operator to confirm an unknown SSH host key. Only `y` accepts it."""
 
     GUARDED = True
     ESCAPABLE = False
@@ -66,10 +66,10 @@ class HostKeyPanel(Panel[bool]):
 
 
 class ChoicePanel(Panel[int]):
-    """A list of choices; returns the index of the selected one, or None.
+    """Shows a list of choices. The result is the index of the selected choice, or None.
 
     Args:
-        choices: a name and what it is, each.
+        choices: (name, description) pairs.
     """
 
     GUARDED = True
@@ -94,6 +94,6 @@ class ChoicePanel(Panel[int]):
         )
 
     def action_take(self) -> None:
-        """Return the selected choice."""
+        """Dismiss the panel with the index of the selected choice."""
         if self.selected:
             self.dismiss(int(self.selected))

@@ -1,4 +1,4 @@
-"""Member details and the health check."""
+"""Panels for member details and the health check."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from etcdtui.ui.spans import Line, Span
 
 
 def details(snapshot: ClusterSnapshot, row: EndpointRow) -> list[tuple[str, str]]:
-    """Return the titles and sanitized values of everything known about a member."""
+    """Return all known details of a member as (title, sanitized value) pairs."""
     member, node, status = row.member, row.node, row.reading.status
     out = [(c.title, c.text(snapshot, row)) for c in STATUS_COLUMNS]
     out.append(("reason", sanitize(row.reading.reason)))
@@ -51,10 +51,10 @@ def details(snapshot: ClusterSnapshot, row: EndpointRow) -> list[tuple[str, str]
 
 
 class ValuesScreen(Panel[None]):
-    """A list of named values; `y` copies the selected one through the terminal (OSC 52).
+    """A list of named values. `y` copies the selected value to the clipboard (OSC 52).
 
     Args:
-        pairs: names and values, sanitized.
+        pairs: sanitized (name, value) pairs.
     """
 
     BINDINGS = [Binding("y", "copy", "copy", show=False)]  # noqa: RUF012
@@ -69,7 +69,7 @@ class ValuesScreen(Panel[None]):
         self.show_pairs(self._first)
 
     def show_pairs(self, pairs: Sequence[tuple[str, str]]) -> None:
-        """Replace the values; the one with the same name stays selected."""
+        """Replace the values, keeping the selection on the entry with the same name."""
         width = max((len(title) for title, _ in pairs), default=0)
         seen = Counter[str]()
         self._values = {}
@@ -87,12 +87,12 @@ class ValuesScreen(Panel[None]):
             self.copy(value, title)
 
     def action_take(self) -> None:
-        """Close."""
+        """Close the panel on Enter."""
         self.action_close()
 
 
 class DetailsScreen(ValuesScreen, AboutMember):
-    """All values of a member, updated while open."""
+    """Shows all details of a member, and updates them while the panel is open."""
 
     def __init__(self, snapshot: ClusterSnapshot, row: EndpointRow) -> None:
         super().__init__(sanitize(row.name, 40), details(snapshot, row))
@@ -108,11 +108,11 @@ class DetailsScreen(ValuesScreen, AboutMember):
 
 
 WAITING = EndpointHealth("", "", None, note="waiting for its answer")
-"""Stands for the result of an endpoint that has not answered yet."""
+"""Placeholder result for an endpoint that has not responded yet."""
 
 
 def known_already(snapshot: ClusterSnapshot, *, checked: bool) -> HealthReport:
-    """Return what a snapshot tells before the check has ended.
+    """Build a preliminary health report from a snapshot, for display while the check is running.
 
     Args:
         checked: whether the endpoints are about to be checked.
@@ -131,10 +131,10 @@ def _verdict(item: EndpointHealth) -> Span:
 
 
 def report_lines(report: HealthReport, remedies: Mapping[str, str]) -> list[Line]:
-    """Return a health report as lines: endpoints, then findings by severity.
+    """Render a health report: first the endpoints, then the findings by severity.
 
     Args:
-        remedies: title and key of every available action by ID.
+        remedies: title and key of each available action, by action ID.
     """
     names = [sanitize(e.name, 16) for e in report.endpoints]
     width = max([len("name"), *map(len, names)])
@@ -160,17 +160,17 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str]) -> list[Line
 
 
 class HealthScreen(Panel[Finding]):
-    """Runs the health check when opened and on `c` or `r`; shows what is known meanwhile.
+    """Runs the health check when opened and on `c` or `r`, and shows partial results while it runs.
 
-    The key of an action that fixes a finding closes the panel and returns that finding.
+    Pressing the key of an action that fixes a finding closes the panel and returns that finding.
 
     Args:
-        known: what is known before the first check has ended.
-        start: starts the check in the background, which tells each endpoint with `show_endpoint` and ends
-            with `show_report` or `show_error`.
-        compare: starts to compare the members' data in the background, which ends with `show_finding`.
+        known: the report to show until the first check finishes.
+        start: starts the check in the background. The check calls `show_endpoint` for each endpoint, and
+            finally `show_report` or `show_error`.
+        compare: starts comparing the members' data in the background, and finally calls `show_finding`.
         remedies: see `report_lines`.
-        keys: keys by action ID.
+        keys: key bindings by action ID.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -194,16 +194,16 @@ class HealthScreen(Panel[Finding]):
         self._keys = keys
         self._report = known
         self._spinner: Timer | None = None
-        """Updates the title while the check is running."""
+        """Timer that animates the title while the check is running."""
         self._last_run = ""
 
     def on_mount(self) -> None:
-        """Show what is known, and start the check."""
+        """Show the preliminary report and start the check."""
         self.action_again()
         self._show(self._report)
 
     def on_key(self, event: Key) -> None:
-        """Close with the most urgent finding that the key's action fixes."""
+        """If the key's action fixes a finding, close the panel with the most urgent such finding."""
         for finding in ranked(self._report.findings):
             if event.key in self._keys.get(finding.remedy, "").split(","):
                 event.stop().prevent_default()
@@ -214,7 +214,7 @@ class HealthScreen(Panel[Finding]):
         self.heading((Span("Health check  ", "title"), state, Span(self._last_run, "dim")))
 
     def action_again(self) -> None:
-        """Start the check unless it is running."""
+        """Start the check unless it is already running."""
         if self._spinner is not None:
             return
         began = time.monotonic()
@@ -229,18 +229,18 @@ class HealthScreen(Panel[Finding]):
         self._start_check()
 
     def action_compare(self) -> None:
-        """Start to compare the data of the members."""
+        """Start comparing the members' data."""
         self.hint("Comparing the members' data · Esc: close")
         self._start_comparison()
 
     def show_finding(self, finding: Finding) -> None:
-        """Add the result of comparing the data."""
+        """Add the result of the data comparison to the report."""
         self.hint(self.KEYS)
         others = [known for known in self._report.findings if known.check != finding.check]
         self._show(replace(self._report, findings=(finding, *others)))
 
     def show_endpoint(self, item: EndpointHealth) -> None:
-        """Show the result of one endpoint while the others are still awaited."""
+        """Show the result for one endpoint while the others are still pending."""
         if self._spinner is not None:
             rows = (item if item.endpoint == row.endpoint else row for row in self._report.endpoints)
             self._show(replace(self._report, endpoints=tuple(rows)))
@@ -251,20 +251,20 @@ class HealthScreen(Panel[Finding]):
             self._spinner = None
 
     def show_report(self, report: HealthReport) -> None:
-        """Show the result."""
+        """Show the final report."""
         self._stop_spinner()
         self._last_run = f"  last run {time.strftime('%H:%M:%S', time.localtime(report.wall_time))}"
         self._show(report)
 
     def _show(self, report: HealthReport) -> None:
-        """Show a report, with its verdict in the title unless another check is running."""
+        """Show a report. The title shows its verdict unless a check is running."""
         self._report = report
         if self._spinner is None:
             self._show_state(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))
         self.show(report_lines(report, self._remedies))
 
     def show_error(self, reason: str) -> None:
-        """Show why the check or the comparison failed."""
+        """Show the error of a failed health check or data comparison."""
         self._stop_spinner()
         self.hint(self.KEYS)
         self._show_state(Span(sanitize(reason), "bad"))

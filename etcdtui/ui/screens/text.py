@@ -1,4 +1,4 @@
-"""A scrolling view of many lines of untrusted text, and the base of the screens that have one."""
+"""A scrolling view for large amounts of untrusted text, and a base class for screens that use it."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ V = TypeVar("V")
 
 
 def plain(text: str) -> Line:
-    """Return a line of text without a style."""
+    """Return an unstyled line of text."""
     return (Span(text),)
 
 
 class TextView(ScrollView, can_focus=True):
-    """Lines of text; only those that are visible are sanitized and drawn."""
+    """Scrollable text. Only the visible lines are sanitized and drawn."""
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("j,down", "go(1)", show=False),
@@ -53,13 +53,13 @@ class TextView(ScrollView, can_focus=True):
         self._words = ""
         self._style: Callable[[str], Line] = plain
         self._shift = 0
-        """Cells scrolled horizontally."""
+        """Horizontal scroll offset in cells."""
 
     def show(self, lines: Sequence[str], style: Callable[[str], Line] = plain, *, top: bool = True) -> None:
-        """Show other lines.
+        """Replace the displayed lines.
 
         Args:
-            style: returns a sanitized line with styles.
+            style: converts a sanitized line to styled spans.
             top: scroll to the first line.
         """
         self._all, self.lines, self._style = lines, lines, style
@@ -80,11 +80,9 @@ class TextView(ScrollView, can_focus=True):
         self.virtual_size = Size(self.scrollable_content_region.width or 80, len(self.lines))
 
     def on_resize(self) -> None:
-        """Keep the width."""
         self._resize()
 
     def action_go(self, lines: int) -> None:
-        """Scroll."""
         target = min(max(0, self.scroll_offset.y + lines), self.max_scroll_y)
         self.scroll_to(y=target, animate=False, force=True)
 
@@ -94,7 +92,6 @@ class TextView(ScrollView, can_focus=True):
         self.refresh()
 
     def render_line(self, y: int) -> Strip:
-        """Return one visible line."""
         index = y + self.scroll_offset.y
         if index >= len(self.lines):
             return strip_of(self, (), self.size.width)
@@ -103,7 +100,9 @@ class TextView(ScrollView, can_focus=True):
 
 
 class Sheet(ModalScreen[T]):
-    """A screen below the header of the console: title, description, content, key hints."""
+    """A screen that fills the area below the console's header, with a title, description, content and key
+    hints.
+    """
 
     DEFAULT_CSS = """
     Sheet { background: transparent; }
@@ -128,7 +127,6 @@ class Sheet(ModalScreen[T]):
         self._filter: FilterField | None = None
 
     def compose(self) -> ComposeResult:
-        """Return title, description, content and key hints."""
         with Vertical(id="sheet"):
             yield Static("", id="sheet-title", markup=False)
             yield Static("", id="sheet-about", markup=False)
@@ -136,7 +134,7 @@ class Sheet(ModalScreen[T]):
             yield Static("", id="sheet-hint", markup=False)
 
     def content(self) -> ComposeResult:
-        """Return the widgets between description and key hints."""
+        """Yield the widgets between the description and the key hints."""
         yield TextView("text")
 
     def heading(self, *spans: Span) -> None:
@@ -144,12 +142,12 @@ class Sheet(ModalScreen[T]):
         self._update("title", prose([spans]))
 
     def about(self, lines: Sequence[Line]) -> None:
-        """Change the description; without lines it takes no room."""
+        """Set the description. An empty description is hidden."""
         self.query_one("#sheet-about").display = bool(lines)
         self._update("about", prose(lines))
 
     def hint(self, *keys: str) -> None:
-        """Show these key hints: the last one, and as many others as fit. `?` lists them all."""
+        """Show as many key hints as fit, always including the last one. `?` lists all of them."""
         self._keys = keys
         shown, left = list(keys), len(keys)
         while width_of([Span(" · ".join(shown))]) > self.size.width - 2 and left > 1:
@@ -158,12 +156,12 @@ class Sheet(ModalScreen[T]):
         self._update("hint", Content(" · ".join(shown)))
 
     def on_resize(self) -> None:
-        """Fit the key hints."""
+        """Refit the key hints to the new width."""
         if self._keys:
             self.hint(*self._keys)
 
     def action_help(self) -> None:
-        """List the keys."""
+        """Open a list of all keys."""
         from etcdtui.ui.screens.help import HelpScreen
 
         parts = (key.split(": ", 1) for key in self._keys)
@@ -177,18 +175,18 @@ class Sheet(ModalScreen[T]):
             view = self.query_one(TextView)
             self._filter = FilterField(view.filter, lambda: self.set_focus(view))
             await self.query_one("#sheet").mount(self._filter, before="#sheet-hint")
-        # At once, not with the next message: the next keys belong in the field.
+        # Focus immediately, not via the message queue, so that the next keystrokes reach the field.
         self.set_focus(self._filter)
 
     def while_open(self, callback: Callable[[V], object]) -> Callable[[V], object]:
-        """Return a callback that does nothing once the screen is closed: results may arrive late."""
+        """Wrap a callback so that it ignores results that arrive after the screen has closed."""
         return lambda value: callback(value) if self.query("#sheet-hint") else None
 
     def _update(self, part: str, content: Content) -> None:
         self.query_one(f"#sheet-{part}", Static).update(content)
 
     def action_back(self) -> None:
-        """Remove the filter; without one, close."""
+        """Clear the filter if it is open, otherwise close the screen."""
         if self._filter is None:
             self.action_close()
             return
@@ -199,5 +197,4 @@ class Sheet(ModalScreen[T]):
         view.filter("")
 
     def action_close(self) -> None:
-        """Close."""
         self.dismiss(None)
