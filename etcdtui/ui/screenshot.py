@@ -21,7 +21,7 @@ def save(app: App[Any], name: str) -> Path:
     """Save the screen as SVG and as text, and return the path of the SVG file. Raises OSError."""
     folder = state_dir() / "screenshots"
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    safe = "".join(each if each.isalnum() or each in "-_." else "_" for each in name)[:60]
+    safe = "".join(char if char.isalnum() or char in "-_." else "_" for char in name)[:60]
     file = folder / f"{safe}-{time.strftime('%Y%m%d-%H%M%S')}.svg"
     replace_file(file, app.export_screenshot(title=f"etcdtui {name}"), durable=False)
     replace_file(file.with_suffix(".txt"), screen_text(app) + "\n", durable=False)

@@ -185,11 +185,11 @@ def tone_style(tone: str, variables: Variables) -> Style:
         if word == "on":
             is_background = True
         elif word.startswith("$") and not word.endswith("-style"):
-            found = Color.parse(value or "ansi_default").rich_color
-            color, background = (color, found) if is_background else (found, background)
+            parsed = Color.parse(value or "ansi_default").rich_color
+            color, background = (color, parsed) if is_background else (parsed, background)
         else:
             given = (value or "").split()
-            words.update(each for before, each in zip(["", *given], given, strict=False) if before != "not")
+            words.update(name for before, name in zip(["", *given], given, strict=False) if before != "not")
     attributes: dict[str, Any] = dict.fromkeys(words & _ATTRIBUTES, True)
     return Style(color=color, bgcolor=background, **attributes)
 

@@ -28,9 +28,9 @@ from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.widgets import strip_of
 
-_BEFORE = 15
+_PREFIX_WIDTH = 15
 """Width in cells of the timestamp and level marker that precede a line's text."""
-_SLACK = 2_000
+_TRIM_BATCH = 2_000
 """Old lines are removed only when the buffer is this many lines over its limit."""
 _STYLES = {"warn": "warn", "error": "bad", "fatal": "bad", "panic": "bad", "dpanic": "bad", "debug": "dim"}
 _MARKS = {"warn": "▲", "error": "✖", "fatal": "✖", "panic": "✖", "dpanic": "✖"}
@@ -104,13 +104,13 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
 
     def find(self, text: str, backwards: bool = True) -> bool:
         """Highlight the next line that contains the text, and return whether one was found."""
-        wanted = text.lower()
+        needle = text.lower()
         start = self._marked
         if start is None:
             start = len(self._shown) if backwards else -1
         order = range(start - 1, -1, -1) if backwards else range(start + 1, len(self._shown))
         for index in order:
-            if wanted in self._shown[index].lower():
+            if needle in self._shown[index].lower():
                 self.following = False
                 self._marked = index
                 middle = self._row_of(index) - self.size.height // 2
@@ -150,8 +150,8 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         rows = len(self._shown)
         if self.wraps:
             # Always reserve space for the scroll bar, which appears only when there are enough lines.
-            self._room = max(20, self.outer_size.width - 3 - _BEFORE)
-            self._ends = list(accumulate(len(_broken(line, self._room)) for line in self._shown))
+            self._room = max(20, self.outer_size.width - 3 - _PREFIX_WIDTH)
+            self._ends = list(accumulate(len(_wrap_line(line, self._room)) for line in self._shown))
             rows = self._ends[-1] if self._ends else 0
         else:
             self._ends = []
@@ -191,15 +191,15 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         entry = read_line(self._shown[index])
         style = "badge" if index == self._marked else _STYLES.get(entry.level, "")
         if piece:
-            return (Span(" " * _BEFORE), Span(_broken(self._shown[index], self._room)[piece], style))
+            return (Span(" " * _PREFIX_WIDTH), Span(_wrap_line(self._shown[index], self._room)[piece], style))
         clock = f"{sanitize(entry.time, 12):<12} " if entry.time else ""
         text = sanitize(entry.text[self._shift : self._shift + 4 * self.size.width])
-        text = _broken(self._shown[index], self._room)[0] if self.wraps else text
+        text = _wrap_line(self._shown[index], self._room)[0] if self.wraps else text
         return (Span(clock, "dim"), Span(f"{_MARKS.get(entry.level, ' ')} ", style), Span(text, style))
 
 
 @lru_cache(maxsize=2 * RING)
-def _broken(line: str, room: int) -> list[str]:
+def _wrap_line(line: str, room: int) -> list[str]:
     """Split the text of a log line into pieces of at most `room` cells."""
     text = sanitize(read_line(line).text)
     if text.isascii():
@@ -210,13 +210,13 @@ def _broken(line: str, room: int) -> list[str]:
 def _trim(lines: list[str]) -> int:
     """Remove the oldest lines if the buffer is too large, and return the number removed."""
     surplus = len(lines) - RING
-    if surplus < _SLACK:
+    if surplus < _TRIM_BATCH:
         return 0
     del lines[:surplus]
     return surplus
 
 
-DRAW = 0.2
+REDRAW_INTERVAL = 0.2
 """Interval in seconds between screen updates, regardless of how fast the log grows."""
 HINT = "w: wrap · f: filter · / n N: search · t: time · Space: follow · Esc: close"
 _PLACEHOLDERS = {
@@ -296,7 +296,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         """Start redrawing new lines periodically."""
         self.query_one(LogView).focus()
         self._title()
-        self.set_interval(DRAW, self._draw)
+        self.set_interval(REDRAW_INTERVAL, self._draw)
 
     def on_unmount(self) -> None:
         """Stop reading the log."""

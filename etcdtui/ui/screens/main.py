@@ -237,8 +237,8 @@ class MainScreen(Screen[None]):
 
     def show_keys(self) -> None:
         """Draw the footer, starting with the active filters."""
-        found = [Span(f" {pane}: {words} ", "caution") for pane, words in self._words.items() if words]
-        filters = (*found, Span(" esc", "key", "app.now"), Span(" all ", "", "app.now")) if found else ()
+        active = [Span(f" {pane}: {words} ", "caution") for pane, words in self._words.items() if words]
+        filters = (*active, Span(" esc", "key", "app.now"), Span(" all ", "", "app.now")) if active else ()
         self._keys.show([(*filters, *self._footer(self._area.width - width_of(filters)))])
 
     def show_charts(self, title: Line, lines: list[Line]) -> None:

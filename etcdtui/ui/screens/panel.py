@@ -138,8 +138,8 @@ class Panel(ModalScreen[T]):
         self._update("panel-hint", Content(text if self.ready else ""))
 
     def _update(self, part: str, content: Content) -> None:
-        for there in self.query(f"#{part}").results(Static):
-            there.update(content)
+        for widget in self.query(f"#{part}").results(Static):
+            widget.update(content)
 
     def action_close(self) -> None:
         """Dismiss the panel with the result None."""
