@@ -11,11 +11,11 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 from bench.result import Row, at_most, faster
-from etcdtui.etcd.rpc.environment import prepare
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider
@@ -82,7 +82,7 @@ class RawFanOut:
     """
 
     def __init__(self, urls: list[str]) -> None:
-        prepare()
+        import_module("etcdtui.etcd.rpc")  # makes etcd3 importable
         import etcd3
         from etcd3.etcdrpc import StatusRequest
 

@@ -62,12 +62,10 @@ def test_a_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
     assert found.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})
 
 
-def test_a_headless_reading_loads_neither_grpc_nor_actions(tmp_path: Path) -> None:
-    """They take longer to import than a reading takes."""
+def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
     body = main("status", "--endpoints", "127.0.0.1:1", "--timeout", "100ms")
-    unused = "('etcdtui.ops', 'asyncio', 'ssl', 'tenacity', 'http')"
-    checked = f"{body}\nassert not [m for m in sys.modules if m.startswith({unused})]"
-    assert loaded(tmp_path, checked) == set()
+    checked = f"{body}\nassert not [m for m in sys.modules if m.startswith('etcdtui.ops')]"
+    assert loaded(tmp_path, checked) == {"etcd3", "grpc", "google.protobuf"}
 
 
 def test_no_file_imports_itself_by_way_of_others() -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import contextlib
 import gc
-import sys
 import time
 from collections.abc import Iterator
 from importlib import import_module
@@ -22,8 +21,8 @@ from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import PENDING_WAIT, Session
 
-LIBRARY = "etcdtui.etcd.rpc.client"
-"""Imports gRPC's library, which all calls take but the usual readings."""
+LIBRARY = "etcdtui.etcd.rpc"
+"""The package that imports gRPC."""
 _PAUSE = 0.02
 """Seconds between two checks whether the snapshot is complete."""
 
@@ -35,7 +34,6 @@ def opened(
     *,
     read_only: bool = True,
     patient: bool = False,
-    readings_alone: bool = False,
 ) -> Iterator[tuple[Session, float]]:
     """Yield a running session for the cluster in the arguments, and its timeout.
 
@@ -43,7 +41,6 @@ def opened(
         config: the configuration, if it has been read already.
         read_only: whether to disable all changes, whatever the configuration says.
         patient: whether to go on if no host or API server can be reached yet.
-        readings_alone: whether the status and the member list are all that is wanted.
     """
     config = config or read_config(args)
     profile = choose(args, config)
@@ -52,8 +49,7 @@ def opened(
     new = getattr(args, "action", "") == "bootstrap" and not args.dry_run
     provider = open_provider(profile, ask=ask_password(new=new), prompter=terminal_prompter())
     Output.cluster = provider.name
-    library = "etcdtui.etcd.rpc" if readings_alone else LIBRARY
-    with running(provider, profile, settings, library, read_only=read_only, patient=patient) as session:
+    with running(provider, profile, settings, read_only=read_only, patient=patient) as session:
         yield session, settings.timeout
 
 
@@ -62,7 +58,6 @@ def running(
     provider: Provider,
     profile: Profile,
     settings: UiSettings,
-    library: str = LIBRARY,
     *,
     read_only: bool = True,
     patient: bool = False,
@@ -70,7 +65,7 @@ def running(
     """Connect a provider and yield a running session for it; the arguments are those of `opened`."""
     # Imported before the timeout starts: on a busy machine it takes longer than a reading may.
     with held_back():
-        import_module(library)
+        import_module(LIBRARY)
     _connect(provider, patient=patient)
     session = Session.of(provider, profile, settings, read_only=read_only)
     gc.freeze()
@@ -133,18 +128,6 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
         reasons = dict.fromkeys(sanitize(row.reading.reason) for row in rows if row.reading.reason)
         raise NothingAnswers("no endpoint answers", "; ".join(reasons))
     return session
-
-
-def read_once(session: Session, timeout: float) -> ClusterSnapshot:
-    """Return what `wait_for_snapshot` does, in a session that was opened for readings alone."""
-    began = time.monotonic()
-    snapshot = wait_for_snapshot(session, timeout)
-    if LIBRARY not in sys.modules or time.monotonic() - began < 2 * timeout or snapshot.is_pending:
-        return snapshot
-    # A member in trouble took the library, and on a busy machine its import outlasts a reading.
-    with held_back():
-        import_module(LIBRARY)
-    return wait_for_snapshot(session, timeout)
 
 
 def _on_its_way(snapshot: ClusterSnapshot) -> bool:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, read_once, wait_for_snapshot
+from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import ask_password, choose, choose_several, read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
@@ -42,8 +42,8 @@ def status(args: argparse.Namespace) -> int:
         from etcdtui.cli.fleet import status_of
 
         return status_of(profiles, args)
-    with opened(args, config, readings_alone=True) as (session, timeout):
-        snapshot = read_once(session, timeout)
+    with opened(args, config) as (session, timeout):
+        snapshot = wait_for_snapshot(session, timeout)
     if args.output == "json":
         print_json(status_objects(snapshot))
     else:
@@ -56,8 +56,8 @@ def status(args: argparse.Namespace) -> int:
 
 def members(args: argparse.Namespace) -> int:
     """Run `etcdtui members`."""
-    with opened(args, readings_alone=True) as (session, timeout):
-        snapshot = read_once(session, timeout)
+    with opened(args) as (session, timeout):
+        snapshot = wait_for_snapshot(session, timeout)
     if args.output == "json":
         print_json(member_objects(snapshot))
     elif snapshot.members_known:

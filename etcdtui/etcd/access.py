@@ -28,15 +28,15 @@ class ClientTls:
     def show_in(self, context: ssl.SSLContext) -> None:
         """Have connections of a context show the certificate. Raises OSError or ssl.SSLError."""
         # OpenSSL reads keys only from files. These have no name, nor place on a disk that may be read-only.
-        with _nameless() as cert, _nameless() as key:
+        with anonymous_file() as cert, anonymous_file() as key:
             for file, data in ((cert, self.cert), (key, self.key)):
                 file.write(data)
                 file.seek(0)
             context.load_cert_chain(f"/dev/fd/{cert.fileno()}", f"/dev/fd/{key.fileno()}", password="")
 
 
-def _nameless() -> IO[bytes]:
-    """Return a file that is gone once it is closed; in memory where the system can."""
+def anonymous_file() -> IO[bytes]:
+    """Return a file without a name, in memory if the system supports it. Closing it deletes it."""
     if hasattr(os, "memfd_create"):
         return os.fdopen(os.memfd_create("client"), "w+b")
     import tempfile

@@ -5,9 +5,7 @@ from __future__ import annotations
 import json
 import os
 import signal
-import sys
 from pathlib import Path
-from types import ModuleType
 from typing import cast
 
 import pytest
@@ -313,7 +311,5 @@ def test_hosts_that_stay_unknown_are_waited_for_once(monkeypatch: pytest.MonkeyP
     busy = BusyHosts()
     busy.examined = 1000
     monkeypatch.setattr(cli_session, "time", busy)
-    # A member in trouble has taken it.
-    monkeypatch.setitem(sys.modules, cli_session.LIBRARY, ModuleType("client"))
-    assert len(problems(cli_session.read_once(cast(Session, busy), 1.5))) > 1
+    assert len(problems(cli_session.wait_for_snapshot(cast(Session, busy), 1.5))) > 1
     assert 12 < busy.now < 16

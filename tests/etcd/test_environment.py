@@ -60,18 +60,3 @@ import etcdtui.etcd.api, etcdtui.etcd.errors, etcdtui.runtime.health
 print([m for m in ("grpc", "etcd3", "google.protobuf") if m in sys.modules])
 """
     assert run(code).stdout.strip() == "[]"
-
-
-def test_what_etcd3_could_do_without_is_there_for_others() -> None:
-    code = """
-import etcdtui.etcd.rpc
-import asyncio, etcd3, grpc.aio, sys, tenacity, types
-async def answer(): return 42
-print(asyncio.run(answer()), grpc.aio.insecure_channel.__name__, tenacity.stop_never.__class__.__name__)
-print([m for m in ("asyncio", "grpc.aio", "tenacity") if type(sys.modules[m]) is not types.ModuleType])
-with etcd3.client(port=1).lock("a", ttl=1): pass
-"""
-    done = run(code)
-    assert done.stdout.splitlines() == ["42 insecure_channel _stop_never", "[]"]
-    # Its own lock, which retries with tenacity, gets as far as the missing server.
-    assert "ConnectionFailedError" in done.stderr

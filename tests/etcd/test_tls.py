@@ -71,6 +71,36 @@ def test_no_verification(secure: EtcdCluster, good: ClientTls) -> None:
     wait_until(lambda: threading.active_count() <= threads, "their threads end")
 
 
+@pytest.mark.parametrize(
+    "key_types",
+    [
+        {"server": "p521"},
+        {"server": "ed25519"},
+        {"client": "p521"},
+        {"client": "ed25519"},
+        {"ca": "ed25519"},
+        {"ca": "p521", "server": "p384", "client": "rsa"},
+    ],
+    ids=str,
+)
+def test_key_types_that_etcdctl_accepts_work_and_are_verified(tmp_path, connect, key_types):
+    files = make_pki(tmp_path / "pki", issued=True, key_types=key_types)
+    tls = ClientTls(files.ca.read_bytes(), files.client_cert.read_bytes(), files.client_key.read_bytes())
+    with running(tmp_path / "etcd", 1, tls=files) as cluster:
+        (member,) = cluster.procs
+        # Each kind of request is the first one on a new connection.
+        connect(member, tls).put(b"key", b"value", 20)
+        assert cluster.etcdctl("get", "key").split() == ["key", "value"]
+        assert connect(member, tls).get(b"key", 20).version == 1
+        assert sum(map(len, connect(member, tls).snapshot(20))) > 10_000
+        assert b"etcd_server_has_leader 1" in connect(member, tls).metrics(20).metrics
+        other_ca = make_pki(tmp_path / "other").ca.read_bytes()
+        with pytest.raises(Unreachable, match="signed by an unknown CA"):
+            connect(member, dataclasses.replace(tls, ca=other_ca)).status(20)
+        with pytest.raises(Unreachable, match="is for another name"):
+            connect(member, dataclasses.replace(tls, server_name="wrong.example")).status(20)
+
+
 def test_missing_client_certificate(secure: EtcdCluster, good: ClientTls, connect: Connect) -> None:
     with pytest.raises(Unreachable, match=r"TLS failed.*\(give a client certificate and its key: --cert"):
         connect(secure.procs[0], dataclasses.replace(good, cert=b"", key=b"")).status(20)

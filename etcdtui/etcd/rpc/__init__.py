@@ -1,17 +1,21 @@
-"""etcd's gRPC API, spoken with the client library etcd3, and without it where a reading needs no more.
+"""The client for etcd's gRPC API, built on etcd3 and grpcio.
 
-`dial` is the one name the rest of etcdtui uses. Importing this package sets what gRPC reads from the
-environment and how etcd3's messages are built, so it must come before anything else imports them; they are
-imported with `etcdtui.etcd.rpc.client`, by the first call that needs them.
+Other layers use only `dial`. Import this package before gRPC or etcd3: it sets the environment variables that
+gRPC reads at import, and installs the importer for etcd3's protobuf messages.
 """
 
 from __future__ import annotations
 
-from etcdtui.etcd.rpc import environment, generated
+import os
 
-environment.prepare()
+from etcdtui.etcd.rpc import generated
+
+# gRPC's C core and its fork handlers log to stderr, which would corrupt the console's screen. Child processes
+# never use gRPC, so fork support is not needed.
+os.environ.pop("GRPC_TRACE", None)
+os.environ.update(GRPC_VERBOSITY="NONE", GRPC_ENABLE_FORK_SUPPORT="0", GLOG_minloglevel="3")
 generated.install()
 
-from etcdtui.etcd.rpc.endpoint import Endpoint, dial  # noqa: E402  # etcd3 must find both done
+from etcdtui.etcd.rpc.endpoint import Endpoint, dial  # noqa: E402  # imports etcd3, which needs the setup above
 
 __all__ = ["Endpoint", "dial"]

@@ -1,8 +1,8 @@
-"""Notices at once, before the next reading, that a member died or stopped: an idle connection to it ends.
+"""Detects that a member crashed or stopped without waiting for the next poll.
 
-That connection speaks as much HTTP/2 as every gRPC server wants to hear and makes no call. So it needs no
-permission, no quorum and no leader, etcd has nothing to wait for when it stops, and the connection ends the
-moment the member does; see docs/decisions/0003-an-idle-connection-reports-an-end.md.
+An idle HTTP/2 connection to the member closes at that moment. It sends no requests, so it needs no
+permission, quorum or leader, and it does not delay etcd's shutdown. See
+docs/decisions/0003-idle-connection.md.
 """
 
 from __future__ import annotations
@@ -13,22 +13,16 @@ import threading
 import time
 from collections.abc import Callable
 
-from etcdtui.errors import EtcdError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.idle_connection import WATCHER, IdleConnection
 from etcdtui.shared_threads import SHARED
 
-_PAUSE, _LONGEST_PAUSE = 0.2, 600.0
-"""Seconds between two connections; doubled while none is established, for etcd logs each attempt."""
-
-
-def closed(target: Target) -> EtcdError:
-    """Return the error of a call after the connection was closed."""
-    return Unreachable(f"the connection to {target.url} was closed by etcdtui")
+_MIN_RECONNECT_DELAY, _MAX_RECONNECT_DELAY = 0.2, 600.0
+"""The delay doubles after each failed attempt, because etcd logs every failed handshake."""
 
 
 class Disconnects:
-    """Calls back, from a shared thread, whenever an established connection to an endpoint is lost."""
+    """Runs callbacks in a shared thread whenever an established connection to an endpoint is lost."""
 
     def __init__(self, target: Target) -> None:
         self._target = target
@@ -37,36 +31,35 @@ class Disconnects:
         self._answered = False
         self._closed = False
         self._watching = False
-        """Whether a connection is there, is being made, or must wait before it is made."""
+        """True while the idle connection is open or connecting, and during the reconnect delay."""
         self._connection: socket.socket | None = None
-        self._pause = _PAUSE
+        self._delay = _MIN_RECONNECT_DELAY
 
     def add(self, callback: Callable[[], None]) -> None:
-        """Call `callback` on every loss from now on; it must not raise."""
+        """Register a callback for every future disconnect. It must not raise."""
         with self._lock:
             self._callbacks = (*self._callbacks, callback)
         self._watch()
 
     def established(self) -> None:
-        """Report a call that succeeded: from now on the connection is watched."""
+        """Record that the endpoint answered a request, and open the idle connection if necessary."""
         if not self._answered:
             self._answered = True
             self._watch()
 
     def broken(self) -> None:
-        """Report a call that found its connection broken: the idle one may be silent, and is ended too."""
+        """Record that a request lost its connection, and close the idle connection, which may be dead too."""
         if (connection := self._connection) is not None:
             with contextlib.suppress(OSError):
-                # It wakes the thread that reads; that of TLS would take its state away from under it.
+                # This wakes the watcher thread. SSLSocket.shutdown would free TLS state that the thread uses.
                 socket.socket.shutdown(connection, socket.SHUT_RDWR)
 
     def close(self) -> None:
-        """Stop watching; waits for nobody, not even for a callback under way."""
+        """Stop watching, without waiting for a running callback."""
         self._closed = True
         self.broken()
 
     def _watch(self) -> None:
-        """Make a connection if it is time for one."""
         with self._lock:
             if self._watching or self._closed or not (self._answered and self._callbacks):
                 return
@@ -74,34 +67,31 @@ class Disconnects:
         SHARED.run(self._connect)
 
     def _connect(self) -> None:
-        made = None
+        idle = None
         with contextlib.suppress(OSError, ValueError):
-            made = IdleConnection(self._target)
-            # Whoever closes us meanwhile sees the connection, or we see that it is closed.
-            self._connection = made.socket
-            if not self._closed and made.is_greeted():
-                WATCHER.watch(made, lambda: SHARED.run(lambda: self._ended(_PAUSE)))
+            idle = IdleConnection(self._target)
+            # Store the socket before checking `_closed`, so that a concurrent `close` cannot miss it.
+            self._connection = idle.socket
+            if not self._closed and idle.handshake():
+                WATCHER.watch(idle, lambda: SHARED.run(lambda: self._disconnected(_MIN_RECONNECT_DELAY)))
                 return
-        if made is not None:
-            made.socket.close()
-        self._ended(min(2 * self._pause, _LONGEST_PAUSE))
+        if idle is not None:
+            idle.socket.close()
+        # The member answered a moment ago, so a failed attempt counts as a disconnect too.
+        self._disconnected(min(2 * self._delay, _MAX_RECONNECT_DELAY))
 
-    def _ended(self, pause: float) -> None:
-        """Tell everybody; a member that answered a moment ago and takes no connection has ended, too.
-
-        Args:
-            pause: seconds until the next connection.
-        """
+    def _disconnected(self, delay: float) -> None:
+        """Run the callbacks, and allow a new idle connection after `delay` seconds."""
         self._connection = None
         self._answered = False
         for callback in self._callbacks:
             if self._closed:
                 return
             callback()
-        self._pause = pause
-        SHARED.run_at(time.monotonic() + pause, self._rested)
+        self._delay = delay
+        SHARED.run_at(time.monotonic() + delay, self._reconnect)
 
-    def _rested(self) -> None:
+    def _reconnect(self) -> None:
         with self._lock:
             self._watching = False
         self._watch()

@@ -1,43 +1,291 @@
-"""The calls of `etcdtui.etcd.api` over gRPC."""
+"""Implements `etcdtui.etcd.api.EtcdWriter` for one endpoint with gRPC."""
 
 from __future__ import annotations
 
-import threading
-import time
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING, Any, cast
+from http.client import HTTPException
+from ssl import SSLSocket
+from typing import Any, cast
+
+from etcd3 import etcdrpc
 
 from etcdtui.errors import EtcdError, Refused, Unreachable
 from etcdtui.etcd.access import Credentials, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_auth_not_enabled
 from etcdtui.etcd.rpc import messages
-from etcdtui.etcd.rpc.calling import LARGEST
-from etcdtui.etcd.rpc.disconnects import Disconnects, closed
-from etcdtui.etcd.rpc.quick_calls import QuickCalls
-from etcdtui.etcd.rpc.verbatim import Verbatim, unary
+from etcdtui.etcd.rpc.client import GrpcConnection
+from etcdtui.etcd.rpc.metrics import MetricsConnection, status_without_leader
+from etcdtui.etcd.rpc.tls import connect
+from etcdtui.etcd.rpc.watch import Watches, watch_method
 from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Published, Watch, prefix_range
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
 
-if TYPE_CHECKING:
-    from ssl import SSLSocket
+READS = {
+    "Range": "KV/Range",
+    "Status": "Maintenance/Status",
+    "HashKV": "Maintenance/HashKV",
+    "Alarm": "Maintenance/Alarm",
+    "MemberList": "Cluster/MemberList",
+    "LeaseTimeToLive": "Lease/LeaseTimeToLive",
+    "LeaseLeases": "Lease/LeaseLeases",
+    "AuthStatus": "Auth/AuthStatus",
+    "AuthUserGet": "Auth/UserGet",
+    "AuthUserList": "Auth/UserList",
+    "AuthRoleGet": "Auth/RoleGet",
+    "AuthRoleList": "Auth/RoleList",
+}
+"""The read-only methods, keyed by the name of the request message without ``Request``."""
+CHANGES = {
+    "Put": "KV/Put",
+    "DeleteRange": "KV/DeleteRange",
+    "Txn": "KV/Txn",
+    "Compaction": "KV/Compact",
+    "LeaseGrant": "Lease/LeaseGrant",
+    "LeaseRevoke": "Lease/LeaseRevoke",
+    "AuthEnable": "Auth/AuthEnable",
+    "AuthDisable": "Auth/AuthDisable",
+    "AuthUserAdd": "Auth/UserAdd",
+    "AuthUserDelete": "Auth/UserDelete",
+    "AuthUserChangePassword": "Auth/UserChangePassword",
+    "AuthUserGrantRole": "Auth/UserGrantRole",
+    "AuthUserRevokeRole": "Auth/UserRevokeRole",
+    "AuthRoleAdd": "Auth/RoleAdd",
+    "AuthRoleDelete": "Auth/RoleDelete",
+    "AuthRoleGrantPermission": "Auth/RoleGrantPermission",
+    "AuthRoleRevokePermission": "Auth/RoleRevokePermission",
+}
 
-    from etcdtui.etcd.rpc.client import Calls
-    from etcdtui.etcd.rpc.metrics import MetricsConnection
-    from etcdtui.etcd.rpc.watch import Watches
-
-ACCESS = {"read": 0, "write": 1, "readwrite": 2}
-"""authpb.Permission.Type."""
+PERMISSION_TYPES = {"read": 0, "write": 1, "readwrite": 2}
+"""The values of authpb.Permission.Type."""
+MAX_MEMBER_LIST_BYTES = 1 << 20
+ENDLESS_STREAM_TIMEOUT = 10 * 365 * 86400.0
 
 
-class Authentication(Verbatim):
-    """The part of `etcdtui.etcd.api.EtcdWriter` about users."""
+def dial(target: Target) -> EtcdWriter:
+    """Return the API of an endpoint. Never blocks or raises: the first request connects."""
+    return Endpoint(target)
+
+
+class Endpoint:
+    """The API of one endpoint. A change that raises DeadlineExceeded may still have been applied."""
+
+    def __init__(self, target: Target) -> None:
+        self.target = target
+        self._grpc = GrpcConnection(target)
+        self._metrics = MetricsConnection(target)
+        self._watches: Watches | None = None
+
+    def ask(self, call: str, timeout: float, /, **fields: Any) -> Any:
+        """Send a read-only request, such as ``Range``, and return the protobuf response."""
+        if call not in READS or (call == "Alarm" and fields):
+            raise Refused(f"{call} is not a read-only call")
+        return self._grpc.call(call, READS[call], fields, timeout)
+
+    def change(self, call: str, timeout: float, /, **fields: Any) -> Any:
+        """Send a mutating request, such as ``Put``, and return the protobuf response."""
+        return self._grpc.call(call, CHANGES[call], fields, timeout)
+
+    def follow(self, ended: Callable[[], object], **fields: Any) -> Iterator[Any]:
+        """Start a watch and yield its protobuf responses.
+
+        Args:
+            ended: blocks until the watch should stop.
+            fields: the fields of WatchCreateRequest.
+        """
+
+        def requests() -> Iterator[Any]:
+            yield etcdrpc.WatchRequest(create_request=etcdrpc.WatchCreateRequest(**fields))
+            ended()
+
+        return self._grpc.stream(watch_method, requests, ENDLESS_STREAM_TIMEOUT)
+
+    def keep_alive(self, lease: int, timeout: float) -> Any:
+        """Renew a lease once and return the protobuf response. Its TTL is 0 if the lease has expired."""
+        request = etcdrpc.LeaseKeepAliveRequest(ID=lease)
+        responses = self._grpc.stream(
+            lambda client: client.leasestub.LeaseKeepAlive, lambda: iter([request]), timeout
+        )
+        return next(responses, etcdrpc.LeaseKeepAliveResponse())
+
+    def status(self, timeout: float) -> EndpointStatus:
+        """Return the member's local status.
+
+        If Status needs a token and the member has no leader to issue one, the status comes from /metrics.
+        """
+        response = self._grpc.call(
+            "Status",
+            READS["Status"],
+            {},
+            timeout,
+            fallback=lambda: status_without_leader(self.target, timeout / 2),
+        )
+        return response if isinstance(response, EndpointStatus) else messages.endpoint_status(response)
+
+    def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
+        response = self.ask("MemberList", timeout, linearizable=linearizable)
+        if response.ByteSize() > MAX_MEMBER_LIST_BYTES:
+            raise Refused(f"{self.target.url} gives a member list of {si_bytes(response.ByteSize())}")
+        return tuple(map(messages.member, response.members))
+
+    def alarms(self, timeout: float) -> tuple[Alarm, ...]:
+        alarms = self.ask("Alarm", timeout).alarms
+        return tuple(Alarm(a.memberID, messages.ALARMS.get(a.alarm, "UNKNOWN")) for a in alarms)
+
+    def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
+        keys = self.read_range(key, b"", timeout, serializable=serializable).keys
+        return keys[0] if keys else None
+
+    def read_range(
+        self,
+        start: bytes,
+        end: bytes,
+        timeout: float,
+        *,
+        limit: int = 0,
+        revision: int = 0,
+        serializable: bool = False,
+        keys_only: bool = False,
+        count_only: bool = False,
+    ) -> KeyPage:
+        answer = self.ask(
+            "Range",
+            timeout,
+            key=start,
+            range_end=end,
+            limit=limit,
+            revision=revision,
+            serializable=serializable,
+            keys_only=keys_only,
+            count_only=count_only,
+        )
+        return KeyPage(messages.KeyValues(answer.kvs), answer.count, answer.more, answer.header.revision)
+
+    def watch(
+        self,
+        start: bytes,
+        end: bytes,
+        timeout: float,
+        *,
+        revision: int = 0,
+        previous: bool = False,
+    ) -> Watch:
+        # A watch has no deadline and reports a stale token unclearly, so check both with a Range first.
+        self.read_range(start, b"", timeout, serializable=True, count_only=True)
+        self._watches = self._watches or Watches(self._grpc)
+        return self._watches.open(
+            key=start,
+            range_end=end,
+            start_revision=revision,
+            prev_kv=previous,
+            fragment=True,
+        )
+
+    def lease_ttl(self, lease: int, timeout: float) -> int:
+        return int(self.ask("LeaseTimeToLive", timeout, ID=lease).TTL)
+
+    def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
+        result = self.ask("HashKV", timeout, revision=revision)
+        return HashKv(result.hash, result.compact_revision, result.header.revision, result.hash_revision)
+
+    def snapshot(self, timeout: float) -> Iterator[bytes]:
+        responses = self._grpc.stream(
+            lambda client: client.maintenancestub.Snapshot, etcdrpc.SnapshotRequest, timeout
+        )
+        return (response.blob for response in responses)
+
+    def metrics(self, timeout: float) -> Published:
+        """Read /metrics, which needs no etcd user. Not thread-safe."""
+        try:
+            return self._metrics.read(timeout)
+        except (OSError, HTTPException, ValueError) as error:
+            reason = sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
+            raise Refused(f"{self.target.url} gives no metrics: {reason}") from None
+
+    def certificate(self, timeout: float) -> bytes:
+        """Return the DER certificate that the endpoint presents, without verifying it."""
+        if self.target.tls is None:
+            return b""
+        try:
+            with connect(self.target, timeout, "http/1.1") as connection:
+                return cast("SSLSocket", connection).getpeercert(binary_form=True) or b""
+        except (OSError, ValueError) as error:
+            raise Unreachable(
+                f"{self.target.url} shows no certificate: {sanitize(str(error), 160)}"
+            ) from None
+
+    def on_disconnect(self, callback: Callable[[], None]) -> None:
+        self._grpc.disconnects.add(callback)
+
+    def close(self) -> None:
+        self._grpc.close()
+        self._metrics.close()
+
+    def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
+        return int(self.change("Put", timeout, key=key, value=value, lease=lease).header.revision)
+
+    def delete(self, key: bytes, timeout: float, *, end: bytes = b"") -> int:
+        return int(self.change("DeleteRange", timeout, key=key, range_end=end).deleted)
+
+    def delete_if(self, key: bytes, mod_revision: int, timeout: float) -> bool:
+        delete = {"request_delete_range": {"key": key}}
+        return self._if_unchanged(key, mod_revision, delete, timeout)
+
+    def put_if(self, key: bytes, value: bytes, mod_revision: int, timeout: float, *, lease: int = 0) -> bool:
+        put = {"request_put": {"key": key, "value": value, "lease": lease}}
+        return self._if_unchanged(key, mod_revision, put, timeout)
+
+    def _if_unchanged(self, key: bytes, mod_revision: int, change: Any, timeout: float) -> bool:
+        same = {"key": key, "target": "MOD", "result": "EQUAL", "mod_revision": mod_revision}
+        return bool(self.change("Txn", timeout, compare=[same], success=[change]).succeeded)
+
+    def lease_grant(self, ttl: int, timeout: float) -> int:
+        return int(self.change("LeaseGrant", timeout, TTL=ttl).ID)
+
+    def lease_keep_alive(self, lease: int, timeout: float) -> int:
+        return int(self.keep_alive(lease, timeout).TTL)
+
+    def lease_revoke(self, lease: int, timeout: float) -> None:
+        self.change("LeaseRevoke", timeout, ID=lease)
+
+    def member_add(self, peer_urls: Sequence[str], timeout: float, *, learner: bool) -> Member:
+        fields = {"peerURLs": peer_urls, "isLearner": learner}
+        return messages.member(self._grpc.call("MemberAdd", "Cluster/MemberAdd", fields, timeout).member)
+
+    def member_remove(self, member_id: int, timeout: float) -> None:
+        self._grpc.call("MemberRemove", "Cluster/MemberRemove", {"ID": member_id}, timeout)
+
+    def member_update(self, member_id: int, peer_urls: Sequence[str], timeout: float) -> None:
+        fields = {"ID": member_id, "peerURLs": peer_urls}
+        self._grpc.call("MemberUpdate", "Cluster/MemberUpdate", fields, timeout)
+
+    def member_promote(self, member_id: int, timeout: float) -> None:
+        self._grpc.call("MemberPromote", "Cluster/MemberPromote", {"ID": member_id}, timeout)
+
+    def move_leader(self, target_id: int, timeout: float) -> None:
+        self._grpc.call("MoveLeader", "Maintenance/MoveLeader", {"targetID": target_id}, timeout)
+
+    def alarm_disarm(self, alarm: Alarm, timeout: float) -> None:
+        kind = messages.number("alarm", alarm.kind, {name: n for n, name in messages.ALARMS.items()})
+        fields = {"action": "DEACTIVATE", "memberID": alarm.member_id, "alarm": kind}
+        self._grpc.call("Alarm", "Maintenance/Alarm", fields, timeout)
+
+    def compact(self, revision: int, timeout: float, *, physical: bool = False) -> None:
+        self.change("Compaction", timeout, revision=revision, physical=physical)
+
+    def defragment(self, timeout: float) -> None:
+        self._grpc.call("Defragment", "Maintenance/Defragment", {}, timeout)
+
+    def downgrade(self, action: str, version: str, timeout: float) -> str:
+        kind = messages.number("downgrade action", action, messages.DOWNGRADE_ACTIONS)
+        fields = {"action": kind, "version": version}
+        return str(self._grpc.call("Downgrade", "Maintenance/Downgrade", fields, timeout).version)
 
     def auth_is_on(self, timeout: float) -> bool:
         try:
             # Auth.AuthStatus does not exist before etcd 3.5.
-            unary(self._calls, "Authenticate", "Auth/Authenticate", {"name": "", "password": ""}, timeout)
+            self._grpc.call("Authenticate", "Auth/Authenticate", {"name": "", "password": ""}, timeout)
         except EtcdError as error:
             if is_auth_not_enabled(error):
                 return False
@@ -74,249 +322,6 @@ class Authentication(Verbatim):
 
     def role_allow(self, name: str, access: str, prefix: bytes, timeout: float) -> None:
         start, end = prefix_range(prefix)
-        kind = messages.number("access", access, ACCESS)
+        kind = messages.number("access", access, PERMISSION_TYPES)
         permission = {"permType": kind, "key": start, "range_end": end}
         self.change("AuthRoleGrantPermission", timeout, name=name, perm=permission)
-
-
-def dial(target: Target) -> EtcdWriter:
-    """Return a connection object for a target; the first call connects. Never blocks nor raises."""
-    return Endpoint(target)
-
-
-class Reader(Verbatim):
-    """The calls that change nothing (`etcdtui.etcd.api.EtcdReader`)."""
-
-    def __init__(self, target: Target) -> None:
-        self.target = target
-        self._disconnects = Disconnects(target)
-        self._quick = QuickCalls(target, self._disconnects)
-        self._making = threading.Lock()
-        self._made: Calls | None = None
-        """The calls of gRPC's library."""
-        self._closed = False
-        self._metrics: MetricsConnection | None = None
-        self._watches: Watches | None = None
-
-    @property
-    def _calls(self) -> Calls:
-        """Return what makes all calls; the first one imports it."""
-        with self._making:
-            if self._made is None:
-                if self._closed:
-                    raise closed(self.target)
-                from etcdtui.etcd.rpc.client import Calls
-
-                self._made = Calls(self.target, self._disconnects)
-            return self._made
-
-    def status(self, timeout: float) -> EndpointStatus:
-        """Call Maintenance.Status of this endpoint; it reports its local view.
-
-        A member that wants a token and knows no leader gives none: its metrics answer then.
-        """
-        began = time.monotonic()
-        answer = self._quick.ask("Status", timeout)
-        if answer is None:
-            spent = time.monotonic() - began
-            answer = unary(
-                self._calls,
-                "Status",
-                "Maintenance/Status",
-                {},
-                timeout,
-                spent=spent,
-                instead=lambda: self._status_without_leader(timeout / 2),
-            )
-            self._quick.resume()
-        return answer if isinstance(answer, EndpointStatus) else messages.endpoint_status(answer)
-
-    def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
-        answer = None if linearizable else self._quick.ask("MemberList", timeout)
-        if answer is not None:
-            return tuple(map(messages.member, answer.members))
-        answer = self.ask("MemberList", timeout, linearizable=linearizable)
-        if answer.ByteSize() > LARGEST:
-            raise Refused(f"{self.target.url} gives a member list of {si_bytes(answer.ByteSize())}")
-        return tuple(messages.member(m) for m in answer.members)
-
-    def alarms(self, timeout: float) -> tuple[Alarm, ...]:
-        found = self.ask("Alarm", timeout).alarms
-        return tuple(Alarm(a.memberID, messages.ALARMS.get(a.alarm, "UNKNOWN")) for a in found)
-
-    def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
-        found = self.read_range(key, b"", timeout, serializable=serializable).keys
-        return found[0] if found else None
-
-    def read_range(
-        self,
-        start: bytes,
-        end: bytes,
-        timeout: float,
-        *,
-        limit: int = 0,
-        revision: int = 0,
-        serializable: bool = False,
-        keys_only: bool = False,
-        count_only: bool = False,
-    ) -> KeyPage:
-        answer = self.ask(
-            "Range",
-            timeout,
-            key=start,
-            range_end=end,
-            limit=limit,
-            revision=revision,
-            serializable=serializable,
-            keys_only=keys_only,
-            count_only=count_only,
-        )
-        return KeyPage(messages.KeyValues(answer.kvs), answer.count, answer.more, answer.header.revision)
-
-    def watch(
-        self,
-        start: bytes,
-        end: bytes,
-        timeout: float,
-        *,
-        revision: int = 0,
-        previous: bool = False,
-    ) -> Watch:
-        from etcdtui.etcd.rpc.watch import Watches
-
-        # A Watch neither has a deadline nor says clearly that its token is stale; this does both.
-        self.read_range(start, b"", timeout, serializable=True, count_only=True)
-        self._watches = self._watches or Watches(self._calls)
-        return self._watches.open(
-            key=start,
-            range_end=end,
-            start_revision=revision,
-            prev_kv=previous,
-            fragment=True,
-        )
-
-    def lease_ttl(self, lease: int, timeout: float) -> int:
-        return int(self.ask("LeaseTimeToLive", timeout, ID=lease).TTL)
-
-    def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
-        m = self.ask("HashKV", timeout, revision=revision)
-        return HashKv(m.hash, m.compact_revision, m.header.revision, m.hash_revision)
-
-    def snapshot(self, timeout: float) -> Iterator[bytes]:
-        found = self._quick.snapshot(timeout)
-        if (first := next(found, None)) is None:
-            found = self._calls.snapshot(timeout)
-        else:
-            yield first
-        yield from found
-
-    def _status_without_leader(self, timeout: float) -> EndpointStatus | None:
-        from etcdtui.etcd.rpc.metrics import status_without_leader
-
-        return status_without_leader(self.target, timeout)
-
-    def metrics(self, timeout: float) -> Published:
-        """Read `/metrics`, which is served without a user; for one thread at a time."""
-        from http.client import HTTPException
-
-        from etcdtui.etcd.rpc.metrics import MetricsConnection
-
-        if self._metrics is None:
-            self._metrics = MetricsConnection(self.target)
-        try:
-            return self._metrics.read(timeout)
-        except (OSError, HTTPException, ValueError) as error:
-            reason = sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
-            raise Refused(f"{self.target.url} gives no metrics: {reason}") from None
-
-    def certificate(self, timeout: float) -> bytes:
-        """Connect by TLS to see the certificate; whoever made it."""
-        from etcdtui.etcd.rpc.tls import connect
-
-        if self.target.tls is None:
-            return b""
-        try:
-            with connect(self.target, timeout, "http/1.1") as connection:
-                return cast("SSLSocket", connection).getpeercert(binary_form=True) or b""
-        except (OSError, ValueError) as error:
-            raise Unreachable(
-                f"{self.target.url} shows no certificate: {sanitize(str(error), 160)}"
-            ) from None
-
-    def on_disconnect(self, callback: Callable[[], None]) -> None:
-        self._disconnects.add(callback)
-
-    def close(self) -> None:
-        self._closed = True
-        self._disconnects.close()
-        self._quick.close()
-        with self._making:
-            made = self._made
-        if made is not None:
-            made.close()
-        if self._metrics is not None:
-            self._metrics.close()
-
-
-class Endpoint(Reader, Authentication):
-    """All the calls (`etcdtui.etcd.api.EtcdWriter`); a change past its deadline raises DeadlineExceeded."""
-
-    def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
-        return int(self.change("Put", timeout, key=key, value=value, lease=lease).header.revision)
-
-    def delete(self, key: bytes, timeout: float, *, end: bytes = b"") -> int:
-        return int(self.change("DeleteRange", timeout, key=key, range_end=end).deleted)
-
-    def delete_if(self, key: bytes, mod_revision: int, timeout: float) -> bool:
-        delete = {"request_delete_range": {"key": key}}
-        return self._if_unchanged(key, mod_revision, delete, timeout)
-
-    def put_if(self, key: bytes, value: bytes, mod_revision: int, timeout: float, *, lease: int = 0) -> bool:
-        put = {"request_put": {"key": key, "value": value, "lease": lease}}
-        return self._if_unchanged(key, mod_revision, put, timeout)
-
-    def _if_unchanged(self, key: bytes, mod_revision: int, change: Any, timeout: float) -> bool:
-        same = {"key": key, "target": "MOD", "result": "EQUAL", "mod_revision": mod_revision}
-        return bool(self.change("Txn", timeout, compare=[same], success=[change]).succeeded)
-
-    def lease_grant(self, ttl: int, timeout: float) -> int:
-        return int(self.change("LeaseGrant", timeout, TTL=ttl).ID)
-
-    def lease_keep_alive(self, lease: int, timeout: float) -> int:
-        return int(self.keep_alive(lease, timeout).TTL)
-
-    def lease_revoke(self, lease: int, timeout: float) -> None:
-        self.change("LeaseRevoke", timeout, ID=lease)
-
-    def member_add(self, peer_urls: Sequence[str], timeout: float, *, learner: bool) -> Member:
-        fields = {"peerURLs": peer_urls, "isLearner": learner}
-        return messages.member(unary(self._calls, "MemberAdd", "Cluster/MemberAdd", fields, timeout).member)
-
-    def member_remove(self, member_id: int, timeout: float) -> None:
-        unary(self._calls, "MemberRemove", "Cluster/MemberRemove", {"ID": member_id}, timeout)
-
-    def member_update(self, member_id: int, peer_urls: Sequence[str], timeout: float) -> None:
-        fields = {"ID": member_id, "peerURLs": peer_urls}
-        unary(self._calls, "MemberUpdate", "Cluster/MemberUpdate", fields, timeout)
-
-    def member_promote(self, member_id: int, timeout: float) -> None:
-        unary(self._calls, "MemberPromote", "Cluster/MemberPromote", {"ID": member_id}, timeout)
-
-    def move_leader(self, target_id: int, timeout: float) -> None:
-        unary(self._calls, "MoveLeader", "Maintenance/MoveLeader", {"targetID": target_id}, timeout)
-
-    def alarm_disarm(self, alarm: Alarm, timeout: float) -> None:
-        kind = messages.number("alarm", alarm.kind, {name: n for n, name in messages.ALARMS.items()})
-        fields = {"action": "DEACTIVATE", "memberID": alarm.member_id, "alarm": kind}
-        unary(self._calls, "Alarm", "Maintenance/Alarm", fields, timeout)
-
-    def compact(self, revision: int, timeout: float, *, physical: bool = False) -> None:
-        self.change("Compaction", timeout, revision=revision, physical=physical)
-
-    def defragment(self, timeout: float) -> None:
-        unary(self._calls, "Defragment", "Maintenance/Defragment", {}, timeout)
-
-    def downgrade(self, action: str, version: str, timeout: float) -> str:
-        kind = messages.number("downgrade action", action, messages.DOWNGRADE_ACTIONS)
-        fields = {"action": kind, "version": version}
-        return str(unary(self._calls, "Downgrade", "Maintenance/Downgrade", fields, timeout).version)

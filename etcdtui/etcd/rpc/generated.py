@@ -1,9 +1,9 @@
-"""Builds etcd3's generated messages again, with what etcd's API has gained since.
+"""Rebuilds etcd3's protobuf modules at import time, and adds the newer fields of etcd's API.
 
-etcd3 0.12 carries code that a protobuf compiler of 2019 generated from etcd 3.3. Protobuf runs such code in
-pure Python alone: ten times slower, and three times as long to import. What it describes is still right,
-so the modules are built here from the descriptors in them, as generated code of today does it. `ADDED` has
-the fields and messages of ``api/etcdserverpb/rpc.proto`` (3.6.14) that etcd 3.3 lacked.
+etcd3 0.12 ships code that a 2019 protobuf compiler generated for etcd 3.3. Current protobuf releases run that
+code only in their pure-Python mode, which is ten times slower. The descriptors in it are still valid, so this
+module builds the message classes from them. `ADDED` lists the fields and messages that
+``api/etcdserverpb/rpc.proto`` gained between 3.3 and 3.6.14.
 """
 
 from __future__ import annotations
@@ -42,18 +42,18 @@ ADDED: dict[str, tuple[str, ...]] = {
     "UserAddOptions": ("bool no_password 1",),
     "AuthUserAddRequest": ("UserAddOptions options 3",),
 }  # fmt: skip
-"""Per message its fields as ``type name number``, a star after the type for a repeated one."""
+"""The added fields of each message, as ``type name number``. ``type*`` marks a repeated field."""
 
 
 class GeneratedCode:
-    """Imports the modules ``etcd3.etcdrpc.*_pb2``.
+    """The import finder and loader for ``etcd3.etcdrpc.*_pb2``.
 
-    A finder and a loader without their base classes, whose module takes as long to import as the messages.
+    It does not inherit from `importlib.abc`, which is slow to import.
     """
 
     @functools.cached_property
     def _pool(self) -> Any:
-        """A pool of its own: other libraries also register a ``kv.proto`` or ``rpc.proto``."""
+        """A private pool, because other libraries also register a ``kv.proto`` or ``rpc.proto``."""
         from google.protobuf.descriptor_pool import DescriptorPool
 
         return DescriptorPool()
@@ -61,7 +61,7 @@ class GeneratedCode:
     def find_spec(
         self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Return how to import a module; None for every other module."""
+        """Return the spec of an etcd3 protobuf module, or None for any other module."""
         del target
         if not (name.startswith(_PACKAGE) and name.endswith("_pb2") and path):
             return None
@@ -69,7 +69,7 @@ class GeneratedCode:
         return ModuleSpec(name, loader, origin=str(Path(path[0], f"{name.removeprefix(_PACKAGE)}.py")))
 
     def create_module(self, spec: ModuleSpec) -> None:
-        """Have an ordinary module made."""
+        """Use the default module creation."""
 
     def exec_module(self, module: ModuleType) -> None:
         """Fill a module with its messages and enums."""
@@ -101,7 +101,7 @@ class GeneratedCode:
 
 
 def _extend(file: Any) -> None:
-    """Add what `ADDED` has to a FileDescriptorProto."""
+    """Add the fields and messages in `ADDED` to a FileDescriptorProto."""
     messages = {message.name: message for message in file.message_type}
     for name in ADDED:
         if name not in messages:

@@ -1,85 +1,101 @@
-"""Connections that make no call and tell, by their end, that a member has ended."""
+"""An HTTP/2 connection that sends no requests, and the thread that waits for such connections to close.
+
+Only the part of HTTP/2 (RFC 9113) that keeps a gRPC server from closing the connection is implemented.
+"""
 
 from __future__ import annotations
 
 import selectors
+import ssl
 import threading
 from collections.abc import Callable
 
 from etcdtui.etcd.access import Target
-from etcdtui.etcd.rpc.http2 import GOAWAY, PREFACE, SETTINGS, Http2Connection, frame
+from etcdtui.etcd.rpc.tls import connect
 
-_CONNECT_TIMEOUT = 5.0
-"""Seconds for each part of connecting."""
+_PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+_SETTINGS, _PING, _GOAWAY = 4, 6, 7
+_ACK = 1
+_FRAME_HEADER_SIZE = 9
 
 
-class IdleConnection(Http2Connection):
-    """Says no more than its greeting. Blocks; raises OSError or ValueError."""
+def _frame(kind: int, flags: int = 0, payload: bytes = b"") -> bytes:
+    return len(payload).to_bytes(3) + bytes((kind, flags)) + bytes(4) + payload
+
+
+class IdleConnection:
+    """Sends the HTTP/2 preface and acknowledges settings and pings. Raises OSError or ValueError."""
 
     def __init__(self, target: Target) -> None:
-        # Nothing secret is sent, and no answer is trusted.
-        super().__init__(target, _CONNECT_TIMEOUT, verify=False)
-        self._greeted = False
+        # The certificate is not verified because no secret is sent and no response is trusted.
+        self.socket = connect(target)
+        self._buffer = b""
+        self._has_settings = False
 
-    def is_greeted(self) -> bool:
-        """Greet the server and return whether it answers as one."""
-        self.socket.sendall(PREFACE + frame(SETTINGS))
-        while not self._greeted:
-            if not self._take():
+    def handshake(self) -> bool:
+        """Send the preface and wait for the server's settings. Return False if it closes the connection."""
+        self.socket.sendall(_PREFACE + _frame(_SETTINGS))
+        while not self._has_settings:
+            if not self._receive():
                 return False
         self.socket.setblocking(False)
         return True
 
-    def goes_on(self) -> bool:
-        """Take what has arrived, without waiting; return False at the end of the connection."""
+    def is_open(self) -> bool:
+        """Process pending frames without blocking, and return whether the connection is still open."""
         try:
-            while self._take():
+            while self._receive():
                 pass
-        except BlockingIOError:
-            return True
         except OSError as error:
-            import ssl
-
-            return isinstance(error, ssl.SSLWantReadError)
+            return isinstance(error, BlockingIOError | ssl.SSLWantReadError)
         return False
 
-    def _take(self) -> bool:
-        """Receive once; return whether the connection goes on."""
-        frames = self.receive()
-        kinds = {each.kind for each in frames or ()}
-        self._greeted = self._greeted or SETTINGS in kinds
-        return frames is not None and GOAWAY not in kinds
+    def _receive(self) -> bool:
+        """Read from the socket once. Return False after EOF or GOAWAY."""
+        data = self.socket.recv(1 << 16)
+        self._buffer += data
+        while len(self._buffer) >= (end := _FRAME_HEADER_SIZE + int.from_bytes(self._buffer[:3])):
+            kind, flags, payload = self._buffer[3], self._buffer[4], self._buffer[_FRAME_HEADER_SIZE:end]
+            self._buffer = self._buffer[end:]
+            if kind == _GOAWAY:
+                return False
+            if kind in (_SETTINGS, _PING) and not flags & _ACK:
+                self.socket.sendall(_frame(kind, _ACK, payload if kind == _PING else b""))
+            self._has_settings |= kind == _SETTINGS
+        return bool(data)
 
 
 class _Watcher:
-    """Waits for the ends of all idle connections in one thread."""
+    """Watches all idle connections in one thread."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._selector: selectors.BaseSelector | None = None
 
-    def watch(self, connection: IdleConnection, ended: Callable[[], None]) -> None:
-        """Call `ended` once the connection has ended, and close it; `ended` must not block."""
+    def watch(self, connection: IdleConnection, on_close: Callable[[], None]) -> None:
+        """Call `on_close`, which must not block, when the server closes the connection."""
         with self._lock:
             if self._selector is None:
                 self._selector = selectors.DefaultSelector()
-                threading.Thread(target=self._run, name="etcdtui-ends", daemon=True).start()
-        # TLS may hold back what it has read already, and the socket says nothing of it.
-        if connection.goes_on():
-            self._selector.register(connection.socket, selectors.EVENT_READ, (connection, ended))
+                threading.Thread(
+                    target=self._run, args=(self._selector,), name="etcdtui-ends", daemon=True
+                ).start()
+        # OpenSSL may have buffered data already, in which case the socket would not become readable.
+        if connection.is_open():
+            self._selector.register(connection.socket, selectors.EVENT_READ, (connection, on_close))
         else:
             connection.socket.close()
-            ended()
+            on_close()
 
-    def _run(self) -> None:
-        assert self._selector is not None  # noqa: S101  # made before this thread
+    @staticmethod
+    def _run(selector: selectors.BaseSelector) -> None:
         while True:
-            for key, _ in self._selector.select():
-                connection, ended = key.data
-                if not connection.goes_on():
-                    self._selector.unregister(connection.socket)
+            for key, _ in selector.select():
+                connection, on_close = key.data
+                if not connection.is_open():
+                    selector.unregister(connection.socket)
                     connection.socket.close()
-                    ended()
+                    on_close()
 
 
 WATCHER = _Watcher()

@@ -1,4 +1,4 @@
-"""etcd's messages as values of etcdtui."""
+"""Converts etcd's protobuf messages to etcdtui's value types."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ ALARMS = {0: "NONE", 1: "NOSPACE", 2: "CORRUPT"}
 
 
 def number(what: str, value: str, numbers: dict[str, int]) -> int:
-    """Return etcd's number for an argument. Raises Refused if it has none."""
+    """Return the protobuf enum number of `value`. Raises Refused if the value is unknown."""
     if value not in numbers:
         raise Refused(f"unknown {what} {value!r}", hint=f"one of {', '.join(numbers)}")
     return numbers[value]
 
 
 class KeyValues(Sequence[KeyValue]):
-    """KeyValue messages as our values, each made when it is looked at: there may be ten thousand."""
+    """A page of KeyValue messages that are converted on access, because a page can have 10,000 keys."""
 
     def __init__(self, messages: Any) -> None:
         self._messages = messages
@@ -39,14 +39,14 @@ class KeyValues(Sequence[KeyValue]):
     def __getitem__(self, index: slice) -> Sequence[KeyValue]: ...
 
     def __getitem__(self, index: int | slice) -> KeyValue | Sequence[KeyValue]:
-        found = self._messages[index]
-        return KeyValues(found) if isinstance(index, slice) else key_value(found)
+        selected = self._messages[index]
+        return KeyValues(selected) if isinstance(index, slice) else key_value(selected)
 
     def __iter__(self) -> Iterator[KeyValue]:
         return map(key_value, self._messages)
 
     def containing(self, text: bytes) -> list[KeyValue]:
-        """Return those whose name contains a text (`etcdtui.etcd.values.Searchable`)."""
+        """Return the entries whose key contains `text`. Implements `etcdtui.etcd.values.Searchable`."""
         return [key_value(kv) for kv in self._messages if text in kv.key]
 
     def __eq__(self, other: object) -> bool:
@@ -54,22 +54,22 @@ class KeyValues(Sequence[KeyValue]):
 
 
 def key_value(kv: Any) -> KeyValue:
-    """Return a KeyValue message as our value."""
+    """Convert a KeyValue message."""
     return KeyValue(kv.key, kv.value, kv.create_revision, kv.mod_revision, kv.version, kv.lease)
 
 
 def member(message: Any) -> Member:
-    """Return a Member message as our value."""
+    """Convert a Member message."""
     return Member(
         message.ID, message.name, tuple(message.peerURLs), tuple(message.clientURLs), message.isLearner
     )
 
 
 def endpoint_status(m: Any) -> EndpointStatus:
-    """Return a StatusResponse message as our value.
+    """Convert a StatusResponse message.
 
-    proto3 does not tell a zero from a field that was not sent, so the server's version decides: fields 7
-    to 10 came with 3.4, fields 11 to 13 with 3.6 (``versionpb.etcd_version_field`` in the source).
+    proto3 cannot distinguish zero from a missing field, so the server's version decides. Fields 7 to 10
+    were added in 3.4, and fields 11 to 13 in 3.6 (``versionpb.etcd_version_field`` in the source).
     """
     version = minor_version(m.version)
     from_34, from_36 = version >= (3, 4), version >= (3, 6)

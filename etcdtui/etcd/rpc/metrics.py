@@ -1,7 +1,7 @@
-"""A member's `/metrics`, and the status that it gives there without a token.
+"""Reads a member's /metrics, and derives its status from them when the Status request is unavailable.
 
-Where authentication is enabled, Status requires a token, and a token requires a quorum. `/metrics` on the
-same port requires neither, so it tells the status of a member that has lost its peers.
+With authentication enabled, Status needs a token, and getting a token needs quorum. /metrics needs neither,
+so it still works on a member that has lost its peers.
 """
 
 from __future__ import annotations
@@ -26,18 +26,18 @@ if TYPE_CHECKING:
 _SAMPLE = re.compile(
     rb'^(etcd_(?:server|mvcc|debugging_mvcc)_\w+)(?:\{\w+="([^"]*)"\})? (\S+)$', re.MULTILINE
 )
-_LARGEST = 4 << 20
+_MAX_RESPONSE_BYTES = 4 << 20
 
 
 def status_without_leader(target: Target, timeout: float) -> EndpointStatus | None:
-    """Return the status of a member that knows no leader, without cluster ID and raft term.
+    """Return the status of a member that has no leader. The cluster ID and the raft term are 0.
 
-    None if it knows one, if it does not serve metrics here, or if it does not answer in time.
+    Return None if the member has a leader or its metrics cannot be read in time.
     """
     try:
         with contextlib.closing(MetricsConnection(target)) as connection:
-            found = _SAMPLE.findall(connection.read(timeout).metrics)
-        samples = {name: (label, value) for name, label, value in found}
+            matches = _SAMPLE.findall(connection.read(timeout).metrics)
+        samples = {name: (label, value) for name, label, value in matches}
 
         def number(name: bytes) -> int:
             return int(float(samples[name][1]))
@@ -62,12 +62,12 @@ def status_without_leader(target: Target, timeout: float) -> EndpointStatus | No
         return None
 
 
-RENEWED = 3600.0
-"""Seconds after which another connection is opened: it shows a certificate that was renewed."""
+RECONNECT_INTERVAL = 3600.0
+"""Seconds between reconnects. A renewed certificate is only visible in a new handshake."""
 
 
 class MetricsConnection:
-    """A connection to the metrics of an endpoint, kept open between readings; for one thread at a time."""
+    """A keep-alive HTTP connection to the /metrics of an endpoint. Not thread-safe."""
 
     def __init__(self, target: Target) -> None:
         self._target = target
@@ -77,49 +77,49 @@ class MetricsConnection:
     def read(self, timeout: float) -> Published:
         """Return the metrics and the certificate. Raises OSError, HTTPException or ValueError."""
         deadline = time.monotonic() + timeout
-        if time.monotonic() - self._opened > RENEWED:
+        if time.monotonic() - self._opened > RECONNECT_INTERVAL:
             self.close()
-        again = self._http.sock is not None
+        reused = self._http.sock is not None
         try:
             return self._read(timeout, deadline)
         except (OSError, HTTPException):
             self.close()
-            if not again:
+            if not reused:
                 raise
-        # The member was restarted since the last reading.
+        # The connection was stale, for example after a restart of the member. Retry with a new one.
         return self._read(timeout, deadline)
 
     def close(self) -> None:
-        """Close the connection; the next reading opens another."""
+        """Close the connection; the next `read` reconnects."""
         self._http.close()
 
     def _read(self, timeout: float, deadline: float) -> Published:
         try:
             if self._http.sock is None:
-                self._http.sock = _Timed(connect(self._target, timeout, "http/1.1", verify=True))
+                self._http.sock = _DeadlineSocket(connect(self._target, timeout, "http/1.1", verify=True))
                 self._opened = time.monotonic()
-            cast(_Timed, self._http.sock).deadline = deadline
+            cast(_DeadlineSocket, self._http.sock).deadline = deadline
             self._http.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"})
             answer = self._http.getresponse()
             body = b""
             while part := answer.read1(1 << 16):
                 body += part
-                if len(body) > _LARGEST or time.monotonic() > deadline:
+                if len(body) > _MAX_RESPONSE_BYTES or time.monotonic() > deadline:
                     raise ValueError("too much, or too slow")
             if answer.status != HTTPStatus.OK:
                 raise ValueError(f"HTTP status {answer.status}")
-            shown = getattr(self._http.sock, "getpeercert", None)
+            get_certificate = getattr(self._http.sock, "getpeercert", None)
             text = _unpacked(body) if answer.getheader("Content-Encoding") == "gzip" else body
-            certificate = shown(binary_form=True) or b"" if shown is not None else b""
+            certificate = get_certificate(binary_form=True) or b"" if get_certificate is not None else b""
             return Published(text, certificate, answer.getheader("Date") or "")
         except BaseException:
-            # What is left of the answer would be taken for the next one.
+            # The unread rest of this response would be parsed as the start of the next one.
             self.close()
             raise
 
 
-class _Timed:
-    """A socket whose reader has one deadline: headers may come byte by byte, and without end."""
+class _DeadlineSocket:
+    """A socket with one deadline for all reads, so that a slow or endless response cannot block forever."""
 
     def __init__(self, inner: socket.socket) -> None:
         self.deadline = 0.0
@@ -129,11 +129,10 @@ class _Timed:
         return getattr(self._inner, name)
 
     def makefile(self, *_args: object) -> io.BufferedReader:
-        """Return what reads an answer."""
         return io.BufferedReader(_Reader(self))
 
     def recv_into(self, buffer: Any) -> int:
-        """Read what is there. Raises TimeoutError after the deadline."""
+        """Read the available bytes. Raises TimeoutError after the deadline."""
         if (left := self.deadline - time.monotonic()) <= 0:
             raise TimeoutError("no complete answer in time")
         self._inner.settimeout(left)
@@ -141,7 +140,7 @@ class _Timed:
 
 
 class _Reader(io.RawIOBase):
-    def __init__(self, sock: _Timed) -> None:
+    def __init__(self, sock: _DeadlineSocket) -> None:
         self._sock = sock
 
     def readable(self) -> bool:
@@ -154,7 +153,7 @@ class _Reader(io.RawIOBase):
 def _unpacked(body: bytes) -> bytes:
     unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
     try:
-        text = unpacker.decompress(body, _LARGEST)
+        text = unpacker.decompress(body, _MAX_RESPONSE_BYTES)
     except zlib.error as error:
         raise ValueError(str(error)) from None
     if unpacker.unconsumed_tail:

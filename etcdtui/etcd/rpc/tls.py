@@ -1,59 +1,74 @@
-"""TLS connections of our own, beside gRPC's."""
+"""Connections that use Python's `ssl` module (OpenSSL) instead of gRPC's TLS library (BoringSSL).
+
+See docs/decisions/0008-tls-relay.md.
+"""
 
 from __future__ import annotations
 
+import base64
+import contextlib
+import re
+import selectors
 import socket
-from typing import TYPE_CHECKING, Any
+import ssl
 from urllib.parse import urlsplit
 
 from etcdtui.etcd.access import ClientTls, Target
+from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path
 
-if TYPE_CHECKING:
-    import ssl
+CONNECT_TIMEOUT = 5.0
 
-_CONNECT_TIMEOUT = 5.0
-"""Seconds for each part of connecting."""
+_UNSUPPORTED_KEY_OIDS = (bytes.fromhex("06032b6570"), bytes.fromhex("06052b81040023"))
+"""The DER-encoded object identifiers of Ed25519 and P-521, which gRPC does not support in a handshake."""
 
 
-def host_of(url: str) -> str:
-    """Return the host in a client URL or in ``host:port``; empty when there is none."""
+def server_name(target: Target) -> str:
+    """Return the host name to verify in the server's certificate, or an empty string if there is none."""
+    if target.tls is not None and target.tls.server_name:
+        return target.tls.server_name
     try:
-        return urlsplit(url if "//" in url else f"//{url}").hostname or ""
+        return urlsplit(target.url if "//" in target.url else f"//{target.url}").hostname or ""
     except ValueError:
         return ""
 
 
-def server_name(target: Target) -> str:
-    """Return the name that the server's certificate must have; empty when there is none."""
-    return (target.tls.server_name if target.tls is not None else "") or host_of(target.url)
-
-
 def is_unix(target: Target) -> bool:
-    """Return whether a target is dialed at a unix socket."""
+    """Return whether the target's address is a unix socket."""
     return target.address.startswith("unix:")
 
 
+def needs_relay(tls: ClientTls) -> bool:
+    """Return whether gRPC cannot use these settings: verification is off, or a key type is unsupported."""
+    if not tls.verify:
+        return True
+    for body in re.findall(rb"CERTIFICATE-----([^-]+)-----END", tls.ca + tls.cert):
+        with contextlib.suppress(ValueError):
+            der = base64.b64decode(body)
+            if any(oid in der for oid in _UNSUPPORTED_KEY_OIDS):
+                return True
+    return False
+
+
 def connect(
-    target: Target, timeout: float = _CONNECT_TIMEOUT, protocol: str = "h2", *, verify: bool = False
+    target: Target, timeout: float = CONNECT_TIMEOUT, protocol: str = "h2", *, verify: bool = False
 ) -> socket.socket:
-    """Return a connection to the endpoint, with TLS where it wants that. Raises OSError or ValueError.
+    """Connect to the endpoint, with TLS if the target uses it. Raises OSError or ValueError.
 
     Args:
-        timeout: seconds for each part of connecting, and for each reading and writing later.
-        verify: whether to verify the certificate; not needed if nothing secret is sent and no answer trusted.
+        timeout: applies to the connection attempt, the handshake, and each later read and write.
+        protocol: the protocol to offer with ALPN.
+        verify: whether to verify the server's certificate, unless the target disables verification. Required
+            if a secret is sent or the response is trusted.
     """
     tls = target.tls
     context = _context(tls, protocol, verify=verify and tls.verify) if tls is not None else None
-    if target.address.startswith("unix:"):
+    if is_unix(target):
         connection = socket.socket(socket.AF_UNIX)
         connection.settimeout(timeout)
         connection.connect(target.address.removeprefix("unix:"))
     else:
         host, _, port = target.address.rpartition(":")
-        name: Any = host.strip("[]")
-        # Python takes a while to import what finds out that such a name needs no encoding.
-        name = name.encode() if name.isascii() else name
-        connection = socket.create_connection((name, int(port)), timeout)
+        connection = socket.create_connection((host.strip("[]"), int(port)), timeout)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     if context is None:
         return connection
@@ -61,10 +76,10 @@ def connect(
 
 
 def _context(tls: ClientTls, protocol: str, *, verify: bool) -> ssl.SSLContext:
-    """Return a TLS context like gRPC's."""
-    import ssl
-
+    """Return a context that accepts the same certificates as etcdctl."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    # Go trusts any certificate in the CA file, not only a root.
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     if not verify:
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
@@ -76,3 +91,51 @@ def _context(tls: ClientTls, protocol: str, *, verify: bool) -> ssl.SSLContext:
     if tls.cert:
         tls.show_in(context)
     return context
+
+
+class Relay:
+    """A private unix socket that accepts plain gRPC and forwards it to an endpoint over TLS.
+
+    Raises OSError if the socket cannot be created.
+    """
+
+    def __init__(self, target: Target) -> None:
+        self.error = ""
+        """The error of the last failed connection. gRPC itself only sees the unix socket close."""
+        self._target = target
+        self._directory = make_directory()
+        self._listener = Listener(new_path(self._directory), self._serve)
+        self.address = address_of(self._listener.path)
+
+    def close(self) -> None:
+        """Stop accepting connections. Open connections close with the gRPC channel."""
+        self._listener.close()
+        delete_directory(self._directory)
+
+    def _serve(self, local: socket.socket) -> None:
+        with local:
+            try:
+                with connect(self._target, verify=True) as remote:
+                    self.error = ""
+                    _forward(local, remote)
+            except (OSError, ValueError) as error:
+                self.error = str(error)
+
+
+def _forward(local: socket.socket, remote: socket.socket) -> None:
+    """Copy data both ways until one side closes. Uses one thread because an SSLSocket is not thread-safe."""
+    with selectors.DefaultSelector() as selector:
+        selector.register(local, selectors.EVENT_READ, (local, remote))
+        selector.register(remote, selectors.EVENT_READ, (remote, local))
+        while True:
+            for key, _ in selector.select():
+                source, destination = key.data
+                source.settimeout(0)
+                try:
+                    data = source.recv(1 << 16)
+                except ssl.SSLWantReadError:  # the TLS record is incomplete or has no application data
+                    continue
+                if not data:
+                    return
+                destination.settimeout(None)
+                destination.sendall(data)

@@ -1,6 +1,7 @@
-"""The Watch calls of the key browser, which report changed keys.
+"""Watch streams for the key browser.
 
-They end as soon as their member is told to stop (see `etcdtui.etcd.rpc.disconnects`): it would wait for them.
+etcd waits for open streams when it shuts down, so they are cancelled as soon as the member begins to stop
+(see `etcdtui.etcd.rpc.disconnects`).
 """
 
 from __future__ import annotations
@@ -15,27 +16,31 @@ from etcd3 import etcdrpc
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import explain
-from etcdtui.etcd.rpc.client import Calls
+from etcdtui.etcd.rpc.client import Client, GrpcConnection
 from etcdtui.etcd.rpc.messages import key_value
 from etcdtui.etcd.values import KeyEvent, KeyEvents
 
 _COMPACTED = "etcdserver: mvcc: required revision has been compacted"
 
 
-class Watches:
-    """The Watch calls of one endpoint."""
+def watch_method(client: Client) -> Any:
+    """Return the gRPC method Watch, for which etcd3's client has no public stub."""
+    return etcdrpc.WatchStub(client.channel).Watch
 
-    def __init__(self, calls: Calls) -> None:
-        self._calls = calls
-        self._stub = etcdrpc.WatchStub(calls.client.channel)
+
+class Watches:
+    """The open watch streams of one endpoint."""
+
+    def __init__(self, connection: GrpcConnection) -> None:
+        self._connection = connection
         self._open: set[StreamedWatch] = set()
         self._lock = threading.Lock()
-        calls.disconnects.add(self._interrupt)
+        connection.disconnects.add(self._interrupt)
 
     def open(self, **fields: Any) -> StreamedWatch:
-        """Begin one, with the fields of WatchCreateRequest."""
+        """Start a watch with the fields of WatchCreateRequest."""
         request = etcdrpc.WatchCreateRequest(**fields)
-        watch = StreamedWatch(self._calls, self._stub.Watch, request, self._forget)
+        watch = StreamedWatch(self._connection, request, self._forget)
         with self._lock:
             self._open.add(watch)
         return watch
@@ -46,44 +51,44 @@ class Watches:
 
     def _interrupt(self) -> None:
         with self._lock:
-            found = tuple(self._open)
-        for watch in found:
+            watches = tuple(self._open)
+        for watch in watches:
             watch.interrupt()
 
 
 class StreamedWatch:
-    """One Watch call (`etcdtui.etcd.api.Watch`)."""
+    """One watch stream. Implements `etcdtui.etcd.api.Watch`."""
 
-    def __init__(self, calls: Calls, method: Any, request: Any, closed: Any) -> None:
-        self._calls = calls
-        self._on_close = closed
+    def __init__(self, connection: GrpcConnection, request: Any, on_close: Any) -> None:
+        self._connection = connection
+        self._on_close = on_close
         self._ended = threading.Event()
         self._interrupted = False
-        self._call = calls.open(method, self._requests(request))
+        self._call = connection.open(watch_method, self._requests(request))
 
     def _requests(self, request: Any) -> Iterator[Any]:
         yield etcdrpc.WatchRequest(create_request=request)
-        # A proxy ends the call with its last request.
+        # Keep the request stream open, because a gRPC proxy stops the watch when it closes.
         self._ended.wait()
 
     def __iter__(self) -> Iterator[KeyEvents]:
-        """Yield reports until `close`."""
+        """Yield batches of events until the watch is closed."""
         try:
             for answer in self._call:
                 if answer.canceled:
-                    raise _refusal(answer, self._calls.target)
+                    raise _refusal(answer, self._connection.target)
                 events = tuple(_event(event) for event in answer.events)
                 yield KeyEvents(answer.header.revision, events, answer.fragment)
         except grpc.RpcError as exc:
             if self._interrupted:
-                raise Unreachable(f"{self._calls.target.url} has ended the watch") from None
+                raise Unreachable(f"{self._connection.target.url} has ended the watch") from None
             if not self._ended.is_set():
-                raise self._calls.error(exc, 0) from None
+                raise self._connection.error(exc, 0) from None
         finally:
             self.close()
 
     def interrupt(self) -> None:
-        """End it with an error: its member stops."""
+        """Cancel the watch because its member is stopping. The consumer gets an error."""
         self._interrupted = True
         self.close()
 

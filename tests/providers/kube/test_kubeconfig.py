@@ -240,6 +240,18 @@ def test_exec_plugin_that_fails_is_named_with_what_it_said(tmp_path: Path, body:
     assert said in refusal(tmp_path, file)
 
 
+def test_exec_plugin_may_leave_a_child_that_keeps_its_output_open(tmp_path: Path) -> None:
+    """kubelogin starts a browser that outlives it. Here the child runs until the test releases it."""
+    release = tmp_path / "release"
+    os.mkfifo(release)
+    body = f'cat {release} &\necho \'{{"status": {{"token": "t"}}}}\''
+    try:
+        login = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
+        assert login.shown().headers == [("authorization", "Bearer t")]
+    finally:
+        release.write_text("")
+
+
 def test_exec_plugin_that_is_missing_says_how_to_get_it(tmp_path: Path) -> None:
     user = {"exec": {"command": "/nowhere/login", "installHint": "brew install login"}}
     text = refusal(tmp_path, kubeconfig(tmp_path / "c", "c", user))

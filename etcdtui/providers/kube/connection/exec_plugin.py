@@ -12,9 +12,10 @@ import os
 import subprocess
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import IO, Any
 
 from etcdtui.errors import ProviderError
+from etcdtui.etcd.access import anonymous_file
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.stanzas import Stanza, parse, plain, text_of
 from etcdtui.user_files import read_user_file
@@ -60,15 +61,9 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
     }
     own = {text_of(e.get("name")): text_of(e.get("value")) for e in spec.items("env") if isinstance(e, dict)}
     try:
-        done = subprocess.run(
+        done = _run(
             [command, *map(text_of, spec.items("args"))],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            encoding="utf-8",
-            errors="replace",
-            timeout=TIMEOUT,
-            check=False,
-            env={**os.environ, **own, "KUBERNETES_EXEC_INFO": json.dumps(info)},
+            {**os.environ, **own, "KUBERNETES_EXEC_INFO": json.dumps(info)},
         )
     except OSError as error:
         hint = sanitize(" ".join(spec.text("installHint").split()), 300)
@@ -77,13 +72,40 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
         raise ProviderError(f"{what}: {error}") from None
     except subprocess.TimeoutExpired as late:
         # It may have asked for a login in a browser.
-        said = _said((late.stderr or b"").decode(errors="replace"))
+        said = _said(str(late.stderr))
         raise ProviderError(f"{what} timed out after {TIMEOUT:.0f} s{said}", _LOG_IN) from None
     if done.returncode:
         asks = spec.text("interactiveMode") == "Always"
         text = f"{what} ended with {done.returncode}{_said(done.stderr)}"
         raise ProviderError(text, _LOG_IN if asks else "")
     return _credential(done.stdout, what)
+
+
+def _run(argv: list[str], env: dict[str, str]) -> subprocess.CompletedProcess[str]:
+    """Run a plugin until it exits, and capture its output.
+
+    The output goes to anonymous files instead of pipes. A child of the plugin, such as the browser that
+    kubelogin starts, inherits them and would keep a pipe open long after the plugin has exited.
+    """
+    with anonymous_file() as stdout, anonymous_file() as stderr:
+        try:
+            code = subprocess.run(
+                argv,
+                stdin=subprocess.DEVNULL,
+                stdout=stdout,
+                stderr=stderr,
+                timeout=TIMEOUT,
+                check=False,
+                env=env,
+            ).returncode
+        except subprocess.TimeoutExpired:
+            raise subprocess.TimeoutExpired(argv, TIMEOUT, stderr=_read_text(stderr)) from None
+        return subprocess.CompletedProcess(argv, code, _read_text(stdout), _read_text(stderr))
+
+
+def _read_text(file: IO[bytes]) -> str:
+    file.seek(0)
+    return file.read().decode(errors="replace")
 
 
 def _said(output: str) -> str:
