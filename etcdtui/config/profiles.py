@@ -222,6 +222,8 @@ def endpoint(text: str) -> str:
         raise ValueError(ENDPOINT_EXPECTED)
     if re.match(r"unixs?:/", word):
         return word
+    # Like etcdctl, treat ":2379" as a port on this machine.
+    word = re.sub(r"^(https?://)?(?=:\d+$)", r"\g<0>127.0.0.1", word)
     parts = urlsplit(word if "://" in word else f"http://{word}")
     try:
         port = parts.port

@@ -41,9 +41,6 @@ def normalize(url: str, *, tls: bool = False) -> str:
     scheme = scheme.lower()
     if scheme in ("unix", "unixs"):
         return _socket_url(scheme, rest, url)
-    if rest.startswith(":") and rest[1:].isdecimal():
-        # Like etcdctl, treat ":2379" as a port on this machine.
-        text = f"{scheme}://127.0.0.1{rest}"
     if scheme not in ("http", "https"):
         raise UsageError(f"endpoint {_shown(url)}: unknown scheme {_shown(scheme)}", _HINT)
     return f"{scheme}://{_host_and_port(text, url)}"
