@@ -12,6 +12,11 @@ def test_nothing_set_is_etcdctls_default() -> None:
     assert etcdctl_environment({"HOME": "/", "ETCDCTL_USER": "", "ETCDCTL_KEY": ""}) == EtcdctlEnvironment()
 
 
+def test_endpoint_without_a_host_means_this_machine() -> None:
+    endpoints = etcdctl_environment({"ETCDCTL_ENDPOINTS": ":2379,https://:2380"}).endpoints
+    assert endpoints == ("127.0.0.1:2379", "https://127.0.0.1:2380")
+
+
 def test_every_variable_is_read() -> None:
     read = etcdctl_environment(
         {
