@@ -1,12 +1,12 @@
-"""Patches of Textual's driver and compositor.
+"""Patches for Textual's driver and compositor.
 
-Textual writes in a thread that is fed by a short queue. After a hang-up, the error ends that thread, the
-queue fills up and the event loop blocks forever, even when SIGHUP arrives. It also blocks while the terminal
-takes no output, as in a stopped tmux.
+Textual writes output in a thread fed by a short queue. After a hangup, a write error kills that thread, the
+queue fills up and the event loop blocks forever, even on SIGHUP. The loop also blocks while the terminal
+accepts no output, for example in a stopped tmux.
 
-Textual 8.2's `ChopsUpdate.render_segments` crops a changed part of a line at its right end only: a changed
-cell at the end of a row rewrites the row (540 bytes at 80 columns instead of 60). The patch depends on
-Textual's private compositor; `tests/ui/test_terminal_output.py` fails if that changes.
+Textual 8.2's `ChopsUpdate.render_segments` crops the changed part of a line only on the right. A changed cell
+at the end of a row therefore rewrites the whole row (540 bytes at 80 columns instead of 60). The patch
+depends on Textual's private compositor; `tests/ui/test_terminal_output.py` fails if that changes.
 """
 
 from __future__ import annotations
@@ -34,26 +34,26 @@ from etcdtui.runtime.console_signals import at_last
 from etcdtui.ui.frame import Frame
 from etcdtui.ui.keyboard import ASK_BACKGROUND, KeyParser
 
-# The driver creates its parser itself.
+# The driver creates its own parser, so the class has to be replaced in its module.
 linux_driver.XTermParser = KeyParser  # type: ignore[attr-defined]
 
 GONE = frozenset({errno.EIO, errno.ENXIO, errno.EPIPE, errno.EBADF})
-"""Errors of a write after the terminal has hung up."""
+"""The errors that a write raises after the terminal has hung up."""
 _MAX_QUEUED = 20
-"""Queued writes from which on the terminal is behind. Textual's queue holds 30; the start takes fewer."""
+"""Queue length at which the terminal counts as lagging. Textual's queue holds 30; startup needs fewer."""
 _LAST_OUTPUT_WAIT = 0.5
-"""Seconds to wait until the terminal has taken the last output."""
+"""Timeout in seconds for the terminal to accept the remaining output at exit."""
 _RESTORE = b"".join(b"\x1b[" + mode for mode in (
     b"?2004l", b"?7h", b"?1000l", b"?1003l", b"?1015l", b"?1006l", b"<u", b"?1049l", b"?25h", b"?1004l"
 ))  # fmt: skip
-"""Restores the terminal's modes, as Textual does."""
+"""Escape sequences that restore the terminal's modes, as Textual does at exit."""
 
 
 class TerminalOutput:
-    """A file for Textual's output that discards it once the terminal is gone.
+    """Wraps Textual's output file and discards output once the terminal has hung up.
 
     Args:
-        caught_up: called when the terminal has taken all output after it was behind.
+        caught_up: called when a lagging terminal has accepted all output.
     """
 
     def __init__(self, file: IO[str], caught_up: Callable[[], object]) -> None:
@@ -62,7 +62,7 @@ class TerminalOutput:
         self.gone = False
         """Whether the terminal has hung up."""
         self.behind = False
-        """Whether the terminal takes less output than there is; it gets no more until it has caught up."""
+        """Whether the terminal is lagging. New output is dropped until it catches up."""
 
     def fileno(self) -> int:
         """Return the file descriptor."""
@@ -100,14 +100,15 @@ class TerminalOutput:
 
 
 class Terminal(LinuxDriver):
-    """Textual's terminal driver, extended to survive a hang-up and a terminal that takes no output."""
+    """Textual's terminal driver, extended to survive a hangup and a terminal that accepts no output."""
 
     def __init__(self, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
         app = self._app
-        # Textual draws on stderr, which may be a file: keys would then work behind an empty screen.
+        # Textual draws on stderr. If that is redirected, keys would work behind a blank screen, so use
+        # stdout.
         screen: Any = self._file if self._file.isatty() else sys.__stdout__
-        # While it was behind, updates of any part of the screen may have been dropped.
+        # Redraw everything after catching up, because any update may have been dropped.
         self._output = TerminalOutput(screen, lambda: app.call_later(self.draw_again))
         self._file: Any = self._output
         self._frame = Frame()
@@ -116,52 +117,55 @@ class Terminal(LinuxDriver):
         at_last(self._restore)
 
     def draw_again(self) -> None:
-        """Draw the whole screen, whatever the terminal shows."""
+        """Redraw the whole screen, including unchanged cells."""
         self.forget()
         self._app.refresh()
 
     def start_application_mode(self) -> None:
-        """Start, or continue after Ctrl+Z, unless the terminal is gone."""
+        """Start, or resume after Ctrl+Z, unless the terminal has hung up."""
         if self._writer_thread is None or os.isatty(self.fileno):
             super().start_application_mode()  # type: ignore[no-untyped-call]
             if os.environ.get("TERM") != "linux":
-                # The Linux console would show the question. It is dark.
+                # The Linux console would print the query as text. Its background is always dark.
                 self._send(ASK_BACKGROUND)
 
     def ask_cursor(self, row: int, column: int) -> None:
-        """Ask where the cursor is after moving it there and back; the answer follows all earlier output."""
+        """Query the cursor position at (row, column).
+
+        The terminal replies after drawing all earlier output.
+        """
         self._send(f"\x1b7\x1b[{row};{column}H\x1b[6n\x1b8")
 
     def forget(self) -> None:
-        """Draw everything with the next output, even what did not change."""
+        """Make the next update draw every cell, even unchanged ones."""
         self._frame.forget()
 
     def write(self, data: str) -> None:
-        """Write only what differs from what the terminal shows."""
+        """Write only the parts that differ from the current screen."""
         self._send(self._frame.difference(data))
 
     def _send(self, data: str) -> None:
-        """Pass output to the writer thread; drop it if that has ended or the terminal is behind."""
+        """Pass output to the writer thread. Drop it if the thread has exited or the terminal is lagging."""
         writer = self._writer_thread
         if writer is None or not writer.is_alive():
             return
         if not self._output.behind and writer._queue.qsize() >= _MAX_QUEUED:
             self._output.behind = True
-            # Flushing it shows that the terminal has caught up.
+            # Queue an empty write: its flush signals that the terminal has caught up.
             data = ""
         elif self._output.behind:
             return
         super().write(data)
 
     def disable_input(self) -> None:
-        """Stop reading keys; drop queued output if the terminal is behind."""
+        """Stop reading keys, and drop queued output if the terminal is lagging."""
         if self._output.behind:
             self._drop_output()
             self._output.behind = False
         super().disable_input()
 
     def close(self) -> None:
-        """Stop writing; drop output that the terminal does not take in time."""
+        """Stop writing, and drop output that the terminal does not accept in time."""
         if self._writer_thread is not None:
             self._writer_thread._queue.put(None)
             self._writer_thread.join(_LAST_OUTPUT_WAIT)
@@ -174,7 +178,7 @@ class Terminal(LinuxDriver):
                 self._writer_thread._queue.get_nowait()
 
     def _end_writer(self, writer: WriterThread) -> None:
-        """End the writer thread. If the terminal takes no output, drop that and restore the terminal."""
+        """Stop the writer thread. If it is blocked, discard its output and restore the terminal."""
         if not writer.is_alive():
             return
         for _ in range(50):
@@ -182,7 +186,7 @@ class Terminal(LinuxDriver):
                 break
             with contextlib.suppress(termios.error, ProcessLookupError):
                 termios.tcflush(self.fileno, termios.TCOFLUSH)
-                # The blocked write notices only when it is interrupted that there is room again.
+                # The blocked write must be interrupted to notice that the buffer has room again.
                 signal.pthread_kill(writer.ident, signal.SIGURG)
             writer.join(0.01)
         with contextlib.suppress(OSError):
@@ -198,7 +202,7 @@ class Terminal(LinuxDriver):
 
 
 def robust_driver(usual: type[Driver]) -> type[Driver]:
-    """Return the driver that replaces Textual's choice."""
+    """Return the driver to use instead of Textual's default."""
     return Terminal if usual is LinuxDriver else usual
 
 

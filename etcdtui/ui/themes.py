@@ -1,4 +1,4 @@
-"""Finds, validates and converts theme files; skips invalid ones and reports their errors."""
+"""Finds, validates and converts theme files. Invalid files are skipped and reported."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ DEFAULT = "dark"
 LIGHT = "light"
 """The theme for a light background."""
 ANSI = "ansi"
-"""The theme for sixteen colors."""
+"""The theme for 16-color terminals."""
 PLAIN = "plain"
 """The theme without color."""
 COLORS = ("primary", "secondary", "accent", "foreground", "background", "surface", "panel", "boost",
            "success", "warning", "error")  # fmt: skip
 """Keys that take a color; `primary` is required."""
 VARIABLES = ("tone-leader", "tone-learner", "tone-dim", "on-loud", "bar", "cursor", "cursor-blurred")
-"""The console's own theme variables that take a color; see `defaults` for themes without them."""
+"""Color variables specific to etcdtui. `defaults` provides them for themes that do not set them."""
 STYLE_VARIABLES = ("tone-dim-style", "cursor-style", "cursor-blurred-style", "loud-style")
 """Theme variables that take a text style, such as ``reverse`` or ``bold underline``."""
 NO_STYLE = "not strike"
-"""A text style that changes nothing: Textual takes ``none`` for a color, and drops the whole style."""
+"""A no-op text style. ``none`` does not work: Textual parses it as a color and drops the whole style."""
 _STYLES = {"none", "bold", "dim", "italic", "underline", "reverse", "strike", "not"}
 _ANSI = {"black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"}
 
@@ -70,19 +70,19 @@ def for_terminal(name: str, *, no_color: bool) -> str:
 
 
 def has_few_colors() -> bool:
-    """Return whether the terminal shows sixteen colors, as rich finds out, which replaces all others."""
+    """Return whether Rich would treat the terminal as 16-color and approximate all other colors."""
     term, more = os.environ.get("TERM", "").lower(), os.environ.get("COLORTERM", "").strip().lower()
     many = term.endswith(("-256color", "-kitty")) or more in ("truecolor", "24bit")
     return bool(term) and not many
 
 
 def for_background(current: str, *, light: bool) -> str:
-    """Return the theme to use instead of one that was chosen by itself, once the background is known."""
+    """Return the theme that suits the terminal's background, replacing an automatically selected one."""
     return {DEFAULT: LIGHT, ANSI: PLAIN}.get(current, current) if light else current
 
 
 def defaults(theme: Theme) -> dict[str, str]:
-    """Return default values of the console's own variables, derived from the colors of a theme."""
+    """Return defaults for etcdtui's theme variables, derived from the theme's colors."""
     foreground = theme.foreground or ("#e0e0e0" if theme.dark else "#202020")
     background = theme.background or ("#121212" if theme.dark else "#f0f0f0")
     panel = theme.panel or theme.surface or background
@@ -120,7 +120,7 @@ def load(file: Path) -> ThemeSpec:
     from etcdtui.user_files import decode_text, read_user_file
 
     try:
-        # No-break spaces come from pages that a theme was copied from.
+        # Themes copied from web pages often contain no-break spaces.
         text = decode_text(read_user_file(file)).replace("\N{NO-BREAK SPACE}", " ")
         data = yaml.load(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))  # noqa: S506
     except OSError as error:
@@ -177,9 +177,9 @@ def _files(dirs: list[Path] | None = None) -> Iterator[Path]:
 
 
 def available_themes(dirs: list[Path] | None = None) -> tuple[dict[str, ThemeSpec], list[ConfigError]]:
-    """Return all valid themes by name, and the errors of the others.
+    """Return all valid themes by name, and the errors of the invalid ones.
 
-    Later directories override earlier ones, so a user's own ``dark.yaml`` replaces the shipped one.
+    Later directories override earlier ones, so a user's ``dark.yaml`` replaces the built-in theme.
     """
     loaded: dict[str, ThemeSpec] = {}
     failed: list[ConfigError] = []
@@ -194,7 +194,10 @@ def available_themes(dirs: list[Path] | None = None) -> tuple[dict[str, ThemeSpe
 
 
 def find_theme(name: str) -> tuple[ThemeSpec | None, list[ConfigError]]:
-    """Return a theme by name, and the errors of invalid files. Reads few files: the first frame waits."""
+    """Return a theme by name, and the errors of invalid files.
+
+    Files named after the theme are tried first, because this runs before the first frame.
+    """
     failed: list[ConfigError] = []
     for file in reversed([f for f in _files() if f.stem == name]):
         try:

@@ -19,10 +19,10 @@ if TYPE_CHECKING:
 
 
 class SnapshotReady(Message, bubble=False):
-    """A new snapshot; replaces one that has not been drawn yet.
+    """A new cluster state. It replaces an earlier state that has not been drawn yet.
 
     Args:
-        source: the session that it comes from; the console may show another one by then.
+        source: the session that sent it. The console may have switched to another session since.
     """
 
     def __init__(self, source: object, snapshot: ClusterSnapshot) -> None:
@@ -45,7 +45,7 @@ class EventHappened(Message, bubble=False):
 
 
 class FromThread(Message, bubble=False):
-    """A callback to run in the thread of the console."""
+    """A callback to run in the UI thread."""
 
     def __init__(self, callback: Callable[[], object]) -> None:
         super().__init__()
@@ -56,7 +56,7 @@ T = TypeVar("T")
 
 
 def post(app: App[Any], callback: Callable[[], object]) -> None:
-    """Run `callback` in the thread of the console; ignored when the console is closing."""
+    """Run `callback` in the UI thread. Does nothing if the console is closing."""
     # The event loop may already be closed.
     with contextlib.suppress(RuntimeError):
         app.post_message(FromThread(callback))
@@ -69,11 +69,11 @@ def run(
     failed: Callable[[EtcdtuiError], object],
     name: str = "etcdtui-work",
 ) -> threading.Thread:
-    """Run `work` in a daemon thread, then `done` or `failed` in the console's thread.
+    """Run `work` in a daemon thread, then `done` or `failed` in the UI thread.
 
-    Textual's own thread workers share asyncio's executor and are waited for on exit, so they are not used. An
-    error outside `EtcdtuiError` is a bug of etcdtui: its traceback is saved, and `failed` is called as well,
-    so that no part of the console waits for a thread that has ended.
+    Textual's thread workers are not used, because they share asyncio's executor and delay the exit. An
+    exception other than `EtcdtuiError` is a bug. Its traceback is saved and `failed` is still called, so that
+    the console never waits for a dead thread.
     """
 
     def target() -> None:
@@ -82,7 +82,7 @@ def run(
         except EtcdtuiError as error:
             caught = error
             post(app, lambda: failed(caught))
-        except Exception as error:  # noqa: BLE001 - the edge of the thread; see above
+        except Exception as error:  # noqa: BLE001  # top of the thread; see the docstring
             fault = EtcdtuiError(save_crash(error))
             post(app, lambda: failed(fault))
         else:
@@ -94,9 +94,9 @@ def run(
 
 
 def report_crashes(note: Callable[[str], None]) -> Callable[[], None]:
-    """Call `note` when an unexpected error ends a thread; return a function that stops this.
+    """Call `note` when a thread crashes. Return a function that uninstalls the hook.
 
-    Each kind of error is reported once per thread name: a thread may be restarted and crash repeatedly.
+    Each exception type is reported once per thread name, because a restarted thread may crash repeatedly.
     """
     before, reported = threading.excepthook, set[tuple[str, str]]()
 

@@ -1,4 +1,4 @@
-"""The second line of the demo while nothing is wrong: what to try first."""
+"""The hint on the demo's second line that suggests what to try while the cluster is healthy."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ KILL, START = "kill-node", "start-node"
 
 
 def tour(snapshot: ClusterSnapshot, selected: EndpointRow | None, key_of: Callable[[str], str]) -> Line:
-    """Return the next thing to try; empty while there is no leader, or if nothing may be tried.
+    """Return the next hint; empty if there is no leader or the kill and start actions have no keys.
 
     Args:
-        key_of: returns the key of an action by its ID, or another one if the action has none.
+        key_of: returns the key of an action by its ID, or a fallback key if the action has none.
     """
     leader, other = snapshot.leader_row, key_of("")
     if leader is None or other in (key_of(KILL), key_of(START)):

@@ -1,8 +1,8 @@
-"""Table, lines, timeline.
+"""The table, static lines and timeline widgets.
 
-Textual's DataTable does not fit: `update_cell` repaints the whole widget (2.6 kB per refresh), its cursor is
-a coordinate that ends up on another member when rows come and go, and two of them take a tenth of the time
-to the first frame.
+Textual's DataTable is not used for three reasons. `update_cell` repaints the whole widget (2.6 kB per
+refresh). Its cursor is a coordinate, so it lands on another member when rows are added or removed. Two
+DataTables also account for a tenth of the time to the first frame.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from etcdtui.ui.spans import Line, Span, Variables, cut, tone_style, variables_o
 
 
 def aligned(text: str, slot: Slot) -> str:
-    """Shorten and pad text to the width of a column and its gap."""
+    """Truncate and pad text to the width of a column plus its gap."""
     text = cut(text, slot.width)
     room = " " * (slot.width - cell_len(text))
     return (room + text if slot.right else text + room) + " " * slot.gap
@@ -100,11 +100,11 @@ class Grid(ScrollView, can_focus=True):
         return self.header_height + len(self._sheet.rows)
 
     def show(self, slots: Sequence[Slot], sheet: Sheet, follow: str | None = None) -> None:
-        """Draw a sheet; repaint only changed cells if rows and columns are the same.
+        """Draw a sheet. If the rows and columns are the same as before, repaint only the changed cells.
 
         Args:
-            sheet: its columns are exactly those of `slots`.
-            follow: new key of the selected row, if it changed.
+            sheet: must have exactly the columns in `slots`.
+            follow: the new key of the selected row, if it changed.
         """
         slots = tuple(slots)
         changes = changed_cells(self._sheet, sheet) if slots == self.slots else None
@@ -144,7 +144,6 @@ class Grid(ScrollView, can_focus=True):
     # -- moving ----------------------------------------------------------------------------
 
     def move_to(self, key: str) -> None:
-        """Select a row."""
         if key == self.selected_key or key not in self.keys:
             return
         old, self.selected_key = self.selected_key, key
@@ -170,7 +169,7 @@ class Grid(ScrollView, can_focus=True):
             self.move_to(self.keys[max(0, min(index, last))])
 
     def on_click(self, event: Click) -> None:
-        """Select the clicked row; send `Selected` if it was selected already."""
+        """Select the clicked row. Send `Selected` if it was already selected."""
         if event.y < self.header_height:
             ends = list(accumulate(slot.width + slot.gap for slot in self.slots))
             at = bisect(ends, event.x + self.scroll_offset.x)
@@ -201,7 +200,7 @@ class Grid(ScrollView, can_focus=True):
         key, cells = self._sheet.rows[index]
         if key == self.selected_key and (self.has_focus or self.id == "endpoints"):
             base += tone_style("cursor" if self.has_focus else "cursor-blurred", variables)
-        # On a reversed row, the color of a cell would be a block of that color, even if it is empty.
+        # In reverse video, a colored cell would appear as a block of color, so drop the colors.
         toned = cells if not base.reverse else [cell._replace(tone="") for cell in cells]
         return self._cropped(self._segments(toned, base, variables), base)
 
@@ -236,14 +235,14 @@ def strip_of(widget: Widget, line: Line, width: int) -> Strip:
 
 
 APART = 16
-"""Unchanged cells between two changes that are worth skipping: to move the cursor takes output, too."""
+"""Changes closer than this many cells are repainted together, because moving the cursor also costs output."""
 
 
 def differences(old: Line, new: Line) -> list[tuple[int, int]]:
     """Return the ranges of terminal cells in which two lines differ."""
     if old == new:
         return []
-    # Past its end a line is blank.
+    # Treat cells past the end of a line as blank.
     pairs = zip_longest(_cells(old), _cells(new), fillvalue=(" ", "", ""))
     ranges: list[tuple[int, int]] = []
     for x in (x for x, (one, two) in enumerate(pairs) if one != two):
@@ -293,11 +292,10 @@ GLYPH = {
     Severity.WARNING: Span("▲ ", "warn"),
     Severity.CRITICAL: Span("✖ ", "bad"),
 }
-"""Sign and color of a severity."""
+"""The symbol and color of each severity."""
 MAX_EVENTS = 1000
-"""Events that are kept on screen."""
 LATE = 30
-"""Seconds that an event may arrive late, as those of Kubernetes do; more means that a clock was set back."""
+"""Seconds by which an event (from Kubernetes, for example) may arrive late. More means a clock change."""
 _INDENT = len(" 00:00:00 ● ")
 
 
@@ -312,7 +310,7 @@ def event_lines(event: Event, width: int) -> list[Line]:
 
 
 def index_of(event: Event, events: Sequence[Event]) -> int:
-    """Return the position at which to insert an event; it may be older than the last ones."""
+    """Return the position at which to insert an event, which may be older than the latest events."""
     index = len(events)
     while index and 0 < int(events[index - 1].wall_time) - int(event.wall_time) <= LATE:
         index -= 1
@@ -338,7 +336,7 @@ class Timeline(ScrollView, can_focus=True):
         self.refresh()
 
     def texts(self) -> list[tuple[str, str]]:
-        """Return time and text of the visible events, newest first."""
+        """Return the time and text of the visible events, newest first."""
         shown = [event for event, lines in zip(self._events, self._heights, strict=True) if lines]
         return [
             (time.strftime("%F %T", time.localtime(e.wall_time)), sanitize(e.text)) for e in reversed(shown)
@@ -368,14 +366,14 @@ class Timeline(ScrollView, can_focus=True):
         self.refresh()
 
     def replace(self, events: Iterable[Event]) -> None:
-        """Show these events instead."""
+        """Replace all events."""
         self._events, self._heights, self._lines = [], [], []
         self.add(events)
         self._resize()
         self.refresh()
 
     def action_go(self, where: str) -> None:
-        """Scroll."""
+        """Scroll by a line or half a page, or to the top or bottom."""
         half = max(1, self.size.height // 2)
         steps = {"down": 1, "up": -1, "page_down": half, "page_up": -half}
         if where in steps:
