@@ -37,11 +37,11 @@ from etcdtui.ui.keyboard import ASK_BACKGROUND, KeyParser
 # The driver creates its own parser, so the class has to be replaced in its module.
 linux_driver.XTermParser = KeyParser  # type: ignore[attr-defined]
 
-GONE = frozenset({errno.EIO, errno.ENXIO, errno.EPIPE, errno.EBADF})
+HANGUP_ERRNOS = frozenset({errno.EIO, errno.ENXIO, errno.EPIPE, errno.EBADF})
 """The errors that a write raises after the terminal has hung up."""
 _MAX_QUEUED = 20
 """Queue length at which the terminal counts as lagging. Textual's queue holds 30; startup needs fewer."""
-_LAST_OUTPUT_WAIT = 0.5
+_FINAL_FLUSH_TIMEOUT = 0.5
 """Timeout in seconds for the terminal to accept the remaining output at exit."""
 _RESTORE = b"".join(b"\x1b[" + mode for mode in (
     b"?2004l", b"?7h", b"?1000l", b"?1003l", b"?1015l", b"?1006l", b"<u", b"?1049l", b"?25h", b"?1004l"
@@ -74,7 +74,7 @@ class TerminalOutput:
             try:
                 self._file.write(text)
             except OSError as error:
-                self._lost(error)
+                self._on_write_error(error)
 
     def flush(self) -> None:
         """Flush the output. Raises OSError unless the terminal is gone."""
@@ -82,13 +82,13 @@ class TerminalOutput:
             try:
                 self._file.flush()
             except OSError as error:
-                self._lost(error)
+                self._on_write_error(error)
             if self.behind:
                 self.behind = False
                 self._caught_up()
 
-    def _lost(self, error: OSError) -> None:
-        if error.errno not in GONE:
+    def _on_write_error(self, error: OSError) -> None:
+        if error.errno not in HANGUP_ERRNOS:
             raise error
         self.gone = True
         # The interpreter flushes the file at exit, and exits with 120 if that fails.
@@ -168,8 +168,8 @@ class Terminal(LinuxDriver):
         """Stop writing, and drop output that the terminal does not accept in time."""
         if self._writer_thread is not None:
             self._writer_thread._queue.put(None)
-            self._writer_thread.join(_LAST_OUTPUT_WAIT)
-            self._end_writer(self._writer_thread)
+            self._writer_thread.join(_FINAL_FLUSH_TIMEOUT)
+            self._stop_writer(self._writer_thread)
             self.attrs_before = None
 
     def _drop_output(self) -> None:
@@ -177,7 +177,7 @@ class Terminal(LinuxDriver):
             while self._writer_thread is not None:
                 self._writer_thread._queue.get_nowait()
 
-    def _end_writer(self, writer: WriterThread) -> None:
+    def _stop_writer(self, writer: WriterThread) -> None:
         """Stop the writer thread. If it is blocked, discard its output and restore the terminal."""
         if not writer.is_alive():
             return
@@ -198,7 +198,7 @@ class Terminal(LinuxDriver):
             termios.tcsetattr(self.fileno, termios.TCSANOW, self.attrs_before)
             self._drop_output()
             self._writer_thread._queue.put_nowait(None)
-            self._end_writer(self._writer_thread)
+            self._stop_writer(self._writer_thread)
 
 
 def robust_driver(usual: type[Driver]) -> type[Driver]:

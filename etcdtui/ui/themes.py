@@ -71,9 +71,9 @@ def for_terminal(name: str, *, no_color: bool) -> str:
 
 def has_few_colors() -> bool:
     """Return whether Rich would treat the terminal as 16-color and approximate all other colors."""
-    term, more = os.environ.get("TERM", "").lower(), os.environ.get("COLORTERM", "").strip().lower()
-    many = term.endswith(("-256color", "-kitty")) or more in ("truecolor", "24bit")
-    return bool(term) and not many
+    term, colorterm = os.environ.get("TERM", "").lower(), os.environ.get("COLORTERM", "").strip().lower()
+    many_colors = term.endswith(("-256color", "-kitty")) or colorterm in ("truecolor", "24bit")
+    return bool(term) and not many_colors
 
 
 def for_background(current: str, *, light: bool) -> str:
@@ -109,8 +109,8 @@ def is_color(value: object) -> bool:
 
 
 def _line_of(text: str, key: str) -> int | None:
-    wanted = re.compile(rf"^\s*{re.escape(key)}\s*:")
-    return next((n for n, line in enumerate(text.splitlines(), 1) if wanted.match(line)), None)
+    pattern = re.compile(rf"^\s*{re.escape(key)}\s*:")
+    return next((n for n, line in enumerate(text.splitlines(), 1) if pattern.match(line)), None)
 
 
 def load(file: Path) -> ThemeSpec:
@@ -127,8 +127,8 @@ def load(file: Path) -> ThemeSpec:
         raise ConfigError(str(file), None, "", f"cannot be read: {error.strerror or error}") from None
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
-        what = getattr(error, "problem", None) or "not YAML"
-        raise ConfigError(str(file), mark.line + 1 if mark else None, "", f"not YAML: {what}") from None
+        problem = getattr(error, "problem", None) or "not YAML"
+        raise ConfigError(str(file), mark.line + 1 if mark else None, "", f"not YAML: {problem}") from None
     if not isinstance(data, dict):
         raise ConfigError(str(file), 1, "", "expected keys such as 'primary: \"#5fa8d3\"'")
     return _checked(file, text, data)
