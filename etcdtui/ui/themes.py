@@ -147,7 +147,7 @@ def _checked(file: Path, text: str, data: Mapping[Any, Any]) -> ThemeSpec:
             if not is_color(value):
                 raise wrong(key, color)
         elif key not in ("name", "variables"):
-            raise wrong(str(key), f"no such key; expected name, dark, ansi, variables, {', '.join(COLORS)}")
+            raise wrong(str(key), f"unknown key; expected name, dark, ansi, variables, {', '.join(COLORS)}")
     if "primary" not in data:
         raise wrong("primary", f"is missing; {color}")
     name = data.get("name", file.stem)
@@ -163,7 +163,7 @@ def _checked(file: Path, text: str, data: Mapping[Any, Any]) -> ThemeSpec:
             raise wrong(f"variables.{key}", color)
         words = value.split() if isinstance(value, str) else []
         if key in STYLE_VARIABLES and not (words and _STYLES.issuperset(words)):
-            raise wrong(f"variables.{key}", f"expected words of {', '.join(sorted(_STYLES))}")
+            raise wrong(f"variables.{key}", f"expected one or more of {', '.join(sorted(_STYLES))}")
         if not words or not re.fullmatch(r"[\w#%$. -]+", value):
             raise wrong(f"variables.{key}", "expected a color or a text style")
     colors = {k: data[k] for k in COLORS if k in data}

@@ -80,11 +80,15 @@ BROKEN = [
     ("dark: true\n", "primary", "is missing"),
     ('primary: "#12"\n', "primary", "expected a color"),
     ('primary: "#123456"\ndark: dunno\n', "dark", "expected true or false"),
-    ('primary: "#123456"\nprimray: x\n', "primray", "no such key"),
+    ('primary: "#123456"\nprimray: x\n', "primray", "unknown key"),
     ('primary: "#123456"\nname: "a b"\n', "name", "expected a word"),
     ('primary: "#123456"\nvariables: 3\n', "variables", "expected keys"),
     ('primary: "#123456"\nvariables:\n  cursor: blurb\n', "variables.cursor", "expected a color"),
-    ('primary: "#123456"\nvariables:\n  cursor-style: loud\n', "variables.cursor-style", "expected words"),
+    (
+        'primary: "#123456"\nvariables:\n  cursor-style: loud\n',
+        "variables.cursor-style",
+        "expected one or more of",
+    ),
     ('primary: "#123456"\nvariables:\n  border: "red; }"\n', "variables.border", "expected a color"),
 ]
 
