@@ -1,1 +1,1 @@
-"""The local provider: etcd members as child processes of this machine, kept in one directory."""
+"""The local provider, which runs etcd members as child processes and stores their files in one directory."""

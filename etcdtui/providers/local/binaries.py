@@ -1,4 +1,4 @@
-"""Finds the etcd programs of this machine and their versions."""
+"""Finds the etcd binaries on this machine and their versions."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ def _how_to_install() -> str:
 
 @dataclass(frozen=True, slots=True)
 class Binary:
-    """An etcd program."""
+    """An etcd binary."""
 
     path: str
     version: str
-    """Such as ``3.5.1``."""
+    """For example ``3.5.1``."""
 
 
 def find_etcd(cache_dir: Path, search_path: str | None = None) -> Binary:
-    """Return the newest etcd found; of several with the same version, the first on PATH.
+    """Return the newest etcd binary. If several have that version, the first on PATH wins.
 
     Args:
-        cache_dir: where the versions are cached, so that the next start need not run each program.
-        search_path: directories to search instead of the environment's PATH.
+        cache_dir: the directory for the version cache, which avoids running every binary at each start.
+        search_path: directories to search instead of PATH.
 
-    Raises ProviderError: there is none.
+    Raises ProviderError if no etcd is found.
     """
     cache = _Cache(cache_dir)
     found: list[Binary] = []
@@ -59,7 +59,7 @@ def find_etcd(cache_dir: Path, search_path: str | None = None) -> Binary:
 
 
 def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Binary, ...]:
-    """Return all etcd programs that work, those at the paths in `additional` first.
+    """Return all working etcd binaries, starting with the paths in `additional`.
 
     Args:
         cache_dir: see `find_etcd`.
@@ -75,7 +75,7 @@ def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Bina
 
 
 def how_to_get_newer() -> str:
-    """Return how to install a newer etcd than those found."""
+    """Return a hint on installing a newer etcd version."""
     if paths.CHECKOUT is not None and shutil.which("go"):
         return "`make tools` builds newer releases, `upgrade` (U) switches to them"
     releases = "https://github.com/etcd-io/etcd/releases"
@@ -83,7 +83,7 @@ def how_to_get_newer() -> str:
 
 
 def version_of(path: Path) -> str:
-    """Return what ``etcd --version`` prints. Raises ProviderError: it does not run or is no etcd."""
+    """Return the version that ``etcd --version`` prints. Raises ProviderError if it fails or is not etcd."""
     environment = {key: value for key, value in os.environ.items() if not key.startswith("ETCD_")}
     try:
         done = subprocess.run(
@@ -102,7 +102,7 @@ def version_of(path: Path) -> str:
 
 
 class _Cache:
-    """The versions of known programs: ``path -> [mtime_ns, size, version]``."""
+    """A cache of binary versions: ``path -> [mtime_ns, size, version]``."""
 
     def __init__(self, directory: Path) -> None:
         self._file = JsonFile(directory / CACHE_FILE)
@@ -120,6 +120,6 @@ class _Cache:
         return version
 
     def save(self) -> None:
-        """Save the versions that were asked for; those of programs that are gone are dropped."""
+        """Save the versions that were looked up. Entries for all other binaries are dropped."""
         if self._new != self._old and self._file.path.parent.is_dir():
             write_json(self._file.path, self._new)

@@ -1,4 +1,4 @@
-"""The nodes of a local cluster, and with which etcd versions each can start."""
+"""The nodes of a local cluster, and the etcd versions that each node can start with."""
 
 from __future__ import annotations
 
@@ -30,18 +30,18 @@ from etcdtui.providers.local.node import LocalNode, describe_exit
 from etcdtui.providers.local.ports import port_of
 
 _ANSWER_TIMEOUT = 1.0
-"""Seconds a member may take to answer ``GET /version``."""
+"""Timeout in seconds for ``GET /version``."""
 
 
 def check_data(spec: ClusterSpec, node: NodeSpec, version: str, directory: Path) -> None:
-    """Check that a version of etcd can start on a node's data.
+    """Check that an etcd version can start on a node's data.
 
     etcd panics if the cluster version in the data is newer than its own minor version
-    (``server/etcdserver/version/downgrade.go``, MustDetectDowngrade). The cluster version is the lowest one
-    of all members; an enabled downgrade lowers it. etcd 3.6 panics on data of 3.4 ("removed all voters"),
-    because it does not read the members where 3.4 stored them.
+    (``server/etcdserver/version/downgrade.go``, MustDetectDowngrade). The cluster version is the lowest
+    version of all members, and an enabled downgrade lowers it. etcd 3.6 panics on 3.4 data ("removed all
+    voters"), because it does not read the members from the place where 3.4 stored them.
 
-    Raises NodeError: it cannot start on it, or must not.
+    Raises NodeError if the version cannot start on the data or would skip a minor version.
     """
     written = written_by(spec, node, directory)
     if not written:
@@ -69,14 +69,14 @@ def _takes_older(spec: ClusterSpec, node: NodeSpec, version: str) -> bool:
     current = next((found for other in others if (found := cluster_version(other.client_url))), "")
     if current:
         return minor_version(current) <= minor_version(version)
-    # No member responds. Since 3.6 a downgrade may be enabled; the data says so. Where none is, etcd exits
-    # and leaves the data as it is.
+    # No member responds. Since 3.6, the data records whether a downgrade is enabled. If none is, etcd exits
+    # without changing the data, so it is safe to try.
     written, (major, minor) = minor_version(node.etcd_version or spec.etcd_version), minor_version(version)
     return written >= (3, 6) and written == (major, minor + 1)
 
 
 def written_by(spec: ClusterSpec, node: NodeSpec, directory: Path) -> str:
-    """Return the version that last wrote a node's data; empty without data."""
+    """Return the etcd version that last wrote a node's data; empty if there is no data."""
     if node.etcd_version:
         return node.etcd_version
     return spec.etcd_version if (directory / node.data_dir).exists() else ""
@@ -104,41 +104,41 @@ class Started:
     """The result of starting nodes."""
 
     ran_before: frozenset[str] = frozenset()
-    """All nodes of the cluster that were running before."""
+    """The nodes that were already running."""
     adopted: set[str] = field(default_factory=set)
-    """Those that were running without a run file."""
+    """The nodes that were running without a run file."""
     children: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
     errors: dict[str, NodeError] = field(default_factory=dict)
-    """By node, why it could not be started."""
+    """The error of each node that failed to start."""
     lost_data: tuple[NodeError, ...] = ()
-    """Why nodes were left out that have lost their data, or have old data."""
+    """Errors for the nodes that were skipped because their data is lost or outdated."""
 
 
 class LocalCluster:
-    """The nodes in a directory; follows ``cluster.json``, to which others may add nodes.
+    """The nodes in a cluster directory. Reloads ``cluster.json``, because other processes may add nodes.
 
     Args:
-        directory: absolute and without symbolic links, because processes are found by it.
-        binary: the etcd of a new cluster; None for the newest one found when it is first started.
-        offered: paths of additional etcd programs that a node may be switched to.
+        directory: an absolute path without symbolic links, because it is used to find the processes.
+        binary: the etcd for a new cluster; None for the newest etcd found at the first start.
+        offered: paths of additional etcd binaries that a node may be switched to.
 
-    Raises ProviderError: there is no cluster in the directory, or its files are damaged.
+    Raises ProviderError if the directory contains no cluster or its files are damaged.
     """
 
     def __init__(self, directory: Path, binary: Binary | None, offered: Sequence[str] = ()) -> None:
         self.directory = directory
         self.offered = (*offered, *((binary.path,) if binary else ()))
         self.nodes: dict[str, LocalNode] = {}
-        """By name, in their order; replaced as a whole."""
+        """The nodes by name, in order. The dictionary is replaced, never modified."""
         self._binary = binary
         self._spec_file = SpecFile(directory)
         self.spec = self._read()
         self._take(self.spec)
 
     def refresh(self) -> ClusterSpec:
-        """Read ``cluster.json`` again if it has changed; return the current cluster.
+        """Reload ``cluster.json`` if it has changed, and return the current spec.
 
-        Raises ProviderError: the file is missing or damaged.
+        Raises ProviderError if the file is missing or damaged.
         """
         spec = self._read()
         if spec is not self.spec:
@@ -162,29 +162,29 @@ class LocalCluster:
         self.spec = spec
 
     def save(self, spec: ClusterSpec) -> None:
-        """Write ``cluster.json`` and use it; the caller holds the directory's lock.
+        """Write and reload ``cluster.json``. The caller must hold the directory lock.
 
-        Raises ProviderError: it cannot be written.
+        Raises ProviderError if the file cannot be written.
         """
         save_spec(self.directory, spec)
         self.refresh()
 
     def node(self, name: str) -> LocalNode:
-        """Return the node of that name. Raises NodeError: there is none."""
+        """Return the node with this name. Raises NodeError if it does not exist."""
         node = self.nodes.get(name)
         if node is None:
             raise NodeError(f"{name}: there is no such node", f"the nodes are {', '.join(self.nodes)}")
         return node
 
     def running(self) -> frozenset[str]:
-        """Return the names of the running nodes, frozen ones included."""
+        """Return the names of the running nodes, including frozen nodes."""
         return frozenset(name for name, node in self.nodes.items() if node.process())
 
     def command(self, name: str, path: str = "") -> list[str]:
-        """Return the command line of the node's next start.
+        """Return the command line for the node's next start.
 
         Args:
-            path: another etcd for it.
+            path: an etcd binary to use instead of the node's own.
         """
         own = self.node(name).spec
         if not path:
@@ -199,14 +199,14 @@ class LocalCluster:
         closing: Callable[[], bool],
         note: Callable[[Started], None],
     ) -> Started:
-        """Start one node, or all that can start; one that fails does not keep the others from starting.
+        """Start one node, or all nodes that can start. One node's failure does not block the others.
 
         Args:
-            node: None for all.
-            closing: called before each start; once it returns true, nothing more is started.
-            note: receives the result so far, after each start and while the directory is locked.
+            node: the node to start; None for all.
+            closing: called before each start; once it returns true, no more nodes are started.
+            note: receives the partial result after each start, while the directory is locked.
 
-        Raises ProviderError: there is no etcd, or the directory cannot be used.
+        Raises ProviderError if no etcd is found or the directory cannot be used.
         """
         with locked(self.directory, LOCK_WAIT):
             self.refresh()
@@ -233,7 +233,7 @@ class LocalCluster:
         return result
 
     def _launchable(self) -> tuple[str, ...]:
-        """Return all nodes except those prepared to join, which cannot start before their member exists."""
+        """Return all nodes except those waiting to join, which cannot start until their member is added."""
         return tuple(
             name
             for name, node in self.nodes.items()
@@ -241,12 +241,13 @@ class LocalCluster:
         )
 
     def _lost_data(self, names: Sequence[str], *, alone: bool) -> dict[str, NodeError]:
-        """Return the nodes that have lost their data while others still have it, and why they cannot start.
+        """Return an error for each node that has lost its data while another node still has data.
 
-        If they started, they could elect a leader among themselves, and the cluster would be empty.
+        If these nodes started, they could elect a leader among themselves and the cluster would be empty.
 
         Args:
-            alone: whether a single node is started, which could lead only as the sole first member.
+            alone: whether a single node is started. It can only become leader if it is the sole initial
+                member.
         """
         specs = [self.node(name).spec for name in names]
         empty = [
@@ -260,7 +261,7 @@ class LocalCluster:
         for name, node in others.items():
             try:
                 held = inspect(name, LocalFiles(node.data_dir))
-                # At revision 1 there are no keys to lose, as when a new cluster is started node by node.
+                # Revision 1 has no keys to lose. This is the case when a new cluster is started node by node.
                 has = f"revision {held.revision}" if held.revision > 1 else ""
             except ProviderError as error:
                 has = "" if node.process() else error.message
@@ -271,9 +272,10 @@ class LocalCluster:
         return {}
 
     def _old_data(self, lost: Collection[str], run: Collection[str]) -> dict[str, NodeError]:
-        """Return nodes that must wait, as they could elect a leader without acknowledged writes; and why.
+        """Return an error for each node that could help elect a leader that lacks acknowledged writes.
 
-        So it is if the disks of a quorum were set back. A quorum with the node that has all writes may start.
+        This happens if the disks of a quorum were rolled back. A quorum that includes the node with all
+        writes may start.
         """
         held = {}
         for name in self.nodes.keys() - lost:
@@ -303,7 +305,7 @@ class LocalCluster:
             result.children[name] = child
 
     def ended_early(self, started: Started, within: float) -> dict[str, NodeError]:
-        """Wait for `within` seconds in all; return why nodes have exited by then."""
+        """Wait up to `within` seconds in total, and return an error for each node that has exited."""
         deadline = time.monotonic() + within
         errors = {}
         for name, child in started.children.items():
@@ -318,16 +320,16 @@ class LocalCluster:
         return errors
 
     def next_version(self, name: str) -> str:
-        """Return the version of the node's next start; empty in a new cluster."""
+        """Return the etcd version for the node's next start; empty in a new cluster."""
         return self.spec.next_version(self.node(name).spec)
 
     def binary_for(self, name: str) -> Binary:
-        """Return the etcd of the node's next start: the release that ran last.
+        """Return the etcd binary for the node's next start, normally the version that ran last.
 
-        If that was uninstalled, as by an update of its package, it is the next patch release found. In a new
-        cluster it is the etcd given to this class, or the newest found.
+        If that version was uninstalled, for example by a package update, the next higher patch version is
+        used. A new cluster uses the binary passed to the constructor, or else the newest one found.
 
-        Raises ProviderError: there is none, or that release and all its newer patches are missing.
+        Raises ProviderError if no suitable binary is found.
         """
         version = self.next_version(name)
         if not version:
@@ -349,14 +351,14 @@ class LocalCluster:
         )
 
     def known_paths(self) -> tuple[str, ...]:
-        """Return the paths of the etcd programs that were used or offered here."""
+        """Return the paths of the etcd binaries that this cluster has used or was offered."""
         used = (self.spec.etcd_path, *(node.etcd_path for node in self.spec.nodes))
         return (*self.offered, *filter(None, used))
 
     def _allowed(self, names: Sequence[str], result: Started) -> dict[str, Binary]:
-        """Return the etcd of each node; write an error to `result` for those without a usable one.
+        """Return the etcd binary for each node. Nodes without a usable binary get an error in `result`.
 
-        Raises ProviderError: there is no etcd on this machine.
+        Raises ProviderError if there is no etcd on this machine.
         """
         allowed: dict[str, Binary] = {}
         for name in names:
@@ -373,7 +375,7 @@ class LocalCluster:
         return allowed
 
     def _note_versions(self, allowed: Mapping[str, Binary]) -> None:
-        """Write down which etcd versions are about to run on the nodes' data."""
+        """Record the etcd versions that are about to run on the nodes' data."""
         spec = self.spec
         nodes = tuple(
             replace(node, etcd_version=allowed[node.name].version, next_version="")
@@ -394,18 +396,18 @@ class LocalCluster:
 
 
 JOIN_TIMEOUT = 10.0
-"""Seconds that a new member may take to learn from its peers that it can join them."""
+"""Timeout in seconds for a new member to get the cluster information from its peers."""
 _NO_CLUSTER_VERSION = "incompatible with current running cluster"
-"""What a new member logs when it exits because no peer has told it the cluster version.
+"""The message that a new member logs when it exits because no peer reported the cluster version.
 
-The peers were busy, or their leader has not set the version yet, which takes up to 5 s after its election.
+Either the peers were busy, or the leader has not set the version yet. That takes up to 5 s after an election.
 """
 
 
 def join_error(local: LocalNode) -> NodeError | None:
-    """Wait until a started node has joined; return why it has exited instead.
+    """Wait until a started node has joined, and return an error if it exits instead.
 
-    None if it has joined, or still waits for its peers after `JOIN_TIMEOUT`.
+    Returns None if it has joined or is still waiting for its peers after `JOIN_TIMEOUT`.
     """
     deadline = time.monotonic() + JOIN_TIMEOUT
     while local.spec.initial_state == "existing" and not _has_log(local.data_dir):
@@ -419,7 +421,7 @@ def join_error(local: LocalNode) -> NodeError | None:
 
 
 def may_join_later(error: NodeError) -> bool:
-    """Return whether etcd has exited because the cluster version was unknown, so that a retry may succeed."""
+    """Return whether etcd exited because the cluster version was unknown, so a retry may succeed."""
     return _NO_CLUSTER_VERSION in error.message
 
 

@@ -1,4 +1,4 @@
-"""``cluster.json``, which lists the nodes of a local cluster, and the lock on its directory."""
+"""Reads and writes ``cluster.json``, which lists a local cluster's nodes, and locks its directory."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ LOCK_FILE = ".lock"
 
 
 def write_json(path: Path, value: Mapping[str, Any], *, durable: bool = False) -> None:
-    """Replace `path` in one step: a reader, or a crash, sees the old file or the new one.
+    """Replace `path` atomically: a reader sees either the old or the new file, even after a crash.
 
     Args:
-        durable: also survive a loss of power (fsync).
+        durable: whether to fsync, so that the file also survives a power loss.
 
-    Raises ProviderError: it cannot be written; the message names the file.
+    Raises ProviderError if the file cannot be written.
     """
     try:
         replace_file(path, json.dumps(value, indent=2) + "\n", durable=durable)
@@ -36,16 +36,16 @@ def write_json(path: Path, value: Mapping[str, Any], *, durable: bool = False) -
 
 
 class JsonFile:
-    """A JSON object in a file that others may replace; it is parsed again only if it has changed."""
+    """A JSON object in a file that other processes may replace. It is reparsed only after a change."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
         self._seen: tuple[tuple[int, int, int] | None, dict[str, Any] | None] = (None, None)
 
     def read(self) -> dict[str, Any] | None:
-        """Read the file; return None if it does not exist.
+        """Read the file, or return None if it does not exist.
 
-        Raises ProviderError: it cannot be read, or is not a JSON object.
+        Raises ProviderError if it cannot be read or is not a JSON object.
         """
         signature, value = self._seen
         try:
@@ -67,11 +67,12 @@ class JsonFile:
 
 @contextlib.contextmanager
 def locked(directory: Path, timeout: float) -> Iterator[None]:
-    """Hold the directory's lock, which excludes other processes and other threads of this one.
+    """Hold the directory lock, which excludes both other processes and other threads.
 
-    The kernel releases it when the process ends, so a killed console leaves no stale lock.
+    The kernel releases the lock when the process exits, so a killed console leaves no stale lock.
 
-    Raises ProviderError: it is still held after `timeout` seconds, or the directory cannot be written.
+    Raises ProviderError if the lock is not acquired within `timeout` seconds or the directory is not
+    writable.
     """
     try:
         descriptor = os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
@@ -105,7 +106,7 @@ FORMAT = 1
 
 @dataclass(frozen=True, slots=True)
 class NodeSpec:
-    """One node; its paths are relative to the cluster's directory, which may be moved."""
+    """A node's settings. Paths are relative to the cluster directory, so that it can be moved."""
 
     name: str
     client_url: str
@@ -113,51 +114,51 @@ class NodeSpec:
     data_dir: str
     log_file: str
     initial_cluster: str = ""
-    """The node's ``--initial-cluster``, as of when it was added.
+    """The node's ``--initial-cluster`` at the time it was added.
 
-    Empty if its data was archived, so that it can join again as another member.
+    Empty if its data was archived, so that it can rejoin as a new member.
     """
     initial_state: str = "new"
     """``new`` for the first nodes of the cluster, ``existing`` for those that joined later."""
     token: str = ""
-    """``--initial-cluster-token`` if it differs from the cluster's, as after a restore."""
+    """The ``--initial-cluster-token`` if it differs from the cluster's, for example after a restore."""
     etcd_path: str = ""
-    """The etcd that it starts with; empty for the cluster's."""
+    """The node's etcd binary; empty to use the cluster's."""
     etcd_version: str = ""
-    """The version that ran on its data last; empty without data, or if only the cluster's is known."""
+    """The etcd version that last ran on the node's data; empty if there is no data or it was not recorded."""
     next_version: str = ""
-    """The version chosen for its next start; empty for the one that ran last."""
+    """The version chosen for the next start; empty to keep the version that ran last."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterSpec:
-    """A local cluster, as in ``cluster.json``."""
+    """The contents of ``cluster.json``."""
 
     name: str
     token: str
     nodes: tuple[NodeSpec, ...]
     etcd_path: str = ""
-    """The etcd that was used last."""
+    """The etcd binary that was used last."""
     etcd_version: str = ""
     """The highest version that ever ran on these data directories."""
     options: tuple[str, ...] = ()
-    """Additional flags of every node, such as ``--heartbeat-interval=50``."""
+    """Additional flags for every node, for example ``--heartbeat-interval=50``."""
 
     def node(self, name: str) -> NodeSpec | None:
-        """Return the node of that name."""
+        """Return the node with this name, or None."""
         return next((node for node in self.nodes if node.name == name), None)
 
     def next_version(self, node: NodeSpec) -> str:
-        """Return the version with which `node` starts next: its own, or else that of most nodes."""
+        """Return the version for the node's next start: its own, or else the most common one."""
         known = [each.next_version or each.etcd_version for each in (node, *self.nodes)]
         return known[0] or max(filter(None, known), key=known.count, default=self.etcd_version)
 
     def emptied(self, node: NodeSpec) -> NodeSpec:
-        """Return `node` without data; it starts with the same release."""
+        """Return `node` without data, set to start with the same etcd version."""
         return replace(node, etcd_version="", next_version=self.next_version(node))
 
     def changed(self, node: NodeSpec) -> ClusterSpec:
-        """Return the cluster with that node replaced or added."""
+        """Return a copy of the spec with this node replaced or added."""
         if self.node(node.name) is None:
             return replace(self, nodes=(*self.nodes, node))
         return replace(self, nodes=tuple(node if old.name == node.name else old for old in self.nodes))
@@ -192,11 +193,11 @@ def bootstrap_spec(name: str, token: str, ports: list[int], options: tuple[str, 
 
 
 def save_spec(directory: Path, spec: ClusterSpec) -> None:
-    """Write ``cluster.json``; the caller holds the directory's lock.
+    """Write ``cluster.json``. The caller must hold the directory lock.
 
-    Empty fields are left out, so that an older etcdtui can read the file unless it needs them.
+    Empty fields are omitted, so that an older etcdtui can read the file as long as no newer field is in use.
 
-    Raises ProviderError: it cannot be written.
+    Raises ProviderError if the file cannot be written.
     """
     raw = {"format": FORMAT, **asdict(spec)}
     raw["nodes"] = [
@@ -207,16 +208,16 @@ def save_spec(directory: Path, spec: ClusterSpec) -> None:
 
 
 class SpecFile:
-    """``cluster.json``, parsed again only if it was replaced."""
+    """Reads ``cluster.json``, and reparses it only if it was replaced."""
 
     def __init__(self, directory: Path) -> None:
         self._file = JsonFile(directory / CLUSTER_FILE)
         self._parsed: tuple[dict[str, Any] | None, ClusterSpec | None] = (None, None)
 
     def read(self) -> ClusterSpec | None:
-        """Read the file; return None if it does not exist.
+        """Read the file, or return None if it does not exist.
 
-        Raises ProviderError: the file is damaged or was written by a newer etcdtui.
+        Raises ProviderError if the file is damaged or was written by a newer etcdtui.
         """
         raw = self._file.read()
         seen, spec = self._parsed
