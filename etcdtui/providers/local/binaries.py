@@ -45,17 +45,17 @@ def find_etcd(cache_dir: Path, search_path: str | None = None) -> Binary:
     Raises ProviderError if no etcd is found.
     """
     cache = _Cache(cache_dir)
-    found: list[Binary] = []
+    binaries: list[Binary] = []
     broken: list[str] = []
     for path in paths.programs("etcd", search_path):
         try:
-            found.append(Binary(str(path), cache.version(path)))
+            binaries.append(Binary(str(path), cache.version(path)))
         except ProviderError as error:
             broken.append(error.message)
     cache.save()
-    if not found:
+    if not binaries:
         raise ProviderError("; ".join(broken) or "no etcd found on this machine", _how_to_install())
-    return max(found, key=lambda binary: version_key(binary.version))
+    return max(binaries, key=lambda binary: version_key(binary.version))
 
 
 def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Binary, ...]:
@@ -66,12 +66,12 @@ def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Bina
     """
     cache = _Cache(cache_dir)
     search = os.pathsep.join((os.environ.get("PATH", ""), "/usr/bin"))
-    found: list[Binary] = []
+    binaries: list[Binary] = []
     for path in dict.fromkeys([*additional, *map(str, paths.programs("etcd", search))]):
         with contextlib.suppress(ProviderError, OSError):
-            found.append(Binary(path, cache.version(Path(path))))
+            binaries.append(Binary(path, cache.version(Path(path))))
     cache.save()
-    return tuple(found)
+    return tuple(binaries)
 
 
 def how_to_get_newer() -> str:
@@ -86,7 +86,7 @@ def version_of(path: Path) -> str:
     """Return the version that ``etcd --version`` prints. Raises ProviderError if it fails or is not etcd."""
     environment = {key: value for key, value in os.environ.items() if not key.startswith("ETCD_")}
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             [str(path), "--version"],
             capture_output=True, text=True, errors="replace", timeout=10, check=False,
             env=environment, stdin=subprocess.DEVNULL,
@@ -95,9 +95,9 @@ def version_of(path: Path) -> str:
         raise ProviderError(f"{path}: cannot run: {error.strerror}", _how_to_install()) from None
     except subprocess.TimeoutExpired:
         raise ProviderError(f"{path}: --version did not end within 10 s", _how_to_install()) from None
-    if match := _VERSION.search(done.stdout):
+    if match := _VERSION.search(result.stdout):
         return match.group(1)
-    output = sanitize((done.stdout + done.stderr).strip(), 80)
+    output = sanitize((result.stdout + result.stderr).strip(), 80)
     raise ProviderError(f"{path}: is not etcd: --version printed {output!r}", _how_to_install())
 
 
@@ -111,10 +111,10 @@ class _Cache:
 
     def version(self, path: Path) -> str:
         info = path.stat()
-        known = self._old.get(str(path))
-        if isinstance(known, list) and known[:2] == [info.st_mtime_ns, info.st_size]:
-            self._new[str(path)] = known
-            return str(known[2])
+        cached = self._old.get(str(path))
+        if isinstance(cached, list) and cached[:2] == [info.st_mtime_ns, info.st_size]:
+            self._new[str(path)] = cached
+            return str(cached[2])
         version = version_of(path)
         self._new[str(path)] = [info.st_mtime_ns, info.st_size, version]
         return version

@@ -29,7 +29,7 @@ from etcdtui.providers.local.cluster_file import (
 from etcdtui.providers.local.node import LocalNode, describe_exit
 from etcdtui.providers.local.ports import port_of
 
-_ANSWER_TIMEOUT = 1.0
+_VERSION_TIMEOUT = 1.0
 """Timeout in seconds for ``GET /version``."""
 
 
@@ -53,7 +53,7 @@ def check_data(spec: ClusterSpec, node: NodeSpec, version: str, directory: Path)
             f"{node.name}: its data was written by etcd {written}, and {version} skips a minor version",
             f"upgrade to etcd {major}.{minor + 1} first",
         )
-    if target < (major, minor) and not _takes_older(spec, node, version):
+    if target < (major, minor) and not _allows_downgrade(spec, node, version):
         raise NodeError(
             f"{node.name}: its data was written by etcd {written}, and the cluster has moved on to it: "
             f"{version} does not start on it",
@@ -61,12 +61,12 @@ def check_data(spec: ClusterSpec, node: NodeSpec, version: str, directory: Path)
         )
 
 
-def _takes_older(spec: ClusterSpec, node: NodeSpec, version: str) -> bool:
+def _allows_downgrade(spec: ClusterSpec, node: NodeSpec, version: str) -> bool:
     """Return whether the cluster version allows an older etcd."""
     others = [other for other in spec.nodes if other.name != node.name]
     if any(n.etcd_version and minor_version(n.etcd_version) <= minor_version(version) for n in others):
         return True
-    current = next((found for other in others if (found := cluster_version(other.client_url))), "")
+    current = next((reported for other in others if (reported := cluster_version(other.client_url))), "")
     if current:
         return minor_version(current) <= minor_version(version)
     # No member responds. Since 3.6, the data records whether a downgrade is enabled. If none is, etcd exits
@@ -84,7 +84,7 @@ def written_by(spec: ClusterSpec, node: NodeSpec, directory: Path) -> str:
 
 def cluster_version(client_url: str) -> str:
     """Return the cluster version that a member reports; empty if it does not respond."""
-    connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=_ANSWER_TIMEOUT)
+    connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=_VERSION_TIMEOUT)
     try:
         connection.request("GET", "/version")
         answer = read_json(connection.getresponse().read(MOST_JSON))
@@ -152,10 +152,10 @@ class LocalCluster:
         return spec
 
     def _take(self, spec: ClusterSpec) -> None:
-        known = self.nodes
+        previous = self.nodes
         self.nodes = {
-            node.name: known[node.name]
-            if node.name in known and known[node.name].spec == node
+            node.name: previous[node.name]
+            if node.name in previous and previous[node.name].spec == node
             else LocalNode(self.directory, node)
             for node in spec.nodes
         }
@@ -222,9 +222,9 @@ class LocalCluster:
                 result.errors |= lost
             note(result)
             absent = [name for name in names if name not in result.ran_before]
-            allowed = self._allowed(absent, result)
+            allowed = self._usable_binaries(absent, result)
             if allowed:
-                self._note_versions(allowed)
+                self._record_versions(allowed)
             for name, binary in allowed.items():
                 if closing():
                     raise ProviderError(f"{self.spec.name} is being closed: no more nodes are started")
@@ -255,20 +255,20 @@ class LocalCluster:
             for spec in specs
             if spec.initial_state == "new"
             and not (alone and "," in spec.initial_cluster)
-            and not _has_log(self.node(spec.name).data_dir)
+            and not _has_wal(self.node(spec.name).data_dir)
         ]
         others = {name: node for name, node in self.nodes.items() if name not in empty} if empty else {}
         for name, node in others.items():
             try:
-                held = inspect(name, LocalFiles(node.data_dir))
+                data = inspect(name, LocalFiles(node.data_dir))
                 # Revision 1 has no keys to lose. This is the case when a new cluster is started node by node.
-                has = f"revision {held.revision}" if held.revision > 1 else ""
+                evidence = f"revision {data.revision}" if data.revision > 1 else ""
             except ProviderError as error:
-                has = "" if node.process() else error.message
-            if has:
-                text = f"holds no data, and {name} has some: {has}"
+                evidence = "" if node.process() else error.message
+            if evidence:
+                text = f"holds no data, and {name} has some: {evidence}"
                 hint = "if it has run before, replace it, or recover the quorum from a node that has data"
-                return {each: NodeError(f"{each} {text}", hint) for each in empty}
+                return {empty_node: NodeError(f"{empty_node} {text}", hint) for empty_node in empty}
         return {}
 
     def _old_data(self, lost: Collection[str], run: Collection[str]) -> dict[str, NodeError]:
@@ -277,19 +277,19 @@ class LocalCluster:
         This happens if the disks of a quorum were rolled back. A quorum that includes the node with all
         writes may start.
         """
-        held = {}
+        data_by_node = {}
         for name in self.nodes.keys() - lost:
             with contextlib.suppress(ProviderError):
-                held[name] = inspect(name, LocalFiles(self.node(name).data_dir))
+                data_by_node[name] = inspect(name, LocalFiles(self.node(name).data_dir))
         quorum = quorum_of(len(self.nodes))
-        gap = find_gap(held, quorum)
+        gap = find_gap(data_by_node, quorum)
         if gap is None:
             return {}
         spare = max(0, quorum - (len(self.nodes) - len(gap.lacks))) if gap.can_lead else 0
         hint = "start it once there is a leader" if gap.can_lead else f"recover the quorum from {gap.keeper}"
         text = f"could elect a leader without acknowledged writes: {gap.sentence()}"
-        late = sorted(gap.lacks, key=lambda name: name not in run)[spare:]
-        return {name: NodeError(f"{name} {text}", hint) for name in late if name not in run}
+        must_wait = sorted(gap.lacks, key=lambda name: name not in run)[spare:]
+        return {name: NodeError(f"{name} {text}", hint) for name in must_wait if name not in run}
 
     def _start_one(self, name: str, binary: Binary, result: Started) -> None:
         node = self.node(name)
@@ -315,8 +315,8 @@ class LocalCluster:
                 continue
             node = self.node(name)
             run = node.run()
-            why = logs.reason_for_exit(node.log, run.log_offset if run else 0)
-            errors[name] = NodeError(f"{name}: etcd {describe_exit(code, why)}", f"its log is {node.log}")
+            reason = logs.reason_for_exit(node.log, run.log_offset if run else 0)
+            errors[name] = NodeError(f"{name}: etcd {describe_exit(code, reason)}", f"its log is {node.log}")
         return errors
 
     def next_version(self, name: str) -> str:
@@ -335,15 +335,15 @@ class LocalCluster:
         if not version:
             self._binary = self._binary or find_etcd(self.directory)
             return self._binary
-        known = filter(None, (self.node(name).spec.etcd_path, *self.known_paths()))
-        minor, wanted = minor_version(version), version_key(version)
-        found = [
+        paths = filter(None, (self.node(name).spec.etcd_path, *self.known_paths()))
+        minor, min_version = minor_version(version), version_key(version)
+        candidates = [
             binary
-            for binary in find_releases(self.directory, tuple(known))
-            if minor_version(binary.version) == minor and version_key(binary.version) >= wanted
+            for binary in find_releases(self.directory, tuple(paths))
+            if minor_version(binary.version) == minor and version_key(binary.version) >= min_version
         ]
-        if found:
-            return min(found, key=lambda binary: version_key(binary.version))
+        if candidates:
+            return min(candidates, key=lambda binary: version_key(binary.version))
         raise ProviderError(
             f"etcd {version}, which ran last, is gone from this machine",
             f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another release: "
@@ -355,7 +355,7 @@ class LocalCluster:
         used = (self.spec.etcd_path, *(node.etcd_path for node in self.spec.nodes))
         return (*self.offered, *filter(None, used))
 
-    def _allowed(self, names: Sequence[str], result: Started) -> dict[str, Binary]:
+    def _usable_binaries(self, names: Sequence[str], result: Started) -> dict[str, Binary]:
         """Return the etcd binary for each node. Nodes without a usable binary get an error in `result`.
 
         Raises ProviderError if there is no etcd on this machine.
@@ -374,7 +374,7 @@ class LocalCluster:
                 result.errors[name] = NodeError(f"{name}: {error.message}", error.hint)
         return allowed
 
-    def _note_versions(self, allowed: Mapping[str, Binary]) -> None:
+    def _record_versions(self, allowed: Mapping[str, Binary]) -> None:
         """Record the etcd versions that are about to run on the nodes' data."""
         spec = self.spec
         nodes = tuple(
@@ -410,10 +410,10 @@ def join_error(local: LocalNode) -> NodeError | None:
     Returns None if it has joined or is still waiting for its peers after `JOIN_TIMEOUT`.
     """
     deadline = time.monotonic() + JOIN_TIMEOUT
-    while local.spec.initial_state == "existing" and not _has_log(local.data_dir):
-        seen = local.observe("")
-        if seen.pid is None:
-            return NodeError(f"{local.name}: etcd {seen.detail}", f"its log is {local.log}")
+    while local.spec.initial_state == "existing" and not _has_wal(local.data_dir):
+        state = local.observe("")
+        if state.pid is None:
+            return NodeError(f"{local.name}: etcd {state.detail}", f"its log is {local.log}")
         if time.monotonic() >= deadline:
             break
         time.sleep(0.02)
@@ -425,6 +425,6 @@ def may_join_later(error: NodeError) -> bool:
     return _NO_CLUSTER_VERSION in error.message
 
 
-def _has_log(data_dir: Path) -> bool:
+def _has_wal(data_dir: Path) -> bool:
     """Return whether there is a write-ahead log, which etcd creates once it can join."""
     return (data_dir / "member" / "wal").is_dir()

@@ -150,8 +150,8 @@ class ClusterSpec:
 
     def next_version(self, node: NodeSpec) -> str:
         """Return the version for the node's next start: its own, or else the most common one."""
-        known = [each.next_version or each.etcd_version for each in (node, *self.nodes)]
-        return known[0] or max(filter(None, known), key=known.count, default=self.etcd_version)
+        versions = [other.next_version or other.etcd_version for other in (node, *self.nodes)]
+        return versions[0] or max(filter(None, versions), key=versions.count, default=self.etcd_version)
 
     def emptied(self, node: NodeSpec) -> NodeSpec:
         """Return `node` without data, set to start with the same etcd version."""
