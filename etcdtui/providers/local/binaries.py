@@ -79,7 +79,9 @@ def how_to_get_newer() -> str:
     if paths.CHECKOUT is not None and shutil.which("go"):
         return "`make tools` builds newer releases, `upgrade` (U) switches to them"
     releases = "https://github.com/etcd-io/etcd/releases"
-    return f"unpack a newer one of {releases} in {paths.cache_dir() / 'etcd'}, then `upgrade` (U) to it"
+    return (
+        f"unpack a newer version from {releases} into {paths.cache_dir() / 'etcd'}, then `upgrade` (U) to it"
+    )
 
 
 def version_of(path: Path) -> str:
@@ -94,7 +96,7 @@ def version_of(path: Path) -> str:
     except OSError as error:
         raise ProviderError(f"{path}: cannot run: {error.strerror}", _how_to_install()) from None
     except subprocess.TimeoutExpired:
-        raise ProviderError(f"{path}: --version did not end within 10 s", _how_to_install()) from None
+        raise ProviderError(f"{path}: --version timed out after 10 s", _how_to_install()) from None
     if match := _VERSION.search(result.stdout):
         return match.group(1)
     output = sanitize((result.stdout + result.stderr).strip(), 80)

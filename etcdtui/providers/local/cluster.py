@@ -55,8 +55,8 @@ def check_data(spec: ClusterSpec, node: NodeSpec, version: str, directory: Path)
         )
     if target < (major, minor) and not _allows_downgrade(spec, node, version):
         raise NodeError(
-            f"{node.name}: its data was written by etcd {written}, and the cluster has moved on to it: "
-            f"{version} does not start on it",
+            f"{node.name}: its data was written by etcd {written}, and the cluster now runs that version: "
+            f"{version} cannot start on this data",
             "restore a snapshot into a new cluster of that version",
         )
 
@@ -345,8 +345,8 @@ class LocalCluster:
         if candidates:
             return min(candidates, key=lambda binary: version_key(binary.version))
         raise ProviderError(
-            f"etcd {version}, which ran last, is gone from this machine",
-            f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another release: "
+            f"etcd {version}, which ran last, is no longer installed",
+            f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another version: "
             "etcdtui upgrade VERSION",
         )
 

@@ -233,7 +233,7 @@ class SpecFile:
 def _parse(raw: Mapping[str, Any], path: Path) -> ClusterSpec:
     if raw.get("format") != FORMAT:
         raise ProviderError(
-            f"{path}: format {raw.get('format')!r} is not {FORMAT}, the one of this etcdtui",
+            f"{path}: format {raw.get('format')!r} is not supported; this etcdtui reads format {FORMAT}",
             f"upgrade etcdtui, or move {path.parent} aside",
         )
     try:

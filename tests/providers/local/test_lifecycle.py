@@ -365,7 +365,7 @@ def test_damaged_and_foreign_files_are_named(tmp_path: Path) -> None:
     for content, words in (
         ("{", "not valid JSON"),
         ("[]", "a JSON object is expected"),
-        ('{"format": 2}', "format 2 is not 1"),
+        ('{"format": 2}', "format 2 is not supported; this etcdtui reads format 1"),
         ('{"format": 1, "nodes": 3}', "damaged"),
     ):
         cluster.write_text(content)

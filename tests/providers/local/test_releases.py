@@ -86,7 +86,7 @@ def test_a_release_that_is_gone_is_named_and_another_is_chosen_by_an_upgrade(tmp
         wait_healthy(provider)
         provider.stop_node("n1", 10)
         shutil.rmtree(mine.parent)
-        with pytest.raises(NodeError, match=r"^n1: etcd 3\.5\.99, which ran last, is gone from this machine"):
+        with pytest.raises(NodeError, match=r"^n1: etcd 3\.5\.99, which ran last, is no longer installed"):
             provider.start_node("n1")
         with pytest.raises(NodeError, match="etcdtui upgrade VERSION"):
             open_demo(tmp_path / "c")
@@ -126,7 +126,7 @@ def test_a_package_that_brought_the_next_patch_release_is_no_obstacle(tmp_path: 
 @pytest.mark.parametrize(("data", "other", "words"), [
     ("3.4", "3.6", r"by etcd 3\.4\.\d+, and 3\.6\.\d+ skips a minor version \(upgrade to etcd 3\.5 first"),
     ("3.5", "3.7", r"by etcd 3\.5\.\d+, and 3\.7\.\d+ skips a minor version \(upgrade to etcd 3\.6 first"),
-    ("3.5", "3.4", r"by etcd 3\.5\.\d+, and the cluster has moved on to it"),
+    ("3.5", "3.4", r"by etcd 3\.5\.\d+, and the cluster now runs that version"),
 ])  # fmt: skip
 def test_data_is_given_to_no_etcd_that_cannot_read_it(
     tmp_path: Path, data: str, other: str, words: str
@@ -182,5 +182,5 @@ def test_a_demo_on_a_release_with_known_faults_says_how_to_get_a_newer_one(
         monkeypatch.setattr(paths, "CHECKOUT", None)
         (found,) = LocalProvider(tmp_path / "old").findings(ClusterSnapshot(""))
         assert found.message.startswith(
-            f"{fault}unpack a newer one of https://github.com/etcd-io/etcd/releases in {tmp_path}"
+            f"{fault}unpack a newer version from https://github.com/etcd-io/etcd/releases into {tmp_path}"
         )
