@@ -13,10 +13,10 @@ from etcdtui.cli.etcdctl.lines import GLOBAL, IGNORED, IGNORED_SIZES, IGNORED_SW
 
 
 def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
-    """Add one command to argparse's subparsers.
+    """Add one etcdctl command to argparse's subparsers.
 
     Args:
-        build: returns the parser that has a command; `ctl` reads lines of all others.
+        build: returns the parser for a given command. `ctl` uses it to parse the other commands.
     """
     from etcdtui.cli.etcdctl import reading
     from etcdtui.config.etcdctl_environment import go_duration
@@ -54,7 +54,7 @@ def _add_flags(command: Parser, flags: Sequence[Flag]) -> None:
 
 
 def add_snapshots(verbs: Any) -> None:
-    """Add the verbs of `snapshot` that run etcdutl."""
+    """Add the `snapshot` subcommands that run etcdutl."""
     for verb, text in (
         ("status", "print hash, revision, keys and size of a snapshot file"),
         ("restore", "restore a snapshot file into a data directory of this machine"),

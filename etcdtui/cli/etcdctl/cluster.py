@@ -1,4 +1,4 @@
-"""The cluster that a line selects, and the calls to it."""
+"""Selects the cluster for an etcdctl command line and sends requests to it."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 
 DEFAULT = ("127.0.0.1:2379",)
-"""etcdctl's default."""
+"""etcdctl's default endpoint."""
 CONNECT = 20.0
-"""Seconds to connect to all hosts of a profile."""
+"""Timeout in seconds for connecting to all hosts of a profile."""
 T = TypeVar("T")
 _IN_DOUBT = {
     "Put": "the key may have been written",
@@ -35,15 +35,18 @@ _IN_DOUBT = {
     "LeaseGrant": "the lease may have been granted",
     "LeaseRevoke": "the lease and its keys may be gone",
 }
-"""What may have happened although no answer came in time, by call."""
+"""For each RPC, a description of its possible effect if it times out."""
 
 
 class InDoubtError(LineError):
-    """A change was sent but not answered, so it may have been applied."""
+    """A write was sent but got no response, so it may have been applied."""
 
 
 def select(args: argparse.Namespace, default: str) -> None:
-    """Select the cluster for a session, as `Cluster` does. Raises LineError: --endpoints are not in it."""
+    """Select the cluster for a session in the same way as `Cluster`.
+
+    Raises LineError if --endpoints lists a non-member.
+    """
     _select(args, default)
     if getattr(args, "asked", None):
         with opened(args) as cluster:
@@ -51,21 +54,21 @@ def select(args: argparse.Namespace, default: str) -> None:
 
 
 def _select(args: argparse.Namespace, default: str) -> None:
-    """Select the cluster as etcdctl does, if the arguments name none.
+    """Select the cluster like etcdctl if the arguments do not specify one.
 
-    ETCDCTL_ENDPOINTS, which runbooks set, takes precedence over the configuration's default profile. Beside a
-    profile or another way to select a cluster, --endpoints names those of its members that are asked.
+    ETCDCTL_ENDPOINTS, which runbooks often set, takes precedence over the default profile. When combined with
+    a profile or another cluster selector, --endpoints chooses the members to query.
 
     Args:
-        default: the configuration's default profile.
+        default: name of the default profile in the configuration.
 
-    Raises LineError: a user is named beside a profile, or the endpoints are to be found by DNS.
+    Raises LineError if a user is given together with a profile, or if DNS discovery is requested.
     """
     if args.profile:
         if args.user or getattr(args, "password", None):
             flag = "--user" if args.user else "--password"
             raise LineError(f"profile {args.profile} has a user of its own: leave out {flag}, or --profile")
-        # Runbooks name the files of the host they were written for; the profile has its own.
+        # Ignore the TLS flags: runbooks use paths on the etcd host, and the profile has its own files.
         args.cacert = args.cert = args.key = None
         args.insecure_skip_tls_verify = False
     elif getattr(args, "password", None):
@@ -79,14 +82,14 @@ def _select(args: argparse.Namespace, default: str) -> None:
         return
     args.endpoints = etcdctl_environment(os.environ).endpoints
     if not args.endpoints and os.environ.get("ETCDCTL_DISCOVERY_SRV"):
-        # Ignored, it would lead to the default endpoint, and maybe to another cluster.
+        # Ignoring this variable would select the default endpoint, which may be a different cluster.
         raise LineError("ETCDCTL_DISCOVERY_SRV is not supported: set ETCDCTL_ENDPOINTS")
     if not args.endpoints and (not default or args.cacert or args.cert or args.key or args.user):
         args.endpoints = DEFAULT
 
 
 class Cluster:
-    """The cluster that a line selects; its endpoints are tried in turn until one answers."""
+    """The cluster selected by a command line. Its endpoints are tried in order until one responds."""
 
     def __init__(self, args: argparse.Namespace) -> None:
         import_module("etcdtui.etcd.rpc.client")
@@ -130,12 +133,12 @@ class Cluster:
         return connection
 
     def ask(self, call: str, /, **fields: Any) -> Any:
-        """Make a call that changes nothing; return etcd's own message. Raises LineError."""
+        """Send a read-only request and return etcd's protobuf response. Raises LineError."""
         with explained():
             return self.first(lambda api: api.ask(call, self.timeout, **fields))
 
     def first(self, use: Callable[[Verbatim], T]) -> T:
-        """Return the result of the first reachable endpoint. Raises EtcdError or ProviderError."""
+        """Call `use` on the first reachable endpoint. Raises EtcdError or ProviderError."""
         return self._first(self.endpoints(), use)
 
     def _first(self, urls: Collection[str], use: Callable[[Verbatim], T]) -> T:
@@ -144,17 +147,17 @@ class Cluster:
             try:
                 return use(self.at(url))
             except (Unreachable, ProviderError) as error:
-                # A call that may have been sent is not repeated.
+                # Never retry a request that may already have been sent.
                 if number == last or (isinstance(error, EtcdError) and may_have_happened(error)):
                     raise
         raise LineError("no endpoint", ERROR)
 
     def change(self, call: str, what: str, failed: str = "{}", /, **fields: Any) -> Any:
-        """Make a call that changes something, between two records of the audit log. Raises LineError.
+        """Send a write request, with an audit log record before and after it. Raises LineError.
 
         Args:
-            what: the call without its secrets, for the audit log.
-            failed: the error message, with braces for etcd's own.
+            what: description of the request for the audit log, without secrets.
+            failed: format string for the error message. The braces are replaced by etcd's error.
         """
         from etcdtui.ops.engine.audit import AuditLog, Phase, Record
 
@@ -201,7 +204,7 @@ class Cluster:
 
 
 def deleted_count(call: str, response: Any) -> int | None:
-    """Return the number of keys that a call deleted; None if it contained no deletion."""
+    """Return the number of keys that a request deleted, or None if it contained no deletion."""
     if call == "Txn":
         parts = [part for part in response.responses if part.HasField("response_delete_range")]
         return sum(part.response_delete_range.deleted for part in parts) if parts else None
@@ -209,17 +212,17 @@ def deleted_count(call: str, response: Any) -> int | None:
 
 
 def _address(url: str) -> str:
-    """Return host and port of an endpoint."""
+    """Return the host:port part of an endpoint URL."""
     return url.split("://")[-1].rstrip("/").lower()
 
 
 def _code(error: EtcdtuiError, code: int) -> int:
-    """Return the exit code of an error; a refused login has its own."""
+    """Return `code`, or BAD_CONNECTION if the login was rejected."""
     return BAD_CONNECTION if isinstance(error, LoginRefused) else code
 
 
 def reason(error: EtcdtuiError) -> str:
-    """Return etcd's own message if it answered, otherwise ours."""
+    """Return etcd's error message if the error came from etcd, otherwise our own message."""
     details = getattr(error, "details", "")
     from_etcd = details.startswith(("etcdserver:", "auth:", "mvcc:", "raft:", "rpc error"))
     return details if from_etcd else str(error)
@@ -227,7 +230,7 @@ def reason(error: EtcdtuiError) -> str:
 
 @contextlib.contextmanager
 def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
-    """Raise errors as LineError, with etcd's own message."""
+    """Convert etcd and provider errors to LineError, keeping etcd's error message."""
     try:
         yield
     except (EtcdError, ProviderError) as error:
@@ -236,7 +239,7 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
 
 @contextlib.contextmanager
 def opened(args: argparse.Namespace) -> Iterator[Cluster]:
-    """Yield the cluster of a line."""
+    """Connect to the cluster that the arguments select, and close it afterwards."""
     cluster = Cluster(args)
     try:
         if isinstance(cluster.provider, Connectable):

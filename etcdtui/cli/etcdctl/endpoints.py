@@ -1,4 +1,4 @@
-"""The commands `endpoint` and `version`."""
+"""The `endpoint` and `version` commands."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.text import si_bytes
 
 API = "3.6"
-"""The version of etcd's API whose calls are known."""
+"""The etcd API version that this client implements."""
 Asked = list[tuple[str, Any]]
-"""Endpoints with their answers."""
+"""(endpoint, response) pairs."""
 
 
 def version(_args: argparse.Namespace) -> int:
@@ -39,7 +39,10 @@ def endpoint(args: argparse.Namespace) -> int:
 
 
 def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
-    """Return the endpoints of a line, or with ``--cluster`` those of the member list. Raises LineError."""
+    """Return the selected endpoints, or with ``--cluster`` all client URLs in the member list.
+
+    Raises LineError.
+    """
     if not args.cluster:
         return cluster.endpoints()
     with explained("failed to fetch endpoints from etcd cluster member list: {}"):
@@ -50,7 +53,7 @@ def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
 def _each(
     cluster: Cluster, args: argparse.Namespace, what: str, call: str, **fields: Any
 ) -> tuple[Asked, str]:
-    """Ask every endpoint at once; return the answers in their order, and the last error."""
+    """Query all endpoints in parallel. Return the responses in endpoint order, and the last error."""
 
     def ask(url: str) -> Any:
         try:
@@ -162,13 +165,13 @@ def _health(cluster: Cluster, args: argparse.Namespace) -> int:
 
 
 def _check(cluster: Cluster, url: str) -> tuple[float, str]:
-    """Return how long a linearizable read took, and why the endpoint is unhealthy."""
+    """Return the duration of a linearizable read, and an error message if the endpoint is unhealthy."""
     began = time.monotonic()
     try:
         try:
             cluster.at(url).ask("Range", cluster.timeout, key=b"health")
         except EtcdError as error:
-            # The members had to agree on that answer, too.
+            # A permission error also requires consensus, so it proves that the endpoint is healthy.
             if not is_permission_denied(error):
                 raise
     except (EtcdError, ProviderError) as error:

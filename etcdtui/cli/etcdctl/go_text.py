@@ -1,4 +1,4 @@
-"""Texts, numbers and durations as Go writes and reads them."""
+"""Formats and parses strings, numbers and durations the way Go does."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _ESCAPES = {
 
 
 def quoted(data: bytes | str) -> str:
-    """Return a text in double quotes as Go's ``%q`` writes it."""
+    """Quote a string like Go's ``%q``."""
     text = data.decode(errors="surrogateescape") if isinstance(data, bytes) else data
     return f'"{"".join(_ESCAPES.get(ch) or _escaped(ch) for ch in text)}"'
 
@@ -28,7 +28,7 @@ def _escaped(ch: str) -> str:
 
 
 def go_duration_text(seconds: float) -> str:
-    """Return a duration as Go prints it: ``1.234567ms``, ``2.5s``."""
+    """Format a duration like Go, for example ``1.234567ms`` or ``2.5s``."""
     nanoseconds = round(seconds * 1e9)
     for unit, size in (("s", 10**9), ("ms", 10**6), ("µs", 10**3)):
         if nanoseconds >= size:
@@ -37,7 +37,7 @@ def go_duration_text(seconds: float) -> str:
 
 
 def go_integer(text: str) -> int:
-    """Return an integer as Go's flags have it: ``12``, ``0x1f``, ``010`` for eight. Raises ValueError."""
+    """Parse an integer like Go's flag package: ``12``, ``0x1f``, or octal ``010``. Raises ValueError."""
     if text != text.strip():
         raise ValueError(text)
     octal = re.fullmatch(r"([+-]?)0([0-7_]+)", text)
@@ -45,5 +45,5 @@ def go_integer(text: str) -> int:
 
 
 def truth(value: bool) -> str:
-    """Return a boolean as Go prints it."""
+    """Format a boolean like Go."""
     return "true" if value else "false"

@@ -1,4 +1,4 @@
-"""The command `lease`."""
+"""The `lease` command."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ def _id(text: str) -> int:
 def _show(
     args: argparse.Namespace, answer: Any, text: str, value: dict[str, Any], more: list[str] | None = None
 ) -> None:
-    """Print an answer about one lease."""
+    """Print a response about a single lease."""
 
     def lines() -> Texts:
         yield from header(answer, args)
@@ -120,5 +120,5 @@ def _show(
         yield f'"TTL" : {answer.TTL}'
         yield from more or ()
 
-    # etcdctl prints no more than the header, either.
+    # With -w protobuf, etcdctl also prints only the header.
     show(args, answer, lambda: [text], lines, value=lambda: value, message=answer.header)

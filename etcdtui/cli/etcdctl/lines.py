@@ -1,4 +1,4 @@
-"""etcdctl's commands with their flags and errors."""
+"""Definitions of the etcdctl commands: flags, exit codes and errors."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.errors import EtcdtuiError
 
 ERROR, BAD_CONNECTION, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 2, 3, 4, 5, 128
-"""etcdctl's exit codes (``pkg/cobrautl/error.go``); a change that a guard refuses has etcdtui's own."""
+"""etcdctl's exit codes (``pkg/cobrautl/error.go``). A change refused by a guard uses etcdtui's exit code."""
 
 
 class LineError(EtcdtuiError):
-    """An error with the message and exit code of etcdctl."""
+    """An error that uses etcdctl's message and exit code."""
 
     def __init__(self, message: str, exit_code: int = BAD_ARGUMENTS) -> None:
         super().__init__(message)
@@ -24,7 +24,10 @@ T = TypeVar("T")
 
 
 def pick(verbs: Mapping[str, T], command: str, words: Sequence[str]) -> tuple[T, list[str]]:
-    """Return the entry for the verb of a command, and the words after it. Raises LineError."""
+    """Look up the subcommand in the first word.
+
+    Return its entry and the remaining words. Raises LineError.
+    """
     word, *others = words or [""]
     verb = abbreviated(word, verbs)
     if verb is None:
@@ -33,28 +36,28 @@ def pick(verbs: Mapping[str, T], command: str, words: Sequence[str]) -> tuple[T,
 
 
 def abbreviated(word: str, names: Collection[str]) -> str | None:
-    """Return the name that a word is or begins, as etcdctl takes it; None unless there is exactly one."""
+    """Resolve a full name or a unique prefix, like etcdctl. Return None if there is no unique match."""
     found = [name for name in names if word and name.startswith(word)]
     return word if word in names else found[0] if len(found) == 1 else None
 
 
 def expect(words: Sequence[str], count: int, message: str) -> None:
-    """Raise LineError unless a line has that many words."""
+    """Raise LineError unless there are exactly `count` arguments."""
     if len(words) != count:
         raise LineError(message)
 
 
 Flag = tuple[str, type, str]
-"""Names, separated by commas; kind of value; help."""
+"""A flag definition: comma-separated names, value type and help text."""
 
 
 class Line(NamedTuple):
-    """One command."""
+    """Definition of one etcdctl command."""
 
     usage: str
     help: str
     run: str
-    """``module:function`` in this folder."""
+    """The handler, as ``module:function`` in this package."""
     flags: tuple[Flag, ...] = ()
 
 
@@ -157,7 +160,7 @@ GLOBAL: tuple[Flag, ...] = (
     ("--override", str, "override a safety check; requires the cluster name"),
 )
 IGNORED = ("--dial-timeout", "--keepalive-time", "--keepalive-timeout")
-"""Durations that count for nothing, because connections are watched in another way."""
+"""Duration flags that are accepted but ignored, because etcdtui monitors connections differently."""
 IGNORED_SIZES = ("--max-request-bytes", "--max-recv-bytes")
 IGNORED_SWITCHES = ("--debug", "--insecure-transport", "--insecure-discovery")
 
@@ -173,11 +176,11 @@ SWITCHES = frozenset(
         for name in names.split(",")
     }
 )
-"""Flags without a value, which may stand before the command."""
+"""Flags that take no value. They may appear before the command."""
 
 
 def command_at(args: Sequence[str], start: int = 0) -> int:
-    """Return the position of the first word that is neither a flag nor the value of one."""
+    """Return the index of the first word that is neither a flag nor a flag's value."""
     at = start
     while at < len(args) and args[at].startswith("-") and args[at] != "--":
         attached = "=" in args[at] or (len(args[at]) > 2 and args[at][1] != "-")

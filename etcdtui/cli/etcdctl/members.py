@@ -1,4 +1,4 @@
-"""The commands `member`, `alarm` and `ctl`; changes run as etcdtui's own actions, with their guards."""
+"""The `member`, `alarm` and `ctl` commands. Changes run as etcdtui actions, so their guards apply."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from etcdtui.runtime.session import Session
 
 @contextlib.contextmanager
 def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterSnapshot]]:
-    """Yield a session that may change the cluster. Raises LineError for a read-only one."""
+    """Open a session that can change the cluster. Raises LineError if the profile is read-only."""
     form_of(args)
     config = read_config(args)
     cluster.select(args, config.default)
@@ -39,7 +39,7 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterSnapshot
 
 
 def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
-    """Run a plan without confirmation, as etcdctl does. Raises LineError unless it succeeds."""
+    """Run a plan without asking for confirmation, like etcdctl. Raises LineError if it fails."""
     result = session.execute(plan, override=args.override)
     if result.outcome is not Outcome.DONE:
         hint = f"; override with --override={plan.cluster_name}" if result.overridable else ""
@@ -53,7 +53,7 @@ def _act(
     row: EndpointRow | None = None,
     options: Mapping[str, Any] | None = None,
 ) -> None:
-    """Run an action; if there is nothing to do, that is a success."""
+    """Run an action. Having nothing to do counts as success."""
     with contextlib.suppress(AlreadyDone):
         _execute(args, session, session.prepare(action, row, options))
 
@@ -182,7 +182,6 @@ def _report(args: argparse.Namespace, member_id: int, what: str) -> None:
 
 
 def _read(args: argparse.Namespace) -> Any:
-    """Return the current member list."""
     with cluster.opened(args) as opened:
         return opened.ask("MemberList", linearizable=True)
 
@@ -224,7 +223,7 @@ def alarm(args: argparse.Namespace) -> int:
     return 0
 
 
-# -- commands whose names mean more in etcdtui ------------------------------------------------
+# -- commands that have a different meaning in etcdtui -------------------------------------
 
 
 def ctl(args: argparse.Namespace) -> int:
@@ -244,7 +243,7 @@ def _move_leader(args: argparse.Namespace, words: list[str]) -> int:
 
 
 def _defrag(args: argparse.Namespace, words: list[str]) -> int:
-    """Defragment the members of the endpoints one after the other, the leader last."""
+    """Defragment the selected members one at a time, with the leader last."""
     expect(words, 0, "defrag command accepts no arguments")
     with cluster.opened(args) as opened:
         urls = endpoints.urls(opened, args)
@@ -259,7 +258,7 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
                 missing = True
                 continue
             if len(snapshot.voters) == 1:
-                # A single member cannot serve meanwhile, which users of etcdctl expect.
+                # A single-member cluster is unavailable during defragmentation. etcdctl users expect that.
                 args.override = snapshot.name
             _act(args, session, "defrag-member", row, {"pause": 0})
             took = go_duration_text(time.monotonic() - began)

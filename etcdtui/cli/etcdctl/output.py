@@ -17,7 +17,7 @@ FORMS = ("simple", "json", "fields", "table", "protobuf")
 
 
 def form_of(args: argparse.Namespace) -> str:
-    """Return the output format. Raises LineError for one that etcdctl does not know."""
+    """Return the output format. Raises LineError if etcdctl does not support it."""
     form = args.write_out or "simple"
     if form not in FORMS:
         raise LineError("unsupported output format", BAD_FEATURE)
@@ -25,7 +25,7 @@ def form_of(args: argparse.Namespace) -> str:
 
 
 def write(lines: Texts, end: bytes = b"\n") -> None:
-    """Write lines to standard output as they are; on a terminal without control characters."""
+    """Write lines to stdout unchanged, except that control characters are replaced on a terminal."""
     data = b"".join((line if isinstance(line, bytes) else encoded(line)) + end for line in lines)
     if sys.stdout.isatty():
         print(_harmless(data.decode(errors="replace")), end="", flush=True)
@@ -38,7 +38,7 @@ def write(lines: Texts, end: bytes = b"\n") -> None:
 
 
 def encoded(text: str) -> bytes:
-    """Return the bytes of an argument of the command line."""
+    """Convert a command-line argument back to its original bytes."""
     return text.encode(errors="surrogateescape")
 
 
@@ -58,13 +58,13 @@ def show(
     value: Callable[[], Any] | None = None,
     message: Any = None,
 ) -> None:
-    """Print an answer in the format that was asked for.
+    """Print a response in the requested output format.
 
     Args:
-        answer: etcd's message.
-        simple: returns the lines of ``-w simple``, and so on; a format without a function is not supported.
-        value: returns the value for JSON, if it is not the answer itself.
-        message: what ``-w protobuf`` prints, if that is not the answer itself.
+        answer: etcd's protobuf response.
+        simple: returns the lines for ``-w simple``. `fields` and `table` are similar; None means unsupported.
+        value: returns the value for ``-w json``. Defaults to the response.
+        message: the message for ``-w protobuf``. Defaults to the response.
     """
     form = form_of(args)
     if form == "simple":
@@ -82,12 +82,12 @@ def show(
 
 
 def show_done(args: argparse.Namespace, answer: Any, text: str) -> None:
-    """Print an answer that is a header only."""
+    """Print a response that contains only a header."""
     show(args, answer, lambda: [text], lambda: header(answer, args))
 
 
 def dumps(value: Any) -> str:
-    """Return JSON as Go writes it."""
+    """Serialize a value like Go's encoding/json."""
     text = json.dumps(value, separators=(",", ":"), ensure_ascii=False)
     for ch in "<>&\u2028\u2029":
         text = text.replace(ch, f"\\u{ord(ch):04x}")
@@ -95,13 +95,13 @@ def dumps(value: Any) -> str:
 
 
 def plain(message: Any) -> dict[str, Any]:
-    """Return a message as Go's JSON has it: without empty fields, bytes in base64, enums as numbers."""
+    """Convert a protobuf message like Go's JSON encoder: no empty fields, base64 bytes and numeric enums."""
     found: dict[str, Any] = {}
     for field, value in message.ListFields():
         many = isinstance(value, Sequence) and not isinstance(value, str | bytes)
         shown = [_plain(each) for each in value] if many else _plain(value)
         if field.containing_oneof is not None:
-            # Go has a field for the choice, with what was chosen in it.
+            # Go encodes a oneof as a wrapper field that contains the selected field.
             name = field.containing_oneof.name
             found[f"{name[0].upper()}{name[1:]}"] = {field.name: shown}
         else:
@@ -116,7 +116,7 @@ def _plain(value: Any) -> Any:
 
 
 def drawn(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
-    """Yield a table: titles centered, cells to the right."""
+    """Yield the lines of a table with centered titles and right-aligned cells."""
     titles = [title.upper().replace("_", " ") for title in titles]
     cells = [list(row) for row in rows]
     widths = [max(len(row[i]) for row in [titles, *cells]) for i in range(len(titles))]
@@ -136,7 +136,7 @@ def _center(text: str, width: int) -> str:
 
 
 def header(answer: Any, args: argparse.Namespace) -> Iterator[str]:
-    """Yield the header of an answer for ``-w fields``."""
+    """Yield the response header for ``-w fields``."""
     yield f'"ClusterID" : {number(answer.header.cluster_id, args)}'
     yield f'"MemberID" : {number(answer.header.member_id, args)}'
     if answer.header.revision > 0:
@@ -145,5 +145,5 @@ def header(answer: Any, args: argparse.Namespace) -> Iterator[str]:
 
 
 def number(value: int, args: argparse.Namespace) -> str:
-    """Return an ID, with ``--hex`` in hexadecimal."""
+    """Format an ID in decimal, or in hexadecimal with ``--hex``."""
     return f"{value:x}" if args.hex else str(value)

@@ -1,4 +1,4 @@
-"""Reads a command line as etcdctl does: flags anywhere, commands abbreviated, variables for flags."""
+"""Parses a command line like etcdctl: flags in any position, abbreviated commands and ETCDCTL_* variables."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from etcdtui.cli.arguments import Parser
 
 Build = Callable[[str], "Parser"]
-"""Returns the parser that has a command."""
+"""Returns the parser for a given command."""
 _REFUSED: Mapping[str, str] = {
     "check": "`etcdtui diagnose` finds slow disks and links",
     "completion": "`etcdtui completion SHELL` prints the script for etcdtui",
@@ -25,7 +25,7 @@ _REFUSED: Mapping[str, str] = {
     "make-mirror": "use etcdctl itself, with `command etcdctl make-mirror`",
     "migrate": "use etcdctl 3.4 itself, with `command etcdctl migrate`",
 }
-"""Commands of etcdctl that are not available, and what to use instead."""
+"""Unsupported etcdctl commands and their alternatives."""
 _V2: Mapping[str, str] = {
     "backup": "snapshot save FILE",
     "cluster-health": "endpoint health --cluster",
@@ -35,9 +35,9 @@ _V2: Mapping[str, str] = {
     "set": "put KEY VALUE",
     "update": "put KEY VALUE",
 }
-"""Commands of etcd's API v2, and what to use instead."""
+"""Commands of the etcd v2 API and their v3 equivalents."""
 _OWN = ("defrag", "move-leader", "snapshot")
-"""Commands of etcdctl that `ctl` runs itself, because etcdtui has others of these names."""
+"""etcdctl commands that `ctl` handles itself, because etcdtui has different commands with these names."""
 _COMMANDS = {*LINES, *_OWN, *_REFUSED} - {"ctl"}
 REFUSED_FLAGS: Mapping[str, str] = {
     "-d": "name the endpoints with --endpoints",
@@ -46,16 +46,17 @@ REFUSED_FLAGS: Mapping[str, str] = {
     "--auth-jwt-token": "log in with --user",
     "--data-dir": "stop the member and run `etcdutl defrag --data-dir DIR` on its host",
 }
-"""Flags of etcdctl that are not available, and what to use instead."""
+"""Unsupported etcdctl flags and their alternatives."""
 _BOOLEAN = {**dict.fromkeys(TRUE, True), **dict.fromkeys(FALSE, False)}
 
 
 def read(parser: Parser, args: Sequence[str]) -> argparse.Namespace:
-    """Read the flags and words of one command.
+    """Parse the flags and positional arguments of one command.
 
-    The words are in ``words``, those after ``--`` also in ``after``, None without it.
+    ``words`` in the result holds all positional arguments. ``after`` holds only the arguments after ``--``,
+    or None if there is no ``--``.
 
-    Raises LineError: a flag is unknown or its value wrong.
+    Raises LineError if a flag is unknown or has an invalid value.
     """
     Output.as_etcdctl = True
     found = argparse.Namespace(words=[], after=None)
@@ -81,7 +82,7 @@ def read(parser: Parser, args: Sequence[str]) -> argparse.Namespace:
 
 
 def _take_letters(parser: Parser, found: argparse.Namespace, letters: str, rest: list[str]) -> None:
-    """Store short flags: ``-i``, ``-w json``, ``-wjson``, ``-w=json`` or ``-iwjson``."""
+    """Parse short flags: ``-i``, ``-w json``, ``-wjson``, ``-w=json`` or ``-iwjson``."""
     while letters:
         name, letters = f"-{letters[0]}", letters[1:]
         if letters.startswith("="):
@@ -99,7 +100,7 @@ def _is_switch(parser: Parser, name: str) -> bool:
 
 
 def _take(parser: Parser, found: argparse.Namespace, name: str, value: str | None, rest: list[str]) -> None:
-    """Store one flag, whose value may be the next word. Raises LineError."""
+    """Parse one flag, consuming the next word if the flag needs a value. Raises LineError."""
     action = parser._option_string_actions.get(name)
     if action is None and name in REFUSED_FLAGS:
         raise LineError(f"{name} is not available: {REFUSED_FLAGS[name]}", ERROR)
@@ -123,13 +124,13 @@ def _store(parser: Parser, found: argparse.Namespace, action: Any, name: str, te
     except argparse.ArgumentError as error:
         raise LineError(f'invalid argument "{text}" for "{name}" flag: {error.message}', ERROR) from None
     if isinstance(value, tuple):
-        # As cobra's StringSlice: every use adds to the list.
+        # Like cobra's StringSlice, a repeated flag appends to the list.
         value = (*(getattr(found, action.dest) or ()), *value)
     setattr(found, action.dest, value)
 
 
 def _add_variables(found: argparse.Namespace) -> None:
-    """Fill in the flags for the output and the deadline from etcdctl's variables. Raises UsageError."""
+    """Fill in unset output and timeout flags from ETCDCTL_* variables. Raises UsageError."""
     if found.write_out is None:
         found.write_out = os.environ.get("ETCDCTL_WRITE_OUT") or None
     if found.hex is None:
@@ -139,9 +140,9 @@ def _add_variables(found: argparse.Namespace) -> None:
 
 
 def read_ctl(build: Build, parser: Parser, args: Sequence[str]) -> argparse.Namespace:
-    """Read a line of `etcdtui ctl`, whose flags may stand before the command.
+    """Parse the arguments of `etcdtui ctl`. Flags may appear before the command.
 
-    Raises LineError: the command is unknown or not available.
+    Raises LineError if the command is unknown or unsupported.
     """
     Output.as_etcdctl = True
     at = command_at(args)
@@ -174,14 +175,14 @@ def read_ctl(build: Build, parser: Parser, args: Sequence[str]) -> argparse.Name
 
 
 def _is_profile(word: str, after: str = "") -> bool:
-    """Return whether a line begins with a profile, as in `etcdtui ctl prod get KEY`."""
+    """Return whether the first word is a profile name, as in `etcdtui ctl prod get KEY`."""
     if word in {*_COMMANDS, *_V2, "help", "options"}:
         return False
     return after in _COMMANDS or (not abbreviated(word, _COMMANDS) and bool(abbreviated(after, _COMMANDS)))
 
 
 def _read_own(build: Build, parser: Parser, name: str, rest: list[str], at: int) -> argparse.Namespace:
-    """Read a line of a command that `ctl` runs itself."""
+    """Parse a command that `ctl` handles itself."""
     if name == "snapshot":
         verb = command_at(rest, at)
         offline = abbreviated(rest[verb], ("restore", "save", "status")) if verb < len(rest) else None
@@ -197,7 +198,7 @@ def _read_own(build: Build, parser: Parser, name: str, rest: list[str], at: int)
 
 
 def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
-    """Return a line without the flags that etcdutl does not know, such as --endpoints."""
+    """Remove the client flags that etcdutl does not accept, such as --endpoints."""
     kept, rest = [], list(args)
     while rest:
         word = rest.pop(0)
@@ -211,10 +212,13 @@ def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
 
 
 def _snapshot(build: Build, found: argparse.Namespace) -> argparse.Namespace:
-    """Return a line of `snapshot save` as `etcdtui.cli.snapshots.save` takes it. Raises LineError."""
+    """Convert `snapshot save` arguments to the form that `etcdtui.cli.snapshots.save` expects.
+
+    Raises LineError.
+    """
     _, files = pick({"save": None, "status": None, "restore": None}, "snapshot", found.words)
     expect(files, 1, "snapshot save expects one argument <filename>")
     own = build("snapshot").parse_args(["snapshot", "save", "--file", files[0]])
-    # It lasts as long as it must, unless the line says otherwise.
+    # Saving a snapshot has no time limit unless the command line sets one.
     found.deadline, found.timeout = found.timeout, None
     return argparse.Namespace(**{**vars(own), **vars(found), "command": "snapshot save", "file": files[0]})

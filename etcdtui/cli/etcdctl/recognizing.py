@@ -1,4 +1,4 @@
-"""Finds the command in a line, and tells etcdctl's lines from those of etcdtui."""
+"""Finds the command in a command line, and distinguishes etcdctl syntax from etcdtui syntax."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from etcdtui.cli.results import Output
 from etcdtui.errors import EtcdtuiError
 
 _SHARED = {"defrag": "", "move-leader": "[0-9a-f]{10,16}", "compact": r"\d+"}
-"""Commands of etcdtui that etcdctl has too, and what the argument of etcdctl's looks like."""
+"""Commands that exist in both etcdtui and etcdctl, with a regex for etcdctl's argument."""
 
 
 def command_first(argv: Sequence[str], environ: Mapping[str, str] = os.environ) -> list[str]:
-    """Return a line with its command before its flags, which etcdctl takes in any order.
+    """Move the command before its flags, because etcdctl accepts them in any order.
 
-    Without a command it opens the console. One whose name etcdtui and etcdctl share is a line of `ctl` if it
-    names the endpoints as etcdctl does and has nothing that only etcdtui knows.
+    Without a command, the console opens. A command that both tools have is routed to `ctl` if it specifies
+    endpoints the etcdctl way and uses nothing specific to etcdtui.
     """
     at = command_at(argv)
     flags, words = argv[:at], list(argv[at:]) or ["launch"]

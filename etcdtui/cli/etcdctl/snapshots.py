@@ -1,4 +1,4 @@
-"""The commands `snapshot status` and `snapshot restore`, which run etcdutl."""
+"""The `snapshot status` and `snapshot restore` commands, which run etcdutl."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from etcdtui.ops.backups.snapshots import find
 
 
 def delegate(args: argparse.Namespace) -> int:
-    """Run the etcdutl, or the old etcdctl, of this machine with the same arguments; return its exit code."""
+    """Run the local etcdutl (or an old etcdctl) with the same arguments, and return its exit code."""
     found = find()
     if found is None:
         raise LineError(f"{args.command}: no etcdutl found; it is part of every etcd release", ERROR)
-    # Variables meant for etcdctl's client would be conflicting flags here.
+    # Remove etcdctl's environment variables, which would conflict with the flags.
     environ = {k: v for k, v in os.environ.items() if not k.startswith(("ETCDCTL_", "ETCD_"))}
     form = os.environ.get("ETCDCTL_WRITE_OUT")
     if form and not any(word.startswith(("-w", "--write-out")) for word in args.rest):
@@ -30,7 +30,7 @@ def delegate(args: argparse.Namespace) -> int:
 
 @contextlib.contextmanager
 def _local(words: Sequence[str]) -> Iterator[list[str]]:
-    """Yield the arguments with files of this machine for addresses in object storage."""
+    """Yield the arguments with object storage URLs and encrypted files replaced by readable local files."""
     from etcdtui.ops.backups.address import CLOUDS
     from etcdtui.ops.backups.files import readable
 

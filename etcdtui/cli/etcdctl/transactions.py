@@ -1,4 +1,4 @@
-"""The command `txn`, which reads a transaction from standard input."""
+"""The `txn` command, which reads a transaction from standard input."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _TARGETS = {
     "val": (3, "value", 0), "value": (3, "value", 0),
     "lease": (4, "lease", 16),
 }  # fmt: skip
-"""Name in a line -> Compare.CompareTarget, its field, and the base of its number."""
+"""Maps a comparison target to its Compare.CompareTarget value, field name and numeric base."""
 _REQUESTS = {
     "get": ("request_range", keys.range_fields),
     "put": ("request_put", keys.put_fields),
@@ -35,7 +35,7 @@ _ANSWERS = {
     "response_put": (keys.simple_put, keys.put_lines),
     "response_delete_range": (keys.simple_delete, keys.delete_lines),
 }
-"""What prints an answer, by ``-w simple`` and ``-w fields``."""
+"""Formatters for each response type, for ``-w simple`` and ``-w fields``."""
 
 
 def txn(args: argparse.Namespace) -> int:
@@ -72,7 +72,7 @@ def _deletions(requests: list[tuple[str, dict[str, Any]]]) -> list[dict[str, Any
 
 
 def _section(args: argparse.Namespace, title: str) -> list[str]:
-    """Return the lines up to an empty one. Raises LineError at the end of the input."""
+    """Read lines up to the next empty line. Raises LineError at the end of the input."""
     if args.interactive:
         write([title])
     found: list[str] = []
@@ -86,7 +86,7 @@ def _section(args: argparse.Namespace, title: str) -> list[str]:
 
 
 def comparison(line: str) -> dict[str, Any]:
-    """Return the Compare of a line such as ``mod("key") > "0"``. Raises LineError."""
+    """Parse a line such as ``mod("key") > "0"`` into a Compare. Raises LineError."""
     found = _COMPARISON.match(line)
     if found is None:
         raise LineError(f"malformed comparison: {line}", INVALID_INPUT)
@@ -104,7 +104,7 @@ def comparison(line: str) -> dict[str, Any]:
 
 
 def words_of(line: str) -> list[str]:
-    """Return the words of a line, some of them in quotes."""
+    """Split a line into words, honoring quotes."""
     return [
         word[1:-1] if word[0] == "'" else _unquoted(word) if word[0] == '"' else word
         for word in _WORDS.findall(line)
@@ -116,7 +116,7 @@ _SIMPLE = {b"a": b"\a", b"b": b"\b", b"f": b"\f", b"n": b"\n", b"r": b"\r", b"t"
 
 
 def _unquoted(word: str) -> str:
-    """Return the text of a Go string in double quotes."""
+    """Unquote a double-quoted Go string."""
 
     def plain(found: re.Match[bytes]) -> bytes:
         escape = found[1]
@@ -134,7 +134,7 @@ def _requests(args: argparse.Namespace, title: str) -> list[tuple[str, dict[str,
 
 
 def _request(line: str) -> dict[str, Any]:
-    """Return the RequestOp of a line such as ``put key "a value"``. Raises LineError."""
+    """Parse a line such as ``put key "a value"`` into a RequestOp. Raises LineError."""
     from etcdtui.cli.parser import build_parser
 
     words = words_of(line)

@@ -1,4 +1,4 @@
-"""Runs the exec plugins of a kubeconfig, which give credentials.
+"""Runs kubeconfig exec plugins to obtain credentials.
 
 Source: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 """
@@ -21,28 +21,28 @@ from etcdtui.providers.kube.connection.stanzas import Stanza, parse, plain, text
 from etcdtui.user_files import read_user_file
 
 TIMEOUT = 60.0
-"""Seconds that a plugin may take: it may ask a server, or a person in a browser."""
+"""Timeout in seconds for a plugin. It may need to contact a server or wait for a browser login."""
 _LOG_IN = "log in with it first, in a shell"
 
 
 @dataclass(frozen=True, slots=True)
 class Credential:
-    """The credentials that a plugin returned; never printed."""
+    """Credentials returned by a plugin. They are never printed."""
 
     token: str = field(default="", repr=False)
     certificate: str = field(default="", repr=False)
     key: str = field(default="", repr=False)
     expires: float = math.inf
-    """As `time.time`."""
+    """Expiry time as a Unix timestamp."""
 
 
 def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
-    """Run the plugin of a user, without a terminal: the console uses that.
+    """Run a user's exec plugin non-interactively, because the console occupies the terminal.
 
     Args:
-        cluster: described to the plugin, if ``provideClusterInfo`` asks for that.
+        cluster: passed to the plugin if ``provideClusterInfo`` is set.
 
-    Raises ProviderError: it cannot be run, failed, or printed no credentials; the message names it.
+    Raises ProviderError, naming the plugin, if it cannot be started, fails or prints no credentials.
     """
     spec = Stanza(user.kind, user.name, user.table("exec"), user.file)
     command = spec.text("command")
@@ -71,7 +71,7 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
     except ValueError as error:
         raise ProviderError(f"{what}: {error}") from None
     except subprocess.TimeoutExpired as late:
-        # It may have asked for a login in a browser.
+        # The plugin may be waiting for a browser login.
         said = _said(str(late.stderr))
         raise ProviderError(f"{what} timed out after {TIMEOUT:.0f} s{said}", _LOG_IN) from None
     if done.returncode:
@@ -114,7 +114,7 @@ def _said(output: str) -> str:
 
 
 def _cluster_info(cluster: Stanza) -> dict[str, Any]:
-    """Return the cluster as client-go describes it (``k8s.io/client-go/rest/exec.go``)."""
+    """Build the cluster info in client-go's format (``k8s.io/client-go/rest/exec.go``)."""
     found: dict[str, Any] = {"server": cluster.text("server")}
     for key in ("tls-server-name", "certificate-authority-data", "proxy-url"):
         if text := cluster.text(key):
