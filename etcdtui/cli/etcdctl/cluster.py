@@ -108,16 +108,18 @@ class Cluster:
         """Return the endpoints as written in the arguments or the profile. Raises LineError."""
         if not self._asked:
             return self._own_endpoints()
-        known = {_address(url): url for url in self._own_endpoints()}
-        if any(_address(url) not in known for url in self._asked):
+        by_address = {_address(url): url for url in self._own_endpoints()}
+        if any(_address(url) not in by_address for url in self._asked):
             with contextlib.suppress(EtcdError, ProviderError):
-                members = self._first(known.values(), lambda api: api.ask("MemberList", self.timeout)).members
-                known |= {_address(url): url for member in members for url in member.clientURLs}
+                members = self._first(
+                    by_address.values(), lambda api: api.ask("MemberList", self.timeout)
+                ).members
+                by_address |= {_address(url): url for member in members for url in member.clientURLs}
         for url in self._asked:
-            if _address(url) not in known:
-                name, others = self.profile.name, ", ".join(map(sanitize, known.values()))
+            if _address(url) not in by_address:
+                name, others = self.profile.name, ", ".join(map(sanitize, by_address.values()))
                 raise LineError(f"{url} is no endpoint of {name}: leave out --endpoints, or name {others}")
-        return tuple(known[_address(url)] for url in self._asked)
+        return tuple(by_address[_address(url)] for url in self._asked)
 
     def _own_endpoints(self) -> tuple[str, ...]:
         profile = self.profile
@@ -182,7 +184,7 @@ class Cluster:
                 doubt = _IN_DOUBT.get(call, "the change may have been made")
                 raise InDoubtError(f"{doubt}: {reason(error)}; check before you try again", ERROR) from None
             note(Phase.END, "failed", reason(error))
-            raise LineError(failed.format(reason(error)), _code(error, ERROR)) from None
+            raise LineError(failed.format(reason(error)), _exit_code(error, ERROR)) from None
         except BaseException:
             note(Phase.END, "unknown", "interrupted")
             raise
@@ -216,7 +218,7 @@ def _address(url: str) -> str:
     return url.split("://")[-1].rstrip("/").lower()
 
 
-def _code(error: EtcdtuiError, code: int) -> int:
+def _exit_code(error: EtcdtuiError, code: int) -> int:
     """Return `code`, or BAD_CONNECTION if the login was rejected."""
     return BAD_CONNECTION if isinstance(error, LoginRefused) else code
 
@@ -234,7 +236,7 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
     try:
         yield
     except (EtcdError, ProviderError) as error:
-        raise LineError(text.format(reason(error)), _code(error, code)) from None
+        raise LineError(text.format(reason(error)), _exit_code(error, code)) from None
 
 
 @contextlib.contextmanager

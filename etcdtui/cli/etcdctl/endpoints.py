@@ -46,11 +46,11 @@ def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
     if not args.cluster:
         return cluster.endpoints()
     with explained("failed to fetch endpoints from etcd cluster member list: {}"):
-        found = cluster.first(lambda api: api.ask("MemberList", cluster.timeout, linearizable=True))
-    return [url for member in found.members for url in member.clientURLs]
+        response = cluster.first(lambda api: api.ask("MemberList", cluster.timeout, linearizable=True))
+    return [url for member in response.members for url in member.clientURLs]
 
 
-def _each(
+def _query_all(
     cluster: Cluster, args: argparse.Namespace, what: str, call: str, **fields: Any
 ) -> tuple[Asked, str]:
     """Query all endpoints in parallel. Return the responses in endpoint order, and the last error."""
@@ -61,26 +61,26 @@ def _each(
         except (EtcdError, ProviderError) as error:
             return error
 
-    asked, found, last = urls(cluster, args), [], ""
-    with ThreadPoolExecutor(max(1, len(asked))) as pool:
-        for url, answer in zip(asked, pool.map(ask, asked), strict=True):
+    endpoints, responses, last = urls(cluster, args), [], ""
+    with ThreadPoolExecutor(max(1, len(endpoints))) as pool:
+        for url, answer in zip(endpoints, pool.map(ask, endpoints), strict=True):
             if isinstance(answer, EtcdtuiError):
                 last = reason(answer)
                 print(f"Failed to get the {what} of endpoint {url} ({last})", file=sys.stderr)
             else:
-                found.append((url, answer))
-    return found, last
+                responses.append((url, answer))
+    return responses, last
 
 
 def _status(cluster: Cluster, args: argparse.Namespace) -> int:
-    found, error = _each(cluster, args, "status", "Status")
+    responses, error = _query_all(cluster, args, "status", "Status")
     show(
         args,
         None,
-        lambda: [", ".join(_status_cells(url, answer)) for url, answer in found],
-        lambda: (line for url, answer in found for line in _status_lines(url, answer, args)),
-        lambda: (_STATUS, [_status_cells(url, answer) for url, answer in found]),
-        lambda: [{"Endpoint": url, "Status": plain(answer)} for url, answer in found] or None,
+        lambda: [", ".join(_status_cells(url, answer)) for url, answer in responses],
+        lambda: (line for url, answer in responses for line in _status_lines(url, answer, args)),
+        lambda: (_STATUS, [_status_cells(url, answer) for url, answer in responses]),
+        lambda: [{"Endpoint": url, "Status": plain(answer)} for url, answer in responses] or None,
     )
     return ERROR if error else 0
 
@@ -122,24 +122,24 @@ def _status_lines(url: str, m: Any, args: argparse.Namespace) -> Iterator[str]:
 
 
 def _hashkv(cluster: Cluster, args: argparse.Namespace) -> int:
-    found, error = _each(cluster, args, "hash", "HashKV", revision=args.rev or 0)
+    responses, error = _query_all(cluster, args, "hash", "HashKV", revision=args.rev or 0)
 
     def lines() -> Texts:
-        for url, m in found:
+        for url, m in responses:
             yield from header(m, args)
             yield f'"Endpoint" : {quoted(url)}'
             yield f'"Hash" : {m.hash}'
             yield f'"HashRevision" : {m.hash_revision}'
             yield ""
 
-    cells = [[url, str(m.hash), str(m.hash_revision)] for url, m in found]
+    cells = [[url, str(m.hash), str(m.hash_revision)] for url, m in responses]
     show(
         args,
         None,
         lambda: map(", ".join, cells),
         lines,
         lambda: (("endpoint", "hash", "hash_revision"), cells),
-        lambda: [{"Endpoint": url, "HashKV": plain(answer)} for url, answer in found] or None,
+        lambda: [{"Endpoint": url, "HashKV": plain(answer)} for url, answer in responses] or None,
     )
     if error:
         raise LineError(error, ERROR)
@@ -147,19 +147,21 @@ def _hashkv(cluster: Cluster, args: argparse.Namespace) -> int:
 
 
 def _health(cluster: Cluster, args: argparse.Namespace) -> int:
-    asked = urls(cluster, args)
-    with ThreadPoolExecutor(max(1, len(asked))) as pool:
-        checked = sorted(pool.map(lambda url: (url, *_check(cluster, url)), asked), key=lambda each: each[1])
-    found = [(url, go_duration_text(took), error) for url, took, error in checked]
+    endpoints = urls(cluster, args)
+    with ThreadPoolExecutor(max(1, len(endpoints))) as pool:
+        checked = sorted(
+            pool.map(lambda url: (url, *_check(cluster, url)), endpoints), key=lambda result: result[1]
+        )
+    results = [(url, go_duration_text(took), error) for url, took, error in checked]
     if form_of(args) == "simple":
-        healthy = [(url, took) for url, took, error in found if not error]
+        healthy = [(url, took) for url, took, error in results if not error]
         write(f"{u} is healthy: successfully committed proposal: took = {t}" for u, t in healthy)
-        for url, _, error in found:
+        for url, _, error in results:
             if error:
                 print(f"{url} is unhealthy: failed to commit proposal: {error}", file=sys.stderr)
     else:
-        _show_health(args, found)
-    if any(error for _, _, error in found):
+        _show_health(args, results)
+    if any(error for _, _, error in results):
         raise LineError("unhealthy cluster", ERROR)
     return 0
 
@@ -188,9 +190,9 @@ def _check(cluster: Cluster, url: str) -> tuple[float, str]:
 ALARMS = {1: "NOSPACE", 2: "CORRUPT"}
 
 
-def _show_health(args: argparse.Namespace, found: Sequence[tuple[str, str, str]]) -> None:
+def _show_health(args: argparse.Namespace, results: Sequence[tuple[str, str, str]]) -> None:
     def lines() -> Texts:
-        for url, took, error in found:
+        for url, took, error in results:
             yield f'"Endpoint" : {quoted(url)}'
             yield f'"Health" : {truth(not error)}'
             yield f'"Took" : {took}'
@@ -202,10 +204,10 @@ def _show_health(args: argparse.Namespace, found: Sequence[tuple[str, str, str]]
         None,
         list,
         lines,
-        lambda: (("endpoint", "health", "took", "error"), [[u, truth(not e), t, e] for u, t, e in found]),
+        lambda: (("endpoint", "health", "took", "error"), [[u, truth(not e), t, e] for u, t, e in results]),
         lambda: [
             {"endpoint": url, "health": not error, "took": took, **({"error": error} if error else {})}
-            for url, took, error in found
+            for url, took, error in results
         ],
     )
 

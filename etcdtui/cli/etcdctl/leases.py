@@ -32,8 +32,8 @@ def _grant(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None
 def _revoke(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "lease revoke command needs 1 argument")
     number = _id(words[0])
-    what, failed = f"LeaseRevoke {number:x}", "failed to revoke lease ({})"
-    answer = cluster.change("LeaseRevoke", what, failed, ID=number)
+    description, failed = f"LeaseRevoke {number:x}", "failed to revoke lease ({})"
+    answer = cluster.change("LeaseRevoke", description, failed, ID=number)
     show_done(args, answer, f"lease {number:016x} revoked")
 
 
@@ -60,7 +60,7 @@ def _timetolive(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
 def _list(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     del words
     answer = cluster.ask("LeaseLeases")
-    ids = [each.ID for each in answer.leases]
+    ids = [item.ID for item in answer.leases]
 
     def lines() -> Texts:
         yield from header(answer, args)

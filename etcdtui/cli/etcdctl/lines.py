@@ -37,8 +37,8 @@ def pick(verbs: Mapping[str, T], command: str, words: Sequence[str]) -> tuple[T,
 
 def abbreviated(word: str, names: Collection[str]) -> str | None:
     """Resolve a full name or a unique prefix, like etcdctl. Return None if there is no unique match."""
-    found = [name for name in names if word and name.startswith(word)]
-    return word if word in names else found[0] if len(found) == 1 else None
+    matches = [name for name in names if word and name.startswith(word)]
+    return word if word in names else matches[0] if len(matches) == 1 else None
 
 
 def expect(words: Sequence[str], count: int, message: str) -> None:

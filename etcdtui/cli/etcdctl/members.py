@@ -132,20 +132,22 @@ def _add(args: argparse.Namespace, words: list[str]) -> None:
     options = {"peer_urls": args.peer_urls, "name": name, "voter": not args.learner}
     with _opened(args) as (session, _):
         _act(args, session, "add-member", None, options)
-    found = _read(args)
+    response = _read(args)
     urls = args.peer_urls.split(",")
-    new = next(each for each in found.members if set(each.peerURLs) & set(urls))
+    new = next(entry for entry in response.members if set(entry.peerURLs) & set(urls))
 
     def simple() -> Texts:
         kind = " as learner " if new.isLearner else " "
-        yield f"Member {new.ID:16x} added{kind}to cluster {found.header.cluster_id:16x}"
-        initial = (f"{name if m.ID == new.ID else m.name}={url}" for m in found.members for url in m.peerURLs)
+        yield f"Member {new.ID:16x} added{kind}to cluster {response.header.cluster_id:16x}"
+        initial = (
+            f"{name if m.ID == new.ID else m.name}={url}" for m in response.members for url in m.peerURLs
+        )
         yield from ("", f'ETCD_NAME="{name}"', f'ETCD_INITIAL_CLUSTER="{",".join(initial)}"')
         yield f'ETCD_INITIAL_ADVERTISE_PEER_URLS="{args.peer_urls}"'
         yield 'ETCD_INITIAL_CLUSTER_STATE="existing"'
 
-    value = {"header": plain(found.header), "member": plain(new)}
-    show(args, found, simple, value=lambda: value | {"members": plain(found)["members"]})
+    value = {"header": plain(response.header), "member": plain(new)}
+    show(args, response, simple, value=lambda: value | {"members": plain(response)["members"]})
 
 
 def _remove(args: argparse.Namespace, words: list[str]) -> None:
@@ -176,9 +178,9 @@ def _promote(args: argparse.Namespace, words: list[str]) -> None:
     _report(args, member_id, "promoted in")
 
 
-def _report(args: argparse.Namespace, member_id: int, what: str) -> None:
-    found = _read(args)
-    show(args, found, lambda: [f"Member {member_id:16x} {what} cluster {found.header.cluster_id:16x}"])
+def _report(args: argparse.Namespace, member_id: int, verb: str) -> None:
+    response = _read(args)
+    show(args, response, lambda: [f"Member {member_id:16x} {verb} cluster {response.header.cluster_id:16x}"])
 
 
 def _read(args: argparse.Namespace) -> Any:
@@ -203,23 +205,23 @@ def alarm(args: argparse.Namespace) -> int:
     if verb not in ("list", "disarm"):
         raise LineError("alarm command needs list or disarm")
     with cluster.opened(args) as opened:
-        found = opened.ask("Alarm")
-    if verb == "disarm" and found.alarms:
+        response = opened.ask("Alarm")
+    if verb == "disarm" and response.alarms:
         with _opened(args) as (session, _):
             _act(args, session, "disarm-alarm")
 
     def simple() -> Texts:
-        for each in found.alarms:
-            yield f"memberID:{each.memberID} alarm:{endpoints.ALARMS.get(each.alarm)} "
+        for entry in response.alarms:
+            yield f"memberID:{entry.memberID} alarm:{endpoints.ALARMS.get(entry.alarm)} "
 
     def lines() -> Texts:
-        yield from header(found, args)
-        for each in found.alarms:
-            yield f'"MemberID" : {number(each.memberID, args)}'
-            yield f'"AlarmType" : {endpoints.ALARMS.get(each.alarm, "NONE")}'
+        yield from header(response, args)
+        for entry in response.alarms:
+            yield f'"MemberID" : {number(entry.memberID, args)}'
+            yield f'"AlarmType" : {endpoints.ALARMS.get(entry.alarm, "NONE")}'
             yield ""
 
-    show(args, found, simple, lines)
+    show(args, response, simple, lines)
     return 0
 
 
@@ -250,7 +252,7 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
     missing = False
     with _opened(args) as (session, snapshot):
         rows = [(snapshot.find(url), url) for url in urls]
-        for row, url in sorted(rows, key=lambda each: each[0] is not None and each[0].state is State.LEADER):
+        for row, url in sorted(rows, key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER):
             began = time.monotonic()
             if row is None or not row.reading.answered:
                 why = "not found" if row is None else row.reading.reason

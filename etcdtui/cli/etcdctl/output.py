@@ -28,7 +28,7 @@ def write(lines: Texts, end: bytes = b"\n") -> None:
     """Write lines to stdout unchanged, except that control characters are replaced on a terminal."""
     data = b"".join((line if isinstance(line, bytes) else encoded(line)) + end for line in lines)
     if sys.stdout.isatty():
-        print(_harmless(data.decode(errors="replace")), end="", flush=True)
+        print(_replace_control_characters(data.decode(errors="replace")), end="", flush=True)
     elif hasattr(sys.stdout, "buffer"):
         sys.stdout.flush()
         sys.stdout.buffer.write(data)
@@ -42,7 +42,7 @@ def encoded(text: str) -> bytes:
     return text.encode(errors="surrogateescape")
 
 
-def _harmless(text: str) -> str:
+def _replace_control_characters(text: str) -> str:
     return "".join(
         ch if ch in "\n\t" or not unicodedata.category(ch).startswith("C") else "\N{REPLACEMENT CHARACTER}"
         for ch in text
@@ -96,17 +96,17 @@ def dumps(value: Any) -> str:
 
 def plain(message: Any) -> dict[str, Any]:
     """Convert a protobuf message like Go's JSON encoder: no empty fields, base64 bytes and numeric enums."""
-    found: dict[str, Any] = {}
+    result: dict[str, Any] = {}
     for field, value in message.ListFields():
         many = isinstance(value, Sequence) and not isinstance(value, str | bytes)
-        shown = [_plain(each) for each in value] if many else _plain(value)
+        shown = [_plain(item) for item in value] if many else _plain(value)
         if field.containing_oneof is not None:
             # Go encodes a oneof as a wrapper field that contains the selected field.
             name = field.containing_oneof.name
-            found[f"{name[0].upper()}{name[1:]}"] = {field.name: shown}
+            result[f"{name[0].upper()}{name[1:]}"] = {field.name: shown}
         else:
-            found[field.name] = shown
-    return found
+            result[field.name] = shown
+    return result
 
 
 def _plain(value: Any) -> Any:

@@ -59,29 +59,29 @@ def read(parser: Parser, args: Sequence[str]) -> argparse.Namespace:
     Raises LineError if a flag is unknown or has an invalid value.
     """
     Output.as_etcdctl = True
-    found = argparse.Namespace(words=[], after=None)
+    parsed = argparse.Namespace(words=[], after=None)
     for action in parser._actions:
         if argparse.SUPPRESS not in (action.dest, action.default):
-            setattr(found, action.dest, action.default)
+            setattr(parsed, action.dest, action.default)
     rest = list(args)
     while rest:
         word = rest.pop(0)
         if word == "--":
-            found.after = rest
+            parsed.after = rest
             break
         if word.startswith("--"):
             name, equals, value = word.partition("=")
-            _take(parser, found, name, value if equals else None, rest)
+            _take(parser, parsed, name, value if equals else None, rest)
         elif word.startswith("-") and word != "-":
-            _take_letters(parser, found, word[1:], rest)
+            _take_letters(parser, parsed, word[1:], rest)
         else:
-            found.words.append(word)
-    found.words += found.after or []
-    _add_variables(found)
-    return found
+            parsed.words.append(word)
+    parsed.words += parsed.after or []
+    _add_variables(parsed)
+    return parsed
 
 
-def _take_letters(parser: Parser, found: argparse.Namespace, letters: str, rest: list[str]) -> None:
+def _take_letters(parser: Parser, parsed: argparse.Namespace, letters: str, rest: list[str]) -> None:
     """Parse short flags: ``-i``, ``-w json``, ``-wjson``, ``-w=json`` or ``-iwjson``."""
     while letters:
         name, letters = f"-{letters[0]}", letters[1:]
@@ -91,7 +91,7 @@ def _take_letters(parser: Parser, found: argparse.Namespace, letters: str, rest:
             value, letters = letters, ""
         else:
             value = None
-        _take(parser, found, name, value, rest)
+        _take(parser, parsed, name, value, rest)
 
 
 def _is_switch(parser: Parser, name: str) -> bool:
@@ -99,7 +99,7 @@ def _is_switch(parser: Parser, name: str) -> bool:
     return action is None or action.nargs == 0
 
 
-def _take(parser: Parser, found: argparse.Namespace, name: str, value: str | None, rest: list[str]) -> None:
+def _take(parser: Parser, parsed: argparse.Namespace, name: str, value: str | None, rest: list[str]) -> None:
     """Parse one flag, consuming the next word if the flag needs a value. Raises LineError."""
     action = parser._option_string_actions.get(name)
     if action is None and name in REFUSED_FLAGS:
@@ -107,36 +107,36 @@ def _take(parser: Parser, found: argparse.Namespace, name: str, value: str | Non
     if action is None:
         raise LineError(f"unknown flag: {name}", ERROR)
     if action.dest == "help":
-        action(parser, found, [])
+        action(parser, parsed, [])
     elif action.nargs == 0:
         if value is not None and value not in _BOOLEAN:
             raise LineError(f'invalid argument "{value}" for "{name}" flag: expected true or false', ERROR)
-        setattr(found, action.dest, True if value is None else _BOOLEAN[value])
+        setattr(parsed, action.dest, True if value is None else _BOOLEAN[value])
     else:
         if value is None and not rest:
             raise LineError(f"flag needs an argument: {name}", ERROR)
-        _store(parser, found, action, name, rest.pop(0) if value is None else value)
+        _store(parser, parsed, action, name, rest.pop(0) if value is None else value)
 
 
-def _store(parser: Parser, found: argparse.Namespace, action: Any, name: str, text: str) -> None:
+def _store(parser: Parser, parsed: argparse.Namespace, action: Any, name: str, text: str) -> None:
     try:
         value = parser._get_value(action, text)
     except argparse.ArgumentError as error:
         raise LineError(f'invalid argument "{text}" for "{name}" flag: {error.message}', ERROR) from None
     if isinstance(value, tuple):
         # Like cobra's StringSlice, a repeated flag appends to the list.
-        value = (*(getattr(found, action.dest) or ()), *value)
-    setattr(found, action.dest, value)
+        value = (*(getattr(parsed, action.dest) or ()), *value)
+    setattr(parsed, action.dest, value)
 
 
-def _add_variables(found: argparse.Namespace) -> None:
+def _add_variables(parsed: argparse.Namespace) -> None:
     """Fill in unset output and timeout flags from ETCDCTL_* variables. Raises UsageError."""
-    if found.write_out is None:
-        found.write_out = os.environ.get("ETCDCTL_WRITE_OUT") or None
-    if found.hex is None:
-        found.hex = boolean(os.environ, "ETCDCTL_HEX", default=False)
-    if found.timeout is None:
-        found.timeout = timeout(os.environ, "ETCDCTL_COMMAND_TIMEOUT")
+    if parsed.write_out is None:
+        parsed.write_out = os.environ.get("ETCDCTL_WRITE_OUT") or None
+    if parsed.hex is None:
+        parsed.hex = boolean(os.environ, "ETCDCTL_HEX", default=False)
+    if parsed.timeout is None:
+        parsed.timeout = timeout(os.environ, "ETCDCTL_COMMAND_TIMEOUT")
 
 
 def read_ctl(build: Build, parser: Parser, args: Sequence[str]) -> argparse.Namespace:
@@ -164,14 +164,14 @@ def read_ctl(build: Build, parser: Parser, args: Sequence[str]) -> argparse.Name
         raise LineError(f'unknown command "{word}" for "etcdctl"{instead}', ERROR)
     if name in _REFUSED:
         raise LineError(f"{name} is not available: {_REFUSED[name]}", ERROR)
-    found = (
+    parsed = (
         _read_own(build, parser, name, rest, at) if name in _OWN else build(name).parse_args([name, *rest])
     )
     if profile is not None:
-        if found.profile:
-            raise LineError(f"profile {profile} and --profile {found.profile} cannot be combined", ERROR)
-        found.profile = profile
-    return found
+        if parsed.profile:
+            raise LineError(f"profile {profile} and --profile {parsed.profile} cannot be combined", ERROR)
+        parsed.profile = profile
+    return parsed
 
 
 def _is_profile(word: str, after: str = "") -> bool:
@@ -190,11 +190,11 @@ def _read_own(build: Build, parser: Parser, name: str, rest: list[str], at: int)
             del rest[verb]
             rest = _without_client_flags(parser, rest)
             return argparse.Namespace(command=f"snapshot {offline}", rest=rest, profile=None)
-    found = read(parser, rest)
+    parsed = read(parser, rest)
     if name == "snapshot":
-        return _snapshot(build, found)
-    found.words.insert(0, name)
-    return found
+        return _snapshot(build, parsed)
+    parsed.words.insert(0, name)
+    return parsed
 
 
 def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
@@ -211,14 +211,14 @@ def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
     return kept
 
 
-def _snapshot(build: Build, found: argparse.Namespace) -> argparse.Namespace:
+def _snapshot(build: Build, parsed: argparse.Namespace) -> argparse.Namespace:
     """Convert `snapshot save` arguments to the form that `etcdtui.cli.snapshots.save` expects.
 
     Raises LineError.
     """
-    _, files = pick({"save": None, "status": None, "restore": None}, "snapshot", found.words)
+    _, files = pick({"save": None, "status": None, "restore": None}, "snapshot", parsed.words)
     expect(files, 1, "snapshot save expects one argument <filename>")
     own = build("snapshot").parse_args(["snapshot", "save", "--file", files[0]])
     # Saving a snapshot has no time limit unless the command line sets one.
-    found.deadline, found.timeout = found.timeout, None
-    return argparse.Namespace(**{**vars(own), **vars(found), "command": "snapshot save", "file": files[0]})
+    parsed.deadline, parsed.timeout = parsed.timeout, None
+    return argparse.Namespace(**{**vars(own), **vars(parsed), "command": "snapshot save", "file": files[0]})

@@ -31,18 +31,18 @@ def command_first(argv: Sequence[str], environ: Mapping[str, str] = os.environ) 
         return ["ctl", *flags, *words[1:]]
     end = words.index("--") if "--" in words else len(words)
     words[end:end] = flags
-    return ["ctl", *words] if words[0] in _SHARED and _is_etcdctls(words, environ) else words
+    return ["ctl", *words] if words[0] in _SHARED and _is_etcdctl_syntax(words, environ) else words
 
 
-def _is_etcdctls(line: Sequence[str], environ: Mapping[str, str]) -> bool:
+def _is_etcdctl_syntax(line: Sequence[str], environ: Mapping[str, str]) -> bool:
     if {"-h", "--help"} & set(line):
         return False
     try:
-        found = build_parser("ctl").parse_args(["ctl", *line])
+        parsed = build_parser("ctl").parse_args(["ctl", *line])
     except EtcdtuiError:
         return False
     finally:
         Output.as_etcdctl = False
-    named = found.endpoints or getattr(found, "cluster", False) or environ.get("ETCDCTL_ENDPOINTS")
-    words = found.words[found.command == "ctl" :]
-    return bool(named) and re.fullmatch(_SHARED[line[0]], " ".join(words)) is not None
+    has_endpoints = parsed.endpoints or getattr(parsed, "cluster", False) or environ.get("ETCDCTL_ENDPOINTS")
+    words = parsed.words[parsed.command == "ctl" :]
+    return bool(has_endpoints) and re.fullmatch(_SHARED[line[0]], " ".join(words)) is not None

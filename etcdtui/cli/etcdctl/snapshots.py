@@ -15,8 +15,8 @@ from etcdtui.ops.backups.snapshots import find
 
 def delegate(args: argparse.Namespace) -> int:
     """Run the local etcdutl (or an old etcdctl) with the same arguments, and return its exit code."""
-    found = find()
-    if found is None:
+    tool = find()
+    if tool is None:
         raise LineError(f"{args.command}: no etcdutl found; it is part of every etcd release", ERROR)
     # Remove etcdctl's environment variables, which would conflict with the flags.
     environ = {k: v for k, v in os.environ.items() if not k.startswith(("ETCDCTL_", "ETCD_"))}
@@ -24,7 +24,7 @@ def delegate(args: argparse.Namespace) -> int:
     if form and not any(word.startswith(("-w", "--write-out")) for word in args.rest):
         args.rest = [f"--write-out={form}", *args.rest]
     with _local(args.rest) as rest:
-        line = [str(found[0]), *args.command.split(), *rest]
+        line = [str(tool[0]), *args.command.split(), *rest]
         return subprocess.run(line, env={**environ, "ETCDCTL_API": "3"}, check=False).returncode
 
 

@@ -75,32 +75,32 @@ def _section(args: argparse.Namespace, title: str) -> list[str]:
     """Read lines up to the next empty line. Raises LineError at the end of the input."""
     if args.interactive:
         write([title])
-    found: list[str] = []
+    lines: list[str] = []
     while line := sys.stdin.readline():
         if not line.endswith("\n"):
             break
         if not line.strip():
-            return found
-        found.append(line.strip())
+            return lines
+        lines.append(line.strip())
     raise LineError("EOF", INVALID_INPUT)
 
 
 def comparison(line: str) -> dict[str, Any]:
     """Parse a line such as ``mod("key") > "0"`` into a Compare. Raises LineError."""
-    found = _COMPARISON.match(line)
-    if found is None:
+    match = _COMPARISON.match(line)
+    if match is None:
         raise LineError(f"malformed comparison: {line}", INVALID_INPUT)
-    if found[1] not in _TARGETS:
-        raise LineError(f"malformed comparison: {line} (unknown target {found[1]})", INVALID_INPUT)
-    if found[3] not in _RESULTS:
-        raise LineError(f"malformed comparison: {line}: unknown result op {found[3]}", INVALID_INPUT)
-    target, field, base = _TARGETS[found[1]]
-    text = _unquoted(found[4])
+    if match[1] not in _TARGETS:
+        raise LineError(f"malformed comparison: {line} (unknown target {match[1]})", INVALID_INPUT)
+    if match[3] not in _RESULTS:
+        raise LineError(f"malformed comparison: {line}: unknown result op {match[3]}", INVALID_INPUT)
+    target, field, base = _TARGETS[match[1]]
+    text = _unquoted(match[4])
     try:
         value = int(text, base) if base else encoded(text)
     except ValueError:
         raise LineError(f"invalid txn compare request: {line}", INVALID_INPUT) from None
-    return {"key": encoded(_unquoted(found[2])), "target": target, "result": _RESULTS[found[3]], field: value}
+    return {"key": encoded(_unquoted(match[2])), "target": target, "result": _RESULTS[match[3]], field: value}
 
 
 def words_of(line: str) -> list[str]:
@@ -151,15 +151,15 @@ def _request(line: str) -> dict[str, Any]:
 
 def _simple(answer: Any, args: argparse.Namespace) -> Texts:
     yield "SUCCESS" if answer.succeeded else "FAILURE"
-    for each in answer.responses:
+    for response in answer.responses:
         yield ""
-        kind = each.WhichOneof("response")
-        yield from _ANSWERS[kind][0](getattr(each, kind), args)
+        kind = response.WhichOneof("response")
+        yield from _ANSWERS[kind][0](getattr(response, kind), args)
 
 
 def _lines(answer: Any, args: argparse.Namespace) -> Texts:
     yield from header(answer, args)
     yield f'"Succeeded" : {truth(answer.succeeded)}'
-    for each in answer.responses:
-        kind = each.WhichOneof("response")
-        yield from _ANSWERS[kind][1](getattr(each, kind), args)
+    for response in answer.responses:
+        kind = response.WhichOneof("response")
+        yield from _ANSWERS[kind][1](getattr(response, kind), args)

@@ -22,7 +22,7 @@ from etcdtui.user_files import read_user_file
 
 TIMEOUT = 60.0
 """Timeout in seconds for a plugin. It may need to contact a server or wait for a browser login."""
-_LOG_IN = "log in with it first, in a shell"
+_LOGIN_HINT = "log in with it first, in a shell"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
     """
     spec = Stanza(user.kind, user.name, user.table("exec"), user.file)
     command = spec.text("command")
-    what = f"exec plugin {sanitize(command, 100)}"
+    label = f"exec plugin {sanitize(command, 100)}"
     if not command:
         raise user.error("exec", "it has no command")
     if os.sep in command:
@@ -59,26 +59,28 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
             "interactive": False,
         },
     }
-    own = {text_of(e.get("name")): text_of(e.get("value")) for e in spec.items("env") if isinstance(e, dict)}
+    plugin_env = {
+        text_of(e.get("name")): text_of(e.get("value")) for e in spec.items("env") if isinstance(e, dict)
+    }
     try:
-        done = _run(
+        result = _run(
             [command, *map(text_of, spec.items("args"))],
-            {**os.environ, **own, "KUBERNETES_EXEC_INFO": json.dumps(info)},
+            {**os.environ, **plugin_env, "KUBERNETES_EXEC_INFO": json.dumps(info)},
         )
     except OSError as error:
         hint = sanitize(" ".join(spec.text("installHint").split()), 300)
-        raise ProviderError(f"{what}: {error.strerror}", hint) from None
+        raise ProviderError(f"{label}: {error.strerror}", hint) from None
     except ValueError as error:
-        raise ProviderError(f"{what}: {error}") from None
+        raise ProviderError(f"{label}: {error}") from None
     except subprocess.TimeoutExpired as late:
         # The plugin may be waiting for a browser login.
-        said = _said(str(late.stderr))
-        raise ProviderError(f"{what} timed out after {TIMEOUT:.0f} s{said}", _LOG_IN) from None
-    if done.returncode:
-        asks = spec.text("interactiveMode") == "Always"
-        text = f"{what} ended with {done.returncode}{_said(done.stderr)}"
-        raise ProviderError(text, _LOG_IN if asks else "")
-    return _credential(done.stdout, what)
+        stderr = _stderr_suffix(str(late.stderr))
+        raise ProviderError(f"{label} timed out after {TIMEOUT:.0f} s{stderr}", _LOGIN_HINT) from None
+    if result.returncode:
+        interactive = spec.text("interactiveMode") == "Always"
+        text = f"{label} ended with {result.returncode}{_stderr_suffix(result.stderr)}"
+        raise ProviderError(text, _LOGIN_HINT if interactive else "")
+    return _credential(result.stdout, label)
 
 
 def _run(argv: list[str], env: dict[str, str]) -> subprocess.CompletedProcess[str]:
@@ -108,48 +110,50 @@ def _read_text(file: IO[bytes]) -> str:
     return file.read().decode(errors="replace")
 
 
-def _said(output: str) -> str:
+def _stderr_suffix(output: str) -> str:
     text = sanitize(" ".join(output.split()), 300)
     return f": {text}" if text else ""
 
 
 def _cluster_info(cluster: Stanza) -> dict[str, Any]:
     """Build the cluster info in client-go's format (``k8s.io/client-go/rest/exec.go``)."""
-    found: dict[str, Any] = {"server": cluster.text("server")}
+    info: dict[str, Any] = {"server": cluster.text("server")}
     for key in ("tls-server-name", "certificate-authority-data", "proxy-url"):
         if text := cluster.text(key):
-            found[key] = text
+            info[key] = text
     for key in ("insecure-skip-tls-verify", "disable-compression"):
         if cluster.flag(key):
-            found[key] = True
-    if "certificate-authority-data" not in found and (path := cluster.path("certificate-authority")):
+            info[key] = True
+    if "certificate-authority-data" not in info and (path := cluster.path("certificate-authority")):
         try:
-            found["certificate-authority-data"] = base64.b64encode(read_user_file(path)).decode()
+            info["certificate-authority-data"] = base64.b64encode(read_user_file(path)).decode()
         except OSError as error:
             raise cluster.error("certificate-authority", f"{path}: {error.strerror}") from None
-    found["config"] = next(
+    info["config"] = next(
         (
-            plain(each.get("extension"))
-            for each in cluster.items("extensions")
-            if isinstance(each, dict) and each.get("name") == "client.authentication.k8s.io/exec"
+            plain(extension.get("extension"))
+            for extension in cluster.items("extensions")
+            if isinstance(extension, dict) and extension.get("name") == "client.authentication.k8s.io/exec"
         ),
         None,
     )
-    return found
+    return info
 
 
-def _credential(text: str, what: str) -> Credential:
+def _credential(text: str, label: str) -> Credential:
     try:
         status = parse(text)["status"]
         expires = text_of(status.get("expirationTimestamp"))
-        found = Credential(
+        credential = Credential(
             text_of(status.get("token")),
             text_of(status.get("clientCertificateData")),
             text_of(status.get("clientKeyData")),
             datetime.fromisoformat(expires).timestamp() if expires else math.inf,
         )
     except (ValueError, KeyError, TypeError, AttributeError):
-        raise ProviderError(f"{what} printed no ExecCredential") from None
-    if bool(found.certificate) != bool(found.key) or not (found.token or found.certificate):
-        raise ProviderError(f"{what} gave neither a token nor a certificate with its key")
-    return found
+        raise ProviderError(f"{label} printed no ExecCredential") from None
+    if bool(credential.certificate) != bool(credential.key) or not (
+        credential.token or credential.certificate
+    ):
+        raise ProviderError(f"{label} gave neither a token nor a certificate with its key")
+    return credential
