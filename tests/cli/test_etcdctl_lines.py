@@ -157,7 +157,7 @@ def test_every_flag_of_every_release_is_known(release: str) -> None:
         ("--endpoints=x:1 check perf --load=s", "check is not available: `etcdtui diagnose`"),
         ("ls /", "that is etcd's API v2, use get KEY --prefix --keys-only"),
         ("gte a", 'unknown command "gte" for "etcdctl"; did you mean get?'),
-        ("-d example.org get a", "-d is not available: name the endpoints with --endpoints"),
+        ("-d example.org get a", "-d is not available: specify the endpoints with --endpoints"),
         ("defrag --data-dir=x", "--data-dir is not available: stop the member and run `etcdutl defrag"),
         ("nowhere get a", "unknown profile 'nowhere'"),
         ("prod get a --profile=test", "profile prod and --profile test cannot be combined"),
@@ -231,7 +231,7 @@ def test_endpoints_beside_a_profile_are_members_of_it(cluster: EtcdCluster, both
     assert both.etcdtui(f"ctl --profile prod {line}") == ("a\n1\n", 0)
     for line in ("del a", "member remove 1", "defrag", "snapshot save x", "endpoint status"):
         assert both.etcdtui(f"ctl prod --endpoints=127.0.0.1:9 {line}") == ("", 128)
-        assert "127.0.0.1:9 is no endpoint of prod: leave out --endpoints, or name " in both.errors
+        assert "127.0.0.1:9 is not an endpoint of prod: omit --endpoints, or use " in both.errors
     assert both.etcdtui("ctl prod --user=root:x get a") == ("", 128)
     assert both.etcdtui(f"ctl --endpoints=127.0.0.1:1 --endpoints {host} get a") == ("a\n1\n", 0)
 

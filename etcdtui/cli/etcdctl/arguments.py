@@ -33,7 +33,7 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
     _add_flags(command, GLOBAL)
     add_target(command, timeout=False, named=False)
     command.add_argument(
-        "--timeout", "--command-timeout", type=go_duration, metavar="TIME", help="such as 5s"
+        "--timeout", "--command-timeout", type=go_duration, metavar="TIME", help="timeout, such as 5s"
     )
     for flag in IGNORED:
         command.add_argument(flag, type=go_duration, help=argparse.SUPPRESS)
@@ -57,10 +57,10 @@ def add_snapshots(verbs: Any) -> None:
     """Add the `snapshot` subcommands that run etcdutl."""
     for verb, text in (
         ("status", "print hash, revision, keys and size of a snapshot file"),
-        ("restore", "restore a snapshot file into a data directory of this machine"),
+        ("restore", "restore a snapshot file into a local data directory"),
     ):
 
         def rest(_parser: Parser, args: Sequence[str], verb: str = verb) -> argparse.Namespace:
             return argparse.Namespace(command=f"snapshot {verb}", rest=args)
 
-        verbs.add_parser(verb, help=text, description=f"{text}, with the etcdutl of this machine.", read=rest)
+        verbs.add_parser(verb, help=text, description=f"{text}, using the local etcdutl.", read=rest)

@@ -67,7 +67,7 @@ def _select(args: argparse.Namespace, default: str) -> None:
     if args.profile:
         if args.user or getattr(args, "password", None):
             flag = "--user" if args.user else "--password"
-            raise LineError(f"profile {args.profile} has a user of its own: leave out {flag}, or --profile")
+            raise LineError(f"profile {args.profile} sets its own user: omit either {flag} or --profile")
         # Ignore the TLS flags: runbooks use paths on the etcd host, and the profile has its own files.
         args.cacert = args.cert = args.key = None
         args.insecure_skip_tls_verify = False
@@ -118,7 +118,7 @@ class Cluster:
         for url in self._asked:
             if _address(url) not in by_address:
                 name, others = self.profile.name, ", ".join(map(sanitize, by_address.values()))
-                raise LineError(f"{url} is no endpoint of {name}: leave out --endpoints, or name {others}")
+                raise LineError(f"{url} is not an endpoint of {name}: omit --endpoints, or use {others}")
         return tuple(by_address[_address(url)] for url in self._asked)
 
     def _own_endpoints(self) -> tuple[str, ...]:

@@ -64,7 +64,7 @@ class Line(NamedTuple):
 _PREFIX = ("--prefix", bool, "match the keys with this prefix")
 _FROM_KEY = ("--from-key", bool, "match this key and all after it")
 _PREV_KV = ("--prev-kv", bool, "also print the previous key and value")
-_CLUSTER = ("--cluster", bool, "use all endpoints of the member list")
+_CLUSTER = ("--cluster", bool, "use all endpoints in the member list")
 _PEER_URLS = ("--peer-urls", str, "peer URLs, separated by commas")
 _REV = ("--rev", int, "revision (default: the latest)")
 _CONSISTENCY = ("--consistency", str, "l: linearizable (default), s: serializable")
@@ -81,7 +81,7 @@ LINES: Mapping[str, Line] = {
          ("--keys-only", bool, "print no values"),
          ("--print-value-only", bool, "print no keys"),
          ("--count-only", bool, "with -w fields: print the number of keys"),
-         ("--limit", int, "print at most that many"),
+         ("--limit", int, "maximum number of keys to print"),
          ("--order", str, "ASCEND or DESCEND"),
          ("--sort-by", str, "CREATE, KEY, MODIFY, VALUE or VERSION"),
          ("--min-create-rev", int, "created at this revision or later"),
@@ -113,19 +113,19 @@ LINES: Mapping[str, Line] = {
     ),
     "compaction": Line(
         "REVISION", "discard the history before a revision", "keys:compaction",
-        (("--physical", bool, "wait until it is deleted from the database"),),
+        (("--physical", bool, "wait until old revisions are deleted from the database"),),
     ),
     "lease": Line(
         "grant TTL | revoke ID | timetolive ID | list | keep-alive ID", "manage leases", "leases:lease",
         (("--keys", bool, "timetolive: print the attached keys"),
-         ("--once", bool, "keep-alive: renew it once and exit")),
+         ("--once", bool, "keep-alive: renew the lease once and exit")),
     ),
     "endpoint": Line(
         "status | health | hashkv", "print the status, health or hash of endpoints", "endpoints:endpoint",
         (_CLUSTER, _REV),
     ),
     "member": Line(
-        "list | add NAME | remove ID | update ID | promote ID", "manage members without their nodes",
+        "list | add NAME | remove ID | update ID | promote ID", "change the member list only",
         "members:member",
         (_PEER_URLS, _CONSISTENCY, ("--learner", bool, "add: as a learner")),
     ),
@@ -136,7 +136,7 @@ LINES: Mapping[str, Line] = {
         "revoke-role NAME ROLE", "manage etcd's users", "users:user",
         (("--interactive", bool, "=false: read the password from standard input"),
          ("--new-user-password", str, "add: the password"),
-         ("--no-password", bool, "add: for certificates only"),
+         ("--no-password", bool, "add: allow only certificate authentication"),
          ("--detail", bool, "get: also print the permissions")),
     ),
     "role": Line(
@@ -147,13 +147,13 @@ LINES: Mapping[str, Line] = {
     "version": Line("", "print the version", "endpoints:version"),
     "ctl": Line(
         "defrag | move-leader ID | compact REVISION | snapshot save FILE | COMMAND ...",
-        "run a line of etcdctl, whatever the names mean in etcdtui", "members:ctl",
-        (_CLUSTER, ("--allow-stale", bool, "snapshot save: without quorum, too")),
+        "run an etcdctl command, even if etcdtui has one of that name", "members:ctl",
+        (_CLUSTER, ("--allow-stale", bool, "snapshot save: allow saving without a quorum")),
     ),
 }  # fmt: skip
 
 GLOBAL: tuple[Flag, ...] = (
-    ("--profile", str, "profile of the configuration"),
+    ("--profile", str, "profile name in the configuration file"),
     ("--write-out,-w", str, "simple (default), json, fields, table or protobuf"),
     ("--hex", bool, "print keys, values and IDs in hexadecimal"),
     ("--password", str, "password of --user; prefer ETCDCTL_PASSWORD"),

@@ -19,7 +19,7 @@ Build = Callable[[str], "Parser"]
 _REFUSED: Mapping[str, str] = {
     "check": "`etcdtui diagnose` finds slow disks and links",
     "completion": "`etcdtui completion SHELL` prints the script for etcdtui",
-    "downgrade": "`etcdtui downgrade VERSION` enables it and restarts the members one after the other",
+    "downgrade": "`etcdtui downgrade VERSION` enables the downgrade and restarts the members one at a time",
     "elect": "use etcdctl itself, with `command etcdctl elect`",
     "lock": "use etcdctl itself, with `command etcdctl lock`",
     "make-mirror": "use etcdctl itself, with `command etcdctl make-mirror`",
@@ -40,9 +40,9 @@ _OWN = ("defrag", "move-leader", "snapshot")
 """etcdctl commands that `ctl` handles itself, because etcdtui has different commands with these names."""
 _COMMANDS = {*LINES, *_OWN, *_REFUSED} - {"ctl"}
 REFUSED_FLAGS: Mapping[str, str] = {
-    "-d": "name the endpoints with --endpoints",
-    "--discovery-srv": "name the endpoints with --endpoints",
-    "--discovery-srv-name": "name the endpoints with --endpoints",
+    "-d": "specify the endpoints with --endpoints",
+    "--discovery-srv": "specify the endpoints with --endpoints",
+    "--discovery-srv-name": "specify the endpoints with --endpoints",
     "--auth-jwt-token": "log in with --user",
     "--data-dir": "stop the member and run `etcdutl defrag --data-dir DIR` on its host",
 }

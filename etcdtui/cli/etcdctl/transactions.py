@@ -118,8 +118,8 @@ _SIMPLE = {b"a": b"\a", b"b": b"\b", b"f": b"\f", b"n": b"\n", b"r": b"\r", b"t"
 def _unquoted(word: str) -> str:
     """Unquote a double-quoted Go string."""
 
-    def plain(found: re.Match[bytes]) -> bytes:
-        escape = found[1]
+    def plain(match: re.Match[bytes]) -> bytes:
+        escape = match[1]
         if escape[:1] in b"uU" and len(escape) > 1:
             return chr(int(escape[1:], 16)).encode()
         if escape[:1] == b"x" and len(escape) > 1:

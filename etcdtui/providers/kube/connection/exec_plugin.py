@@ -22,7 +22,7 @@ from etcdtui.user_files import read_user_file
 
 TIMEOUT = 60.0
 """Timeout in seconds for a plugin. It may need to contact a server or wait for a browser login."""
-_LOGIN_HINT = "log in with it first, in a shell"
+_LOGIN_HINT = "run the plugin in a shell first to log in"
 
 
 @dataclass(frozen=True, slots=True)
