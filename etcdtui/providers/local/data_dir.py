@@ -1,4 +1,4 @@
-"""The data directories of local nodes: archived, restored from a snapshot."""
+"""Archives the data directories of local nodes and restores them from snapshots."""
 
 from __future__ import annotations
 
@@ -26,35 +26,35 @@ from etcdtui.providers.local.node import LocalNode
 from etcdtui.providers.sole_member import PART
 
 ASIDE = "aside"
-"""Directory of the archived data, within that of the cluster."""
+"""Subdirectory of the cluster directory that holds archived data."""
 NOTE = "node.json"
-"""File beside archived data that says how the node started on it."""
+"""File next to archived data that records the node's start settings."""
 _START_SETTINGS = ("initial_cluster", "initial_state", "token", "etcd_version")
-"""The fields of `NodeSpec` in it."""
+"""The `NodeSpec` fields that are stored in the `NOTE` file."""
 
 
 class LocalArchive:
-    """The part of `LocalProvider` that archives data directories and restores them from the archive."""
+    """`LocalProvider` mixin that moves data directories into and out of the archive."""
 
     directory: Path
     _cluster: LocalCluster
 
     def inspect_data(self, node: str) -> StoredData:
-        """Return what the data directory of a stopped node holds; see `DataInspectable`."""
+        """Inspect the data directory of a stopped node; see `DataInspectable`."""
         local = self._cluster.node(node)
         held = inspect(node, LocalFiles(local.data_dir))
-        # `archive` leaves a node without members to start with, until it has data again.
+        # `archive` clears the node's initial cluster, and it stays empty until the node has data again.
         archived = held.empty and not local.spec.initial_cluster
         return replace(held, archived=self._last_archive(node)) if archived else held
 
     def _last_archive(self, node: str) -> str:
-        """Return the newest archive of a node's data; empty if there is none."""
+        """Return the path of a node's newest archive, or an empty string."""
         archives = [note.parent for note in (self.directory / ASIDE).glob(f"{node}-*/{NOTE}")]
         found = [each for each in archives if self.archived(node, each.name[len(node) + 1 :]).exists()]
         return str(max(found, key=lambda archive: archive.stat().st_mtime, default=""))
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the file system of the data; see `HasDisks`."""
+        """Return the file system that holds the node's data; see `HasDisks`."""
         place = self._cluster.node(node).data_dir.resolve().parent
         try:
             device, free = place.stat().st_dev, shutil.disk_usage(place).free
@@ -63,7 +63,7 @@ class LocalArchive:
         return (Disk(str(device), str(place), free),)
 
     def archive_dir(self, node: str, archive_id: str) -> Path:
-        """Return the directory of archived data and its note."""
+        """Return the archive directory, which holds the data and the `NOTE` file."""
         return self.directory / ASIDE / f"{node}-{archive_id}"
 
     def archived(self, node: str, archive_id: str) -> Path:
@@ -75,11 +75,11 @@ class LocalArchive:
         return shlex.join(["mv", str(data_dir), f"{self.archive_dir(node, archive_id)}/"])
 
     def archive(self, node: str, archive_id: str) -> str:
-        """Archive a stopped node's data directory under that ID; return the result in words.
+        """Archive a stopped node's data directory under `archive_id` and return a result message.
 
         Raises:
-            NodeError: it is running, or both the node and the archive hold data.
-            ProviderError: the directory cannot be moved.
+            NodeError: if the node is running, or both the node and the archive hold data.
+            ProviderError: if the directory cannot be moved.
         """
         archive = self.archive_dir(node, archive_id)
         with locked(self.directory, LOCK_WAIT):
@@ -94,7 +94,7 @@ class LocalArchive:
                 if not (archive / NOTE).exists():
                     note = {key: getattr(local.spec, key) for key in _START_SETTINGS}
                     write_json(archive / NOTE, note, durable=True)
-                # Before the data is moved: an empty node must not bootstrap a cluster.
+                # Do this before moving the data, so that the empty node cannot bootstrap a new cluster.
                 free = replace(spec.emptied(local.spec), initial_state="existing", initial_cluster="")
                 self._cluster.save(spec.changed(free))
                 if local.data_dir.exists() and not archived.exists():
@@ -110,11 +110,11 @@ class LocalArchive:
         return shlex.join(["mv", str(self.archived(node, archive_id)), str(data_dir)])
 
     def unarchive(self, node: str, archive_id: str) -> str:
-        """Move archived data back and have the node start as before; return the result in words.
+        """Move archived data back, restore the node's start settings, and return a result message.
 
         Raises:
-            NodeError: it is running, or holds other data.
-            ProviderError: the directory cannot be moved, or the note in the archive is damaged.
+            NodeError: if the node is running or holds other data.
+            ProviderError: if the directory cannot be moved, or the archive's `NOTE` file is damaged.
         """
         archive = self.archive_dir(node, archive_id)
         with locked(self.directory, LOCK_WAIT):
@@ -138,7 +138,10 @@ class LocalArchive:
 
 
 def move_away(data_dir: Path, archived: Path) -> None:
-    """Archive a data directory. What a link leads to stays on its disk, with a link in the archive."""
+    """Move a data directory into the archive.
+
+    If it is a symlink, the target is renamed on its own disk and the archive gets a symlink to it.
+    """
     if not data_dir.is_symlink():
         data_dir.rename(archived)
         return
@@ -150,7 +153,7 @@ def move_away(data_dir: Path, archived: Path) -> None:
 
 
 def _move_back(archived: Path, data_dir: Path) -> None:
-    """Undo `move_away`; `data_dir` holds no member's data."""
+    """Undo `move_away`. `data_dir` must not contain member data."""
     place = data_dir.resolve()
     if place.exists():
         for left in place.glob(f"{PART}.*"):
@@ -164,7 +167,7 @@ def _move_back(archived: Path, data_dir: Path) -> None:
 
 
 def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
-    """Return the settings in a note. Raises ProviderError: it is damaged or newer."""
+    """Return the start settings from a `NOTE` file. Raises ProviderError if it is damaged or too new."""
     if why := newer(note):
         raise ProviderError(f"{archive / NOTE}: {why}", "upgrade etcdtui")
     if any(not isinstance(note.get(key), str) for key in _START_SETTINGS):
@@ -188,11 +191,11 @@ def check_no_member(node: str, data_dir: Path) -> None:
 
 
 RESTORE_TIMEOUT = 600.0
-"""Seconds; a restore copies and hashes the whole file."""
+"""Timeout in seconds for a restore, which copies and hashes the whole snapshot."""
 
 
 class LocalRestores:
-    """The part of `LocalProvider` that restores snapshots."""
+    """`LocalProvider` mixin that restores snapshots."""
 
     directory: Path
     _cluster: LocalCluster
@@ -209,14 +212,14 @@ class LocalRestores:
     def restore_node(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> str:
-        """Restore the snapshot into a new directory and rename that into place; return the result in words.
+        """Restore a snapshot into a temporary directory, rename it into place, and return a result message.
 
-        From then on the node starts with the new token and members. Data that was restored with the same
-        token is left as it is.
+        The node's start settings get the new token. Data that was already restored with the same token is
+        left unchanged.
 
         Raises:
-            NodeError: it is running, holds other data, or the tool fails; the message has the tool's reason.
-            ProviderError: the tool is not installed, or the files cannot be written.
+            NodeError: if the node is running or holds other data, or if the restore tool fails.
+            ProviderError: if the tool is not installed or the files cannot be written.
         """
         with locked(self.directory, LOCK_WAIT):
             spec = self._cluster.refresh()
@@ -229,13 +232,14 @@ class LocalRestores:
             new = replace(
                 local.spec,
                 token=token,
-                # Nobody else: without its data it must not start.
+                # List only this member, so that the node cannot start if it loses its data.
                 initial_cluster=initial_cluster_flag({node: initial_cluster[node]}),
                 initial_state="existing",
                 etcd_version=binary.version,
                 next_version="",
             )
-            # The token is saved first, so that data under it proves that this restore was completed.
+            # Save the token first. If data exists together with this token, the restore is known to be
+            # complete.
             self._cluster.save(spec.changed(new))
             flags = restore_flags(node, initial_cluster, token)
             tool = self._restore(local, [snapshot, *flags], binary, bump)
@@ -243,10 +247,10 @@ class LocalRestores:
 
     def _restore(self, node: LocalNode, args: Sequence[str], binary: Binary, bump: int) -> str:
         command = restore_tool(binary)
-        # It may be a link to another disk.
+        # The data directory may be a symlink to another disk.
         place = node.data_dir.resolve()
         for stale in place.parent.glob(f".restore-{node.name}-*"):
-            # It is of a restore that was killed: we hold the lock, so no other is running.
+            # Left over from a killed restore. We hold the lock, so no other restore is running.
             shutil.rmtree(stale, ignore_errors=True)
         try:
             with tempfile.TemporaryDirectory(prefix=f".restore-{node.name}-", dir=place.parent) as work:
@@ -264,9 +268,9 @@ class LocalRestores:
 
 
 def restore_tool(binary: Binary) -> list[str]:
-    """Return ``etcdutl`` of the same release from 3.5 on, else ``etcdctl``.
+    """Return the restore tool that matches an etcd binary: ``etcdutl`` since 3.5, else ``etcdctl``.
 
-    Raises ProviderError: it is not in the directory of etcd.
+    Raises ProviderError if the tool is not in the same directory as etcd.
     """
     name = "etcdutl" if minor_version(binary.version) >= (3, 5) else "etcdctl"
     tool = Path(binary.path).with_name(name)
@@ -281,7 +285,7 @@ def _environment() -> dict[str, str]:
 
 
 def knows(command: list[str], flag: str) -> bool:
-    """Return whether a program restores snapshots with this flag."""
+    """Return whether the tool's ``snapshot restore`` command supports a flag."""
     asked = [*command, "snapshot", "restore", "--help"]
     done = subprocess.run(
         asked, capture_output=True, text=True, errors="replace", check=False, timeout=10, env=_environment()
@@ -299,7 +303,7 @@ def _run(node: str, argv: list[str]) -> None:
         raise NodeError(f"{node}: {argv[0]} has not restored it within {RESTORE_TIMEOUT:g} s") from None
     if done.returncode:
         output = (done.stderr or done.stdout).strip().splitlines()
-        # The last line has the reason; log lines come before it.
+        # The error is on the last line, after the log output.
         raise NodeError(
             f"{node}: {Path(argv[0]).name}: {sanitize(output[-1] if output else 'no reason given', 200)}"
         )

@@ -1,4 +1,4 @@
-"""Creates the demo cluster of this machine, or opens the existing one."""
+"""Creates the local demo cluster or opens the existing one."""
 
 from __future__ import annotations
 
@@ -26,20 +26,20 @@ def open_demo(
     options: Sequence[str] = (),
     settle: float = SETTLE,
 ) -> LocalProvider:
-    """Open the demo cluster; create it if there is none.
+    """Open the demo cluster, creating it if it does not exist.
 
     Args:
-        directory: of the cluster; None for `etcdtui.paths.demo_dir`.
-        nodes: their number; None for that of an existing cluster, or three.
+        directory: the cluster directory. Defaults to `etcdtui.paths.demo_dir`.
+        nodes: number of nodes. Defaults to the size of the existing cluster, or three.
         name: name of a new cluster.
         launch: whether to start the nodes that are not running.
-        binary: the etcd to start; None for the newest one found.
-        options: additional flags of every node of a new cluster, such as ``--heartbeat-interval=50``.
-        settle: see `LocalProvider.launch`; 0 if the caller watches the nodes.
+        binary: the etcd binary to run. Defaults to the newest one found.
+        options: extra flags for every node of a new cluster, e.g. ``--heartbeat-interval=50``.
+        settle: see `LocalProvider.launch`. Use 0 if the caller monitors the nodes.
 
     Raises:
-        UsageError: `nodes` is out of range or not that of the existing cluster; see also `port_range`.
-        ProviderError: see `LocalProvider.launch`; or the directory or its files cannot be used.
+        UsageError: if `nodes` is out of range or differs from the existing cluster; see also `port_range`.
+        ProviderError: if the directory or its files are unusable; see also `LocalProvider.launch`.
     """
     if nodes is not None and not 1 <= nodes <= MAX_NODES:
         raise UsageError(f"--nodes {nodes}: a demo has 1 to {MAX_NODES} nodes")
@@ -68,9 +68,9 @@ def open_demo(
 
 
 def attach_demo(directory: Path | None = None, binary: Path | None = None) -> LocalProvider:
-    """Open an existing demo cluster; start nothing. Arguments are those of `open_demo`.
+    """Open an existing demo cluster without starting any node. See `open_demo` for the arguments.
 
-    Raises ProviderError: there is none, or its files are damaged.
+    Raises ProviderError if there is no demo cluster or its files are damaged.
     """
     where = directory or paths.demo_dir()
     if SpecFile(where).read() is None:
@@ -79,7 +79,7 @@ def attach_demo(directory: Path | None = None, binary: Path | None = None) -> Lo
 
 
 def _create(where: Path, count: int, name: str, options: Sequence[str]) -> ClusterSpec:
-    # Data without cluster.json may be of any cluster: it is neither used nor deleted.
+    # Data without a cluster.json could belong to any cluster, so neither reuse nor delete it.
     for name_of_node in (f"n{number}" for number in range(1, MAX_NODES + 1)):
         if (where / name_of_node).exists():
             raise ProviderError(

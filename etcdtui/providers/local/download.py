@@ -1,6 +1,6 @@
-"""Gets a current etcd for the demo while etcdtui is being installed: `make demo` runs this file.
+"""Downloads a current etcd for the demo. `make demo` runs this file while etcdtui is being installed.
 
-It needs nothing but Python. On any failure the demo runs on the etcd that is installed with etcdtui.
+It must not import third-party packages. If it fails, the demo uses the etcd that is installed with etcdtui.
 """
 
 from __future__ import annotations
@@ -24,30 +24,30 @@ from etcdtui.model.versions import OLDEST_PATCHED, known_defect, parse_version
 from etcdtui.providers.local.binaries import find_etcd
 
 RELEASE = "3.6.17"
-"""The newest 3.6. Another one: change the sums as well, from SHA256SUMS of the release."""
+"""The newest 3.6 release. When you change it, also update `SHA256` from the release's SHA256SUMS."""
 SHA256 = {
     "x86_64": ("amd64", "5c6365e03d0c81f605458f3f9a115f6daaebca08d1fb42d3ab0f1a38fd30909c"),
     "aarch64": ("arm64", "cb49ad3c3a722957c8ddfd77870539f7db89d00c2a970c014dead2cb62792814"),
 }
-"""etcd's name of an architecture and the sum of its archive, by Python's name."""
+"""Maps `platform.machine()` to etcd's architecture name and the checksum of the archive."""
 RELEASES = "https://github.com/etcd-io/etcd/releases/download"
 PROGRAMS = ("etcd", "etcdctl", "etcdutl")
 SILENCE_TIMEOUT = 8.0
-"""Seconds without a byte after which it is given up."""
+"""Abort the download if no data arrives for this many seconds."""
 LIMIT = 180.0
-"""Seconds that all of it may take."""
+"""Timeout in seconds for the whole download."""
 _CLEAR = "\r\x1b[K"
 MOST = 200_000_000
-"""Bytes that an archive may have."""
+"""Maximum size of the archive in bytes."""
 
 
 class Download:
-    """Reads an archive in a thread of its own: looking up a name cannot be interrupted."""
+    """Downloads an archive in a background thread, because a DNS lookup cannot be interrupted."""
 
     def __init__(self, url: str) -> None:
         self.data = bytearray()
         self.size = 0
-        """Bytes that are expected; 0 if the server does not say."""
+        """Expected size in bytes, or 0 if the server sent no Content-Length."""
         self.error = ""
         self._url = url
         self._thread = threading.Thread(target=self._read, daemon=True)
@@ -65,7 +65,7 @@ class Download:
             self.error = sanitize(str(getattr(error, "reason", "") or error), 100) or type(error).__name__
 
     def wait(self, patience: float, limit: float) -> bytes:
-        """Return the archive, and show the progress. Raises ProviderError."""
+        """Show the progress until the download finishes, and return the archive. Raises ProviderError."""
         began = moved = time.monotonic()
         seen = 0
         while self._thread.is_alive():
@@ -82,7 +82,7 @@ class Download:
 
 
 def _show(done: int, size: int) -> None:
-    """Draw a progress bar, in a terminal."""
+    """Draw a progress bar if stderr is a terminal."""
     if done and sys.stderr.isatty():
         bar = f"[{'#' * (30 * done // size):<30}] " if size else ""
         sys.stderr.write(f"{_CLEAR}etcd {RELEASE} {bar}{si_bytes(done)}")
@@ -90,7 +90,7 @@ def _show(done: int, size: int) -> None:
 
 
 def has_current(cache_dir: Path) -> bool:
-    """Return whether this machine has an etcd that still gets patches and has no known faults."""
+    """Return whether an etcd is installed that still receives patches and has no known defects."""
     try:
         version = parse_version(find_etcd(cache_dir).version)
     except ProviderError:
@@ -99,11 +99,13 @@ def has_current(cache_dir: Path) -> bool:
 
 
 def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit: float = LIMIT) -> Path:
-    """Download the release, check it and unpack its programs; return their folder. Raises ProviderError.
+    """Download, verify and unpack the release. Return the directory with the binaries.
 
     Args:
-        releases: URL below which the releases are.
-        machine: the architecture, as Python names it.
+        releases: base URL of the releases.
+        machine: the architecture, as returned by `platform.machine()`.
+
+    Raises ProviderError if the download or the checksum fails.
     """
     if machine not in SHA256:
         raise ProviderError(f"there is none for {machine}")
@@ -114,7 +116,7 @@ def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit:
         raise ProviderError(f"the archive has the SHA-256 {found} instead of {expected}")
     where = paths.cache_dir() / "etcd" / RELEASE
     where.parent.mkdir(parents=True, exist_ok=True)
-    # Under another name until it is whole: somebody else may look, or do the same.
+    # Unpack under a temporary name, because another process may be searching for etcd or downloading it too.
     with tempfile.TemporaryDirectory(prefix=f".{RELEASE}-", dir=where.parent) as making:
         whole = Path(making) / "whole"
         whole.mkdir()
@@ -128,8 +130,8 @@ def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit:
 
 
 def main(releases: str = RELEASES) -> None:
-    """Get the release unless a current one is here; say in one line what came of it."""
-    # A shell starts what runs in the background without it.
+    """Download the release unless a current etcd is installed, and print the outcome in one line."""
+    # Shells start background jobs with SIGINT ignored. Restore it so that Ctrl+C works.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     if platform.system() != "Linux" or has_current(paths.cache_dir()):
         return

@@ -1,4 +1,4 @@
-"""Reads, follows and rotates the log file of a node, and finds the line that says why etcd has exited."""
+"""Reads, follows and rotates a node's log file, and extracts the reason why etcd exited."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from etcdtui.model.log_line import stamp_of
 from etcdtui.model.text import sanitize
 
 ROTATE_ABOVE = 16 * 1024 * 1024
-"""Bytes; a larger log is rotated when its node starts."""
+"""A log larger than this many bytes is rotated when its node starts."""
 _BLOCK = 64 * 1024
 _POLL = 0.2
 
@@ -25,7 +25,7 @@ def rotate(path: Path) -> None:
 
 
 def tail(path: Path, lines: int) -> tuple[str, ...]:
-    """Return the last `lines` lines, oldest first; untrusted text. Raises OSError."""
+    """Return the last `lines` lines, oldest first. The text is untrusted. Raises OSError."""
     if lines <= 0 or not path.exists():
         return ()
     with path.open("rb") as stream:
@@ -45,9 +45,9 @@ def _start_of_last(stream: BinaryIO, lines: int) -> int:
 
 
 def since(path: Path, moment: str, lines: int) -> tuple[str, ...]:
-    """Return the first `lines` lines at or after ``YYYY-MM-DD HH:MM:SS``, by their own timestamps.
+    """Return the first `lines` lines whose timestamp is at or after ``YYYY-MM-DD HH:MM:SS``.
 
-    A line without a timestamp belongs to the one before it. The rotated log is read first. Raises OSError.
+    A line without a timestamp belongs to the previous line. The rotated log is read first. Raises OSError.
     """
     found: list[str] = []
     for file in (path.with_name(path.name + ".1"), path):
@@ -64,7 +64,7 @@ def since(path: Path, moment: str, lines: int) -> tuple[str, ...]:
 
 
 def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[str, None, None]:
-    """Yield the last lines and new ones, also across a rotation, until `stop()`; untrusted text."""
+    """Follow the log like ``tail -F`` until `stop()` returns True. The text is untrusted."""
     stream: BinaryIO | None = path.open("rb") if path.exists() else None
     rest = b""
     try:
@@ -88,18 +88,18 @@ def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[st
 
 
 def reason_for_exit(path: Path, offset: int, *, fatal_only: bool = False) -> str:
-    """Return the log line that best explains why etcd has exited; empty if none does.
+    """Return the log line that best explains why etcd exited, or an empty string.
 
     Args:
-        offset: of the first byte of that run.
-        fatal_only: accept only fatal errors; if etcd may not have failed, others may be harmless, such as one
-            about a peer that was unreachable.
+        offset: position in the log at which this run started.
+        fatal_only: consider only fatal errors. Use this if etcd may have exited cleanly, because other
+            errors, such as an unreachable peer, can be harmless.
     """
     try:
         with path.open("rb") as stream:
             size = stream.seek(0, os.SEEK_END)
             start = offset if offset <= size else 0
-            # An etcd that cannot start says why at the beginning, one that exits later at the end.
+            # Read both ends: startup errors are at the beginning of the run, and crashes are at the end.
             stream.seek(start)
             head = stream.read(_BLOCK)
             stream.seek(max(start + len(head), size - _BLOCK))

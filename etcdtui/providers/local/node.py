@@ -1,4 +1,4 @@
-"""One local node: its etcd process, found, started, signaled, and the reason for its exit."""
+"""Finds, starts and signals the etcd process of a local node, and explains why it exited."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
 
 _CLEAN_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM, signal.SIGPIPE)
-"""A program that one of these ends has not failed, as for systemd (systemd.service, SuccessExitStatus=)."""
+"""Signals that are treated as a clean exit, as in systemd (see SuccessExitStatus= in systemd.service)."""
 _children: list[tuple[subprocess.Popen[bytes], float]] = []
-"""Every etcd that this process has started, and its creation time: a pid may be reused.
+"""Every etcd process started by this process, with its creation time to detect pid reuse.
 
-They are never removed, so that each is reaped whoever asks for it.
+Entries are never removed, so that any caller can reap a child and read its exit code.
 """
 
 
@@ -38,18 +38,18 @@ class Run:
 
     pid: int
     created: float
-    """When the process was created, seconds since the epoch."""
+    """Creation time of the process, as Unix time."""
     version: str
     log_offset: int
-    """Where the log of this run begins."""
+    """Position in the log file at which this run starts."""
     ended_by: str = ""
-    """``stopped`` or ``killed``, written before the signal is sent; empty if no end was requested."""
+    """``stopped`` or ``killed``, written before the signal is sent. Empty if etcdtui sent no signal."""
     exit_code: int | None = None
-    """As `subprocess.Popen.returncode`, once its parent has seen it."""
+    """The `subprocess.Popen.returncode`, once the parent process has recorded it."""
 
     @classmethod
     def from_json(cls, raw: Mapping[str, Any], path: Path) -> Run:
-        """Return the run in the run file's JSON values. Raises ProviderError: it is damaged or newer."""
+        """Parse the contents of a run file. Raises ProviderError if it is damaged or too new."""
         if why := newer(raw):
             raise ProviderError(f"{path}: {why}", "upgrade etcdtui")
         try:
@@ -59,12 +59,12 @@ class Run:
 
 
 def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Popen[bytes], float]:
-    """Start a process in a session of its own; return it and its creation time. Raises OSError.
+    """Start a process in a new session and return it with its creation time. Raises OSError.
 
-    The terminal's signals (Ctrl+C, hang-up) do not reach it: the console decides when it ends.
+    Terminal signals (Ctrl+C, hang-up) do not reach the process, so the console controls when it stops.
     """
-    # ETCD_NAME and the like would override flags, and etcd rejects some of them. Without
-    # ETCD_UNSUPPORTED_ARCH etcd does not start on some architectures.
+    # Drop ETCD_* variables, which would override flags or make etcd refuse to start. Keep
+    # ETCD_UNSUPPORTED_ARCH, which etcd requires on some architectures.
     environment = {
         key: value
         for key, value in os.environ.items()
@@ -81,11 +81,11 @@ def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Po
             close_fds=True,
             start_new_session=True,
         )
-    # This cannot fail: a child that has ended stays a zombie until it is reaped, which is done only here.
+    # This cannot fail: a child that has exited stays a zombie until this module reaps it.
     process = psutil.Process(child.pid)
     created = process.create_time()
     with contextlib.suppress(psutil.Error):
-        # `find_process` needs the command line, which is empty until the kernel has loaded the program.
+        # `find_process` needs the command line, which is empty until the kernel has loaded the binary.
         while not process.cmdline():
             time.sleep(0.001)
     _children.append((child, created))
@@ -93,27 +93,27 @@ def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Po
 
 
 def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
-    """Return the process of that run if it is still running.
+    """Return the process of a run if it is still running.
 
-    A later process may have the same pid. The creation time does not tell them apart: it shifts whenever
-    the clock is set, and two processes may share it. The command line does: it names the data directory,
-    which only one etcd can use. Once found, `psutil.Process` itself notices that a pid was reused.
+    The pid may have been reused. The creation time cannot detect that reliably, because it shifts when the
+    clock is set and two processes can share it. The command line can: it contains the data directory, which
+    only one etcd can use. After the process is found, `psutil.Process` detects pid reuse.
 
-    Raises ProviderError: the system does not tell.
+    Raises ProviderError if the operating system cannot be queried.
     """
     try:
         process = psutil.Process(run.pid)
         ours = is_running(process) and serves(process.cmdline(), data_dir) and _may_write(process, data_dir)
         return process if ours else None
     except (psutil.NoSuchProcess, psutil.AccessDenied):
-        # Where access is denied, it is a process of another user and not ours.
+        # AccessDenied means that the process belongs to another user, so it is not our etcd.
         return None
     except (psutil.Error, OSError) as error:
         raise ProviderError(f"pid {run.pid}: {error}") from None
 
 
 def serves(command: Sequence[str], data_dir: Path) -> bool:
-    """Return whether a command line has ``--data-dir`` with that directory."""
+    """Return whether a command line sets ``--data-dir`` to this directory."""
     wanted = str(data_dir)
     if f"--data-dir={wanted}" in command:
         return True
@@ -121,11 +121,12 @@ def serves(command: Sequence[str], data_dir: Path) -> bool:
 
 
 def search_process(data_dir: Path) -> psutil.Process | None:
-    """Search all processes for an etcd on that data directory; return None if there is none."""
+    """Search all processes for an etcd that uses this data directory. Returns None if there is none."""
     for found in psutil.process_iter():
         with contextlib.suppress(psutil.Error, OSError):
             command = found.cmdline()
-            # The first argument of etcd is a flag, that of ``etcdutl snapshot restore`` a command.
+            # etcd's first argument is a flag. This excludes ``etcdutl snapshot restore``, which starts with a
+            # subcommand.
             etcd = command[1:2] and command[1].startswith("-") and serves(command, data_dir)
             if etcd and is_running(found) and _may_write(found, data_dir):
                 return found
@@ -133,7 +134,7 @@ def search_process(data_dir: Path) -> psutil.Process | None:
 
 
 def _may_write(process: psutil.Process, data_dir: Path) -> bool:
-    """Return whether a process is root's or the directory owner's: others can name it in a command line."""
+    """Return whether a process runs as root or the directory's owner. Other users could fake the flag."""
     with contextlib.suppress(OSError):
         return process.uids().effective in (0, data_dir.stat().st_uid)
     # The directory does not exist yet: etcd creates it when it starts.
@@ -141,17 +142,17 @@ def _may_write(process: psutil.Process, data_dir: Path) -> bool:
 
 
 def exit_code(run: Run) -> int | None:
-    """Return how the run ended; None if that is unknown or it has not."""
+    """Return the exit code of a run, or None if it is still running or the code is unknown."""
     if run.exit_code is not None:
         return run.exit_code
-    # The etcd of another console may have the pid of a child of ours that has ended.
+    # Compare the creation time too: another console's etcd may have reused the pid of our exited child.
     wanted = (run.pid, run.created)
     child = next((child for child, created in _children if (child.pid, created) == wanted), None)
     return child.poll() if child is not None else None
 
 
 def describe_exit(code: int, reason: str = "") -> str:
-    """Return an exit code in words, such as ``exited with 1`` or ``ended by SIGKILL``, and the reason."""
+    """Describe an exit code, e.g. ``exited with 1`` or ``terminated by SIGKILL``, with an optional reason."""
     text = f"exited with {code}" if code >= 0 else f"ended by signal {-code}"
     with contextlib.suppress(ValueError):
         text = f"ended by {signal.Signals(-code).name}"
@@ -159,7 +160,7 @@ def describe_exit(code: int, reason: str = "") -> str:
 
 
 def wait_gone(processes: Sequence[psutil.Process], timeout: float) -> list[psutil.Process]:
-    """Wait until all have ended, and reap them; return those that still run after `timeout` seconds."""
+    """Wait for the processes to exit and reap them. Return any still running after `timeout` seconds."""
     deadline = time.monotonic() + timeout
     alive = list(processes)
     while alive := [process for process in alive if is_running(process)]:
@@ -170,10 +171,10 @@ def wait_gone(processes: Sequence[psutil.Process], timeout: float) -> list[psuti
 
 
 def is_running(process: psutil.Process) -> bool:
-    """Return whether that very process is running; a zombie counts only while it has threads.
+    """Return whether this exact process is running. A zombie is considered running while it has threads.
 
-    A killed process is a zombie at once, but until its last thread has ended it holds its ports, and
-    its exit code is unknown.
+    A killed process becomes a zombie immediately, but it holds its ports and has no exit code until its last
+    thread has exited.
     """
     child = next((child for child, _ in reversed(_children) if child.pid == process.pid), None)
     if child is not None and child.poll() is None:
@@ -186,7 +187,7 @@ def is_running(process: psutil.Process) -> bool:
 
 
 def send(process: psutil.Process, number: signal.Signals) -> None:
-    """Send a signal, unless the process has ended. Raises ProviderError: it is not permitted."""
+    """Send a signal unless the process has exited. Raises ProviderError if that is not permitted."""
     try:
         process.send_signal(number)
     except psutil.NoSuchProcess:
@@ -196,15 +197,17 @@ def send(process: psutil.Process, number: signal.Signals) -> None:
 
 
 _ROOM_NEW = 128 * 1000 * 1000
-"""Bytes for a new member: two preallocated WAL segments (server/storage/wal/wal.go, SegmentSizeBytes)."""
+"""Disk space in bytes that a new member needs for two preallocated WAL segments (SegmentSizeBytes in
+server/storage/wal/wal.go).
+"""
 _ROOM_OLD = 1000 * 1000
 
 
 class LocalNode:
-    """A node in a cluster directory.
+    """A node in a local cluster directory.
 
-    Threads may share it: what changes is replaced as a whole. To start or signal etcd, the caller holds the
-    directory's lock.
+    Instances can be shared between threads, because mutable state is always replaced atomically. The caller
+    must hold the directory lock to start or signal etcd.
     """
 
     def __init__(self, directory: Path, spec: NodeSpec) -> None:
@@ -222,28 +225,28 @@ class LocalNode:
     # -- state -----------------------------------------------------------------------------
 
     def run(self) -> Run | None:
-        """Return the last run, None if it never ran. Raises ProviderError: the run file is damaged."""
+        """Return the last run, or None if there was none. Raises ProviderError if the run file is damaged."""
         raw = self._run_file.read()
-        # If the directory was deleted, its processes still run: use the last run that was read.
+        # The process keeps running if the directory is deleted, so fall back to the last run that was read.
         if raw is not None:
             self._last = Run.from_json(raw, self.run_file)
         return self._last
 
     def process(self) -> psutil.Process | None:
-        """Return its etcd if it is running or frozen.
+        """Return the node's etcd process if it is running or frozen.
 
-        Raises ProviderError: the run file is damaged, or the system does not tell.
+        Raises ProviderError if the run file is damaged or the operating system cannot be queried.
         """
         run = self.run()
         return self._process_of(run) if run is not None else None
 
     def check_stopped(self) -> None:
-        """Raise NodeError if its etcd is running or frozen."""
+        """Raise NodeError if the node's etcd is running or frozen."""
         if found := self.process():
             raise NodeError(f"{self.name}: etcd is running (pid {found.pid})", "stop it first")
 
     def known_process(self) -> psutil.Process | None:
-        """Return its etcd, or the last one seen if its files cannot be read; for the shutdown."""
+        """Like `process`, but falls back to the last known process on errors. Used during shutdown."""
         try:
             return self.process()
         except ProviderError:
@@ -263,9 +266,9 @@ class LocalNode:
         """Return the node's current state.
 
         Args:
-            version: the etcd version of its next start, reported while it is not running.
+            version: the etcd version of the next start, which is reported while the node is stopped.
 
-        Raises ProviderError: see `process`.
+        Raises ProviderError in the same cases as `process`.
         """
         run = self.run()
         found = self._process_of(run) if run is not None else None
@@ -303,7 +306,7 @@ class LocalNode:
             self._record_exit(run, code)
         seen, state, detail = self._end
         if seen != (run, code):
-            # The log is read only once.
+            # Cache the result so that the log is read only once per run.
             state, detail = self._explain(run, code)
             self._end = ((run, code), state, detail)
         return state, detail
@@ -314,7 +317,7 @@ class LocalNode:
         if run.created < psutil.boot_time() - 1:
             return RunState.STOPPED, "not started since this machine was booted"
         if code is None or code == 0 or -code in _CLEAN_SIGNALS:
-            # A removed member exits with 0, and only its log says why.
+            # A removed member exits with code 0, and the reason appears only in its log.
             why = logs.reason_for_exit(self.log, run.log_offset, fatal_only=True)
             if code is not None and not why:
                 return RunState.STOPPED, describe_exit(code)
@@ -323,7 +326,7 @@ class LocalNode:
         return RunState.FAILED, describe_exit(code, why)
 
     def _record_exit(self, run: Run, code: int) -> None:
-        """Write the exit code down for other consoles: only the parent of a process learns it."""
+        """Save the exit code for other consoles, because only the parent process can read it."""
         # If the lock is held or the disk is full, the next call tries again.
         with contextlib.suppress(ProviderError), locked(self._directory, 0):
             if self.run() == run:
@@ -332,11 +335,12 @@ class LocalNode:
     # -- start and stop; the caller holds the directory's lock -------------------------------
 
     def start(self, argv: Sequence[str], version: str) -> subprocess.Popen[bytes] | None:
-        """Start etcd and return its process; None if one without a run file was found and adopted.
+        """Start etcd and return its process. Returns None if an untracked running etcd was adopted instead.
 
-        Raises NodeError: a port is taken, or the files or the binary are not usable.
+        Raises NodeError if a port is in use, or the files or the binary are unusable.
         """
-        # A console that is killed while it starts etcd leaves no run file, and etcd may not listen yet.
+        # If a console was killed while starting etcd, there is no run file, and etcd may not be listening
+        # yet. So search the process list before checking the ports.
         if (running := search_process(self.data_dir)) is not None:
             self._write(Run(running.pid, running.create_time(), version, 0))
             return None
@@ -358,13 +362,13 @@ class LocalNode:
         return child
 
     def ending(self) -> bool:
-        """Return whether its process was told to stop and is still running."""
+        """Return whether the process has been signaled to stop but is still running."""
         run = self.run()
         return run is not None and bool(run.ended_by) and self.process() is not None
 
     def signal(self, found: psutil.Process, ended_by: str) -> None:
-        """Write down how etcd ends (``stopped`` or ``killed``), then send SIGTERM or SIGKILL."""
-        # A node can be stopped even if the disk is full or its run file damaged.
+        """Record the stop reason (``stopped`` or ``killed``), then send SIGTERM or SIGKILL."""
+        # Stopping must work even if the disk is full or the run file is damaged.
         with contextlib.suppress(ProviderError):
             run = self.run()
             if run is not None and run.ended_by != ended_by:
@@ -373,7 +377,7 @@ class LocalNode:
             send(found, signal.SIGKILL)
         else:
             send(found, signal.SIGTERM)
-            # A frozen process handles SIGTERM only once it continues; systemd does the same.
+            # A frozen process only handles SIGTERM after SIGCONT. systemd sends both as well.
             send(found, signal.SIGCONT)
 
     def _check_files(self, binary: str) -> None:
@@ -385,7 +389,7 @@ class LocalNode:
                 raise NodeError(
                     f"{self.name}: {self.data_dir}: the data directory is a file", "move it aside"
                 )
-            # etcd warns of any other mode.
+            # etcd logs a warning for any other mode.
             self.data_dir.mkdir(mode=0o700, exist_ok=True)
             free = shutil.disk_usage(self.data_dir).free
         except OSError as error:
@@ -408,7 +412,7 @@ def _alive(found: psutil.Process) -> tuple[RunState, str]:
     try:
         frozen = found.status() in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)
     except psutil.NoSuchProcess:
-        # The next reading tells how it ended.
+        # The next poll reports the exit status.
         return RunState.UNKNOWN, "has just ended"
     if frozen:
         return RunState.FROZEN, f"pid {found.pid} is stopped by a signal; kill -CONT {found.pid} resumes it"

@@ -1,4 +1,4 @@
-"""Lock on the nodes of a local cluster: a file in its directory."""
+"""The node lock of a local cluster, implemented with flock on a file in the cluster directory."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from pathlib import Path
 from etcdtui.errors import NodesLocked, ProviderError
 
 LOCK_FILE = ".plan-lock"
-"""Held while a plan runs."""
+"""Name of the file that is locked while a plan runs."""
 _ATTEMPTS = 5
 
 
 class NodeLock:
-    """The lock on the nodes, held by this process; the kernel releases it when that ends.
+    """The node lock, held by this process. The kernel releases it when the process exits.
 
     Args:
-        holder: one line for others, written to the file.
+        holder: one-line description of the holder, written to the file for other consoles to show.
 
-    Raises NodesLocked or ProviderError.
+    Raises NodesLocked if another process holds the lock, or ProviderError if the file cannot be opened.
     """
 
     def __init__(self, directory: Path, holder: str) -> None:
@@ -30,7 +30,7 @@ class NodeLock:
                 fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
                 break
             except BlockingIOError:
-                # `who_locked` holds it for a moment, too.
+                # Retry, because `who_locked` also takes the lock briefly.
                 time.sleep(0.02)
             if not left:
                 found = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
@@ -40,7 +40,7 @@ class NodeLock:
         os.pwrite(self._descriptor, holder.encode(), 0)
 
     def lost(self) -> bool:
-        """Return whether it was released."""
+        """Return whether the lock has been released."""
         return self._descriptor is None
 
     def release(self) -> None:
@@ -50,7 +50,7 @@ class NodeLock:
 
 
 def who_locked(directory: Path) -> NodesLocked | None:
-    """Return who has locked the nodes, None if nobody has. Raises ProviderError."""
+    """Return the holder of the node lock, or None if it is not locked. Raises ProviderError."""
     if not (directory / LOCK_FILE).exists():
         return None
     descriptor = _open(directory)

@@ -1,4 +1,4 @@
-"""Finds free ports for new nodes, and the process that uses a port."""
+"""Finds free ports for new nodes and identifies the process that uses a port."""
 
 from __future__ import annotations
 
@@ -18,16 +18,18 @@ from etcdtui.errors import UsageError
 
 VARIABLE = "ETCDTUI_PORTS"
 _RANGE = range(20000, 32000)
-"""Below the ephemeral ports of Linux and macOS: no outgoing connection takes a port of a stopped cluster."""
+"""Default port range. It is below the ephemeral ports of Linux and macOS, so outgoing connections cannot take
+the ports of a stopped cluster.
+"""
 
 
 def port_range(environ: Mapping[str, str]) -> range:
-    """Return the range of ports for new nodes: that of ``ETCDTUI_PORTS``, or the default.
+    """Return the port range for new nodes from ``ETCDTUI_PORTS``, or the default range.
 
-    Nothing listens on the ports of a stopped cluster, so another cluster might choose them. Separate ranges
-    prevent that where several users have clusters on one machine.
+    The ports of a stopped cluster look free, so another cluster could choose them. Users who share a machine
+    can prevent that with separate ranges.
 
-    Raises UsageError: the variable holds no range of ports.
+    Raises UsageError if the variable is not a valid port range.
     """
     given = environ.get(VARIABLE, "")
     if not given:
@@ -40,9 +42,9 @@ def port_range(environ: Mapping[str, str]) -> range:
 
 
 def free_ports(count: int) -> list[int]:
-    """Return unused loopback ports, chosen at random; fewer if there are not enough.
+    """Return `count` random unused loopback ports, or fewer if there are not enough.
 
-    Raises UsageError: see `port_range`.
+    Raises UsageError if ``ETCDTUI_PORTS`` is invalid.
     """
     ports = port_range(os.environ)
     free = (port for port in random.sample(ports, len(ports)) if not is_taken(port))
@@ -57,7 +59,7 @@ def port_of(url: str) -> int:
 def is_taken(port: int) -> bool:
     """Return whether a loopback port is in use."""
     with socket.socket() as sock:
-        # Go sets it too: ports in TIME_WAIT count as free.
+        # etcd (like every Go server) sets SO_REUSEADDR, so ports in TIME_WAIT are usable.
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
             sock.bind(("127.0.0.1", port))
@@ -69,15 +71,15 @@ def is_taken(port: int) -> bool:
 
 
 def accepts(port: int) -> bool:
-    """Return whether something answers at a loopback port."""
+    """Return whether a loopback port accepts connections."""
     with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), timeout=0.2):
         return True
     return False
 
 
 def port_user(port: int) -> str:
-    """Return the process that uses a port, such as ``pid 71 (nginx)``; slow, untrusted text."""
-    # Without root the system does not tell about other users' processes, nor about any on macOS.
+    """Describe the process that uses a port, e.g. ``pid 71 (nginx)``. Slow; the text is untrusted."""
+    # Without root, Linux hides the sockets of other users' processes and macOS hides all of them.
     with contextlib.suppress(psutil.Error):
         for conn in psutil.net_connections("tcp"):
             if conn.laddr and conn.laddr.port == port and conn.pid is not None:

@@ -1,4 +1,4 @@
-"""The provider of a local cluster: lists, starts and stops nodes, reads logs, switches releases."""
+"""The provider for local clusters: lists, starts and stops nodes, reads logs and switches etcd versions."""
 
 from __future__ import annotations
 
@@ -46,28 +46,28 @@ if TYPE_CHECKING:
 
 
 class LocalLogs:
-    """The part of `LocalProvider` that is `Logged`."""
+    """`LocalProvider` mixin that reads node logs; see `Logged`."""
 
     _cluster: LocalCluster
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        """See `Logged`. Raises NodeError: the log cannot be read."""
+        """Return the last lines of a node's log. Raises NodeError if it cannot be read."""
         with self._log(node) as log:
             return logs.tail(log, lines)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """See `Logged`. Raises NodeError: the log cannot be read."""
+        """Return log lines starting at a point in time. Raises NodeError if the log cannot be read."""
         with self._log(node) as log:
             return logs.since(log, moment, lines)
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """See `Logged`. Raises NodeError: the log cannot be read."""
+        """Follow a node's log. Raises NodeError if it cannot be read."""
         with self._log(node) as log:
             yield from logs.follow(log, stop, lines)
 
     @contextlib.contextmanager
     def _log(self, node: str) -> Iterator[Path]:
-        """Yield the path of a node's log; an OSError becomes a NodeError."""
+        """Yield the path of a node's log, converting OSError to NodeError."""
         log = self._cluster.node(node).log
         try:
             yield log
@@ -76,17 +76,17 @@ class LocalLogs:
 
 
 class LocalReleases:
-    """The part of `LocalProvider` that is `Upgradable` and `OldStoreChecked`."""
+    """`LocalProvider` mixin that implements `Upgradable` and `OldStoreChecked`."""
 
     directory: Path
     _cluster: LocalCluster
 
     def releases(self) -> tuple[Release, ...]:
-        """Return every etcd found, oldest first. Raises ProviderError: the cluster's files are damaged."""
+        """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
         return tuple(Release(found.version, found.path) for found in self._installed().values())
 
     def _installed(self) -> dict[str, Binary]:
-        """Return one etcd for each version, oldest first."""
+        """Return one etcd binary per version, oldest first."""
         self._cluster.refresh()
         found: dict[str, Binary] = {}
         for binary in find_releases(self.directory, self._cluster.known_paths()):
@@ -94,11 +94,11 @@ class LocalReleases:
         return dict(sorted(found.items(), key=lambda item: version_key(item[0])))
 
     def note(self) -> str:
-        """See `Inspected`: there is nothing to summarize."""
+        """Return an empty string, because a local cluster has no provider summary; see `Inspected`."""
         return ""
 
     def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-        """Return why the oldest release in use should be replaced, and how; empty if it need not be."""
+        """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
         del snapshot
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
         version = parse_version(running)
@@ -113,16 +113,16 @@ class LocalReleases:
         return (Finding("known issues", Severity.WARNING, text, "upgrade" if newer else ""),)
 
     def node_release(self, node: str) -> str:
-        """Return the version of the node's next start."""
+        """Return the etcd version that the node will run at its next start."""
         self._cluster.refresh()
         return self._cluster.next_version(node) or self._cluster.binary_for(node).version
 
     def require_etcd(self) -> None:
-        """Raise ProviderError if there is no etcd to start the first node with."""
+        """Raise ProviderError if no etcd binary is available for the first node."""
         self._cluster.binary_for(next(iter(self._cluster.nodes)))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the additional flags of the cluster, which all nodes have."""
+        """Return the cluster's extra flags, which are the same for all nodes."""
         from etcdtui.model.upgrade_settings import of_command
 
         self._cluster.node(node)
@@ -137,7 +137,7 @@ class LocalReleases:
         from etcdtui.providers import v2store
 
         data = self._cluster.node(node).data_dir
-        # Only the etcdutl of 3.5 has this command, whatever release the node runs.
+        # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
         found = [each.path for each in self._installed().values() if minor_version(each.version) == (3, 5)]
         tool = str(Path(found[-1]).with_name("etcdutl")) if found else ""
         argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
@@ -157,11 +157,11 @@ class LocalReleases:
         return shlex.join(self._cluster.command(node, where.path if where else ""))
 
     def switch_release(self, node: str, version: str) -> str:
-        """Have the node start with that release from now on; return the result in words.
+        """Set the etcd version for the node's future starts and return a result message.
 
         Raises:
-            NodeError: it does not start on the node's data.
-            ProviderError: it is not installed on this machine.
+            NodeError: if that version cannot run on the node's data.
+            ProviderError: if that version is not installed.
         """
         found = self._installed()
         if version not in found:
@@ -179,25 +179,26 @@ class LocalReleases:
 
 
 SETTLE = 0.3
-"""Seconds in which an etcd that cannot run, as with a bad flag or damaged data, usually exits."""
+"""Time in seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data.
+"""
 KILL_WAIT = 5.0
-"""Seconds that a process may take to end after SIGKILL."""
+"""Timeout in seconds for a process to exit after SIGKILL."""
 _RESTART_PAUSE = 0.3
 SIGTERM_WAIT = 1.0
-"""Seconds from SIGTERM to SIGKILL when the whole cluster is stopped.
+"""Delay in seconds between SIGTERM and SIGKILL when the whole cluster is stopped.
 
-Followers end in about 10 ms. The leader would spend 7 s on a transfer of its leadership to members that
-have ended (``server/etcdserver/server.go``, TransferLeadership). All writes that it acknowledged are in its
-WAL, so nothing is lost if it is killed earlier.
+Followers exit in about 10 ms. The leader would spend 7 s trying to transfer leadership to members that have
+already exited (TransferLeadership in ``server/etcdserver/server.go``). Killing it earlier loses nothing,
+because all acknowledged writes are in its WAL.
 """
 
 
 _DYING = 2.0
-"""Seconds for which the system may take connections for an etcd that was killed."""
+"""Time in seconds during which the kernel may still accept connections for a killed etcd."""
 
 
 def _answers_without(node: LocalNode) -> bool:
-    """Return whether another program answers where a node does when it runs."""
+    """Return whether another process is listening on the client port of a stopped node."""
     deadline = time.monotonic() + _DYING
     while node.process() is None and accepts(port_of(node.spec.client_url)):
         if time.monotonic() > deadline:
@@ -207,14 +208,14 @@ def _answers_without(node: LocalNode) -> bool:
 
 
 class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, LocalReleases):
-    """A cluster of child processes in a directory, shared with other consoles of this machine.
+    """A cluster of local etcd processes in one directory, shared with other consoles on this machine.
 
     Args:
-        directory: holds ``cluster.json``; `etcdtui.providers.local.demo` creates it.
-        binary: the etcd of a new cluster; None for the newest one found.
-        offered: paths of additional etcd programs that nodes may be switched to.
+        directory: contains ``cluster.json``, which `etcdtui.providers.local.demo` creates.
+        binary: the etcd binary for a new cluster. Defaults to the newest one found.
+        offered: paths of additional etcd binaries that nodes can be switched to.
 
-    Raises ProviderError: there is no cluster in the directory, its files are damaged, or `binary` is no etcd.
+    Raises ProviderError if the directory has no cluster, its files are damaged, or `binary` is not etcd.
     """
 
     kind = "local"
@@ -222,9 +223,9 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
     def __init__(self, directory: Path, *, binary: Path | None = None, offered: Sequence[str] = ()) -> None:
         self.directory = directory.resolve()
         self.notes: tuple[str, ...] = ()
-        """Notes for the operator about the launch, one line each."""
+        """One-line messages for the operator about the launch."""
         self.keep_running = True
-        """Whether the nodes that were started here go on running when the console ends."""
+        """Whether the nodes started by this provider keep running after the console exits."""
         given = Binary(str(binary), version_of(binary)) if binary else None
         self._cluster = LocalCluster(self.directory, given, offered)
         self._adopted = self._cluster.running()
@@ -236,18 +237,17 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
 
     @property
     def name(self) -> str:
-        """The cluster's name."""
         return self._cluster.spec.name
 
     def place(self) -> str:
-        """Return the cluster's token, which is random."""
+        """Identify the cluster by its random token."""
         return f"local:{self._cluster.spec.token}"
 
     def nodes_locked(self) -> NodesLocked | None:
         return who_locked(self.directory)
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
-        """See `Lockable`. It cannot be forced: the lock ends with the process that holds it."""
+        """Take the node lock. `force` is ignored, because the lock is released when its holder exits."""
         del force
         return NodeLock(self.directory, holder)
 
@@ -260,9 +260,10 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return tuple(node.spec.client_url for node in self._cluster.nodes.values())
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of the endpoint with that client URL.
+        """Return the API client for a client URL.
 
-        Raises ProviderError: it is not a URL, or the etcd there is not ours, as in a copied directory.
+        Raises ProviderError if the URL is invalid or is served by a different etcd, which happens when the
+        cluster directory is a copy.
         """
         from etcdtui.etcd.rpc import dial
 
@@ -276,9 +277,9 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
             raise ProviderError(error.message) from None
 
     def nodes(self) -> tuple[Node, ...]:
-        """Return the current nodes; reads only files that have changed.
+        """Return the current state of the nodes. Only changed files are reread.
 
-        Raises ProviderError: the cluster's files are damaged.
+        Raises ProviderError if the cluster's files are damaged.
         """
         self._cluster.refresh()
         return tuple(
@@ -290,21 +291,22 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
     def launch(self, settle: float = SETTLE) -> None:
         """Start every node that is not running.
 
-        If none was running before, the whole cluster counts as started here, and is stopped again if a node
-        cannot start. Otherwise those start that can, and `notes` has the errors of the others.
+        If no node was running, this provider owns the whole cluster and stops it again if a node fails to
+        start. Otherwise it starts as many nodes as it can and adds the errors to `notes`.
 
         Args:
-            settle: seconds to wait, in all, for nodes that exit at once.
+            settle: total time in seconds to wait for nodes that exit immediately.
 
-        Raises ProviderError: there is no etcd, or a node of a cluster that was not running cannot start.
+        Raises ProviderError if no etcd is installed, or if a node of a fully stopped cluster cannot start.
         """
         try:
             errors = self._start(None, settle)
         except BaseException:
-            # Also if a signal has interrupted it.
+            # BaseException also covers an interruption by a signal.
             self._stop(self.started_here, SIGTERM_WAIT)
             raise
-        # The member of a node that joined later may have been removed: the others keep running.
+        # A node that joined later may fail because its member was removed. That must not stop the other
+        # nodes.
         bootstrapped = {n.name for n in self._cluster.spec.nodes if n.initial_state == "new"}
         fatal = [error for name, error in errors.items() if name in bootstrapped]
         if fatal and self._launched:
@@ -316,16 +318,17 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return shlex.join(self._cluster.command(node))
 
     def start_node(self, node: str) -> str:
-        """Start etcd without waiting until it is healthy; return the result in words.
+        """Start etcd without waiting for it to become healthy, and return a result message.
 
         Raises:
-            NodeError: it cannot be started, or has exited at once; the message says why.
-            ProviderError: there is no etcd.
+            NodeError: if etcd cannot be started or exits immediately. The message includes the reason.
+            ProviderError: if no etcd is installed.
         """
         local = self._cluster.node(node)
         before = local.process()
         if before is not None and local.ending() and not wait_gone([before], STOP_TIMEOUT):
-            # It was still stopping: a plan that undoes the stop must start it again.
+            # The process was still stopping and has now exited, so start it again. This happens when a stop
+            # is undone.
             before = None
         if before is None:
             self._start_patiently(node)
@@ -334,7 +337,7 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return f"{node}: already running ({what})" if before else f"{node}: started ({what})"
 
     def _start_patiently(self, node: str) -> None:
-        """Start one node; start it again, as systemd would, while it cannot learn the cluster version."""
+        """Start one node. Like systemd, restart it as long as it fails to fetch the cluster version."""
         deadline = time.monotonic() + JOIN_TIMEOUT
         while error := self._start(node, SETTLE).get(node) or join_error(self._cluster.node(node)):
             if not may_join_later(error) or time.monotonic() >= deadline:
@@ -342,7 +345,7 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
             time.sleep(_RESTART_PAUSE)
 
     def _start(self, node: str | None, settle: float) -> dict[str, NodeError]:
-        """Start one node, or all (None); return the errors of those that cannot start or exit at once."""
+        """Start one node, or all if `node` is None. Return the errors of the nodes that failed to start."""
         launched = self._launched
 
         def note(started: Started) -> None:
@@ -352,8 +355,8 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
             self._adopted |= started.adopted
             self._started |= started.children.keys() - self._adopted
 
-        # In another thread: an exception that a signal raises in the main thread must not come between the
-        # start of a process and the note of its pid. Leaving the block waits for the thread.
+        # Start the nodes in another thread. In the main thread, a signal could raise an exception between
+        # starting a process and recording its pid. Leaving the block waits for the thread.
         with ThreadPoolExecutor(max_workers=1) as pool:
             started = pool.submit(self._cluster.start, node, lambda: self._closing, note).result()
         self.notes += tuple(map(str, started.lost_data))
@@ -365,9 +368,9 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return self._describe("TERM", node)
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Stop etcd with SIGTERM and wait until it has exited; return the result in words.
+        """Send SIGTERM, wait for etcd to exit, and return a result message.
 
-        Raises NodeError: it is still running after `timeout` seconds.
+        Raises NodeError if etcd is still running after `timeout` seconds.
         """
         return self._end(node, "stopped", timeout)
 
@@ -375,9 +378,9 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return self._describe("KILL", node)
 
     def kill_node(self, node: str) -> str:
-        """Kill etcd with SIGKILL and wait until it has ended; return the result in words.
+        """Send SIGKILL, wait for etcd to exit, and return a result message.
 
-        Raises NodeError: the kernel does not end it, for example because its disk hangs.
+        Raises NodeError if the process does not exit, for example because its disk hangs.
         """
         return self._end(node, "killed", KILL_WAIT)
 
@@ -403,39 +406,39 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
 
     @property
     def started_here(self) -> tuple[str, ...]:
-        """Return the running nodes that `shutdown` stops.
+        """The running nodes that `shutdown` will stop.
 
-        If this provider launched the cluster, these are all, also those that others have restarted. Otherwise
-        they are the nodes that it started and that were not running before.
+        If this provider launched the cluster, that means all nodes, including any that other consoles have
+        restarted. Otherwise it means the nodes that this provider started and that were not running before.
         """
         nodes = self._cluster.nodes
         mine = nodes.keys() if self._launched else self._started
         return tuple(name for name, node in nodes.items() if name in mine and node.known_process())
 
     def close(self, stop: bool = False) -> None:
-        """Start no more nodes, and with `stop` shut down. May be called again."""
+        """Prevent further node starts and, if `stop` is set, shut down. Safe to call repeatedly."""
         self._closing = True
         if stop:
             self.shutdown()
 
     def shutdown(self, *, everything: bool = False, patience: float = SIGTERM_WAIT) -> tuple[str, ...]:
-        """Stop the nodes that were started here: SIGTERM to all at once, after `patience` seconds SIGKILL.
+        """Send SIGTERM to the nodes started by this provider, then SIGKILL after `patience` seconds.
 
-        May be called again, from any thread, also while another thread is starting a node, and whatever the
-        state of the directory is.
+        Safe to call repeatedly and from any thread, even while another thread is starting a node or the
+        directory is damaged.
 
         Args:
-            everything: whether to stop all nodes.
+            everything: stop all nodes, including nodes started elsewhere.
 
         Returns:
-            The nodes that were stopped.
+            The names of the nodes that were stopped.
 
-        Raises ProviderError: a process is still running after SIGKILL.
+        Raises ProviderError if a process is still running after SIGKILL.
         """
         self._closing = True
         with contextlib.ExitStack() as stack:
-            # This waits for a start in another thread, whose process must be stopped too. If the directory is
-            # gone or locked by others, the processes are stopped all the same.
+            # Taking the lock waits for a start in another thread, so that its process is stopped too. If the
+            # directory is gone or stays locked, the processes are stopped anyway.
             with contextlib.suppress(ProviderError):
                 stack.enter_context(locked(self.directory, 2.0))
             with contextlib.suppress(ProviderError):

@@ -18,7 +18,7 @@ from etcdtui.providers.local.ports import free_ports, port_of
 
 
 class LocalProvisioning:
-    """The part of `LocalProvider` that is `Growable`."""
+    """`LocalProvider` mixin that implements `Growable`."""
 
     directory: Path
     _cluster: LocalCluster
@@ -26,14 +26,14 @@ class LocalProvisioning:
     _proposed_ports: frozenset[int] = frozenset()
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return names and URLs for that many nodes; nothing is written.
+        """Return names and URLs for `count` new nodes without writing anything.
 
-        Nodes whose data was archived come first, as after a recovery. Ports are proposed only once, whether
-        they are used or not.
+        Nodes whose data was archived, e.g. by a recovery, come first. A port is never proposed twice, even if
+        the earlier proposal was not used.
 
         Raises:
-            ProviderError: the cluster's files are damaged, or there are too few free ports.
-            UsageError: ``ETCDTUI_PORTS`` is no range of ports.
+            ProviderError: if the cluster's files are damaged or there are too few free ports.
+            UsageError: if ``ETCDTUI_PORTS`` is not a valid port range.
         """
         spec = self._cluster.refresh()
         without_data = [
@@ -58,7 +58,7 @@ class LocalProvisioning:
     def _free_name(self, spec: ClusterSpec, name: str) -> bool:
         if spec.node(name) is not None:
             return False
-        # Data of a node that is not in the list may still be wanted: it is neither used nor moved.
+        # Skip names with leftover files. That data may still be needed, so it is neither reused nor moved.
         return not any((self.directory / f"{name}{ending}").exists() for ending in ("", ".log"))
 
     def describe_prepare(self, node: NewNode) -> str:
@@ -68,11 +68,11 @@ class LocalProvisioning:
         )
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Add the node to ``cluster.json``, to join an existing cluster; return the result in words.
+        """Add the node to ``cluster.json`` with settings to join the cluster, and return a result message.
 
         Raises:
-            NodeError: its data directory holds a member's data, or it is running.
-            ProviderError: ``cluster.json`` cannot be written.
+            NodeError: if the node is running or its data directory holds member data.
+            ProviderError: if ``cluster.json`` cannot be written.
         """
         with locked(self.directory, LOCK_WAIT):
             spec = self._cluster.refresh()
@@ -107,11 +107,11 @@ class LocalProvisioning:
         )
 
     def decommission_node(self, node: str) -> str:
-        """Archive data and log of a stopped node and remove it from ``cluster.json``.
+        """Archive the data and log of a stopped node and remove the node from ``cluster.json``.
 
         Raises:
-            NodeError: it is running, or it is the last node.
-            ProviderError: the files cannot be moved or written.
+            NodeError: if the node is running or is the last node.
+            ProviderError: if the files cannot be moved or written.
         """
         with locked(self.directory, LOCK_WAIT):
             spec = self._cluster.refresh()
@@ -131,11 +131,11 @@ class LocalProvisioning:
         return f"mv {self._cluster.node(node).data_dir} {self.directory / ASIDE}/{node}-<time>"
 
     def archive_old_data(self, node: str) -> str:
-        """Archive a stopped node's data under the current time; return where it is.
+        """Move a stopped node's data into a timestamped archive and return a message with its path.
 
         Raises:
-            NodeError: it is running, or there is no such node.
-            ProviderError: it cannot be moved.
+            NodeError: if the node is running or does not exist.
+            ProviderError: if the data cannot be moved.
         """
         with locked(self.directory, LOCK_WAIT):
             spec = self._cluster.refresh()
@@ -147,7 +147,7 @@ class LocalProvisioning:
         return f"{node}: its data is in {archive}" if archive else f"{node}: has no data directory"
 
     def _archive(self, node: str, *files: Path) -> Path | None:
-        """Archive those of the files that exist; return the archive's path, None if there are none."""
+        """Archive the files that exist. Return the archive's path, or None if no file exists."""
         there = [path for path in files if path.exists()]
         if not there:
             return None

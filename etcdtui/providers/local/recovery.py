@@ -1,4 +1,4 @@
-"""The data of a local node, made that of a new cluster with this node as its only member."""
+"""Recovers from quorum loss by turning a local node's data into a new single-member cluster."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from etcdtui.providers.sole_member import Means, SoleMember
 
 
 class LocalRecovery(LocalArchive):
-    """The part of `LocalProvider` that recovers from a lost quorum; see `ForcingNew`."""
+    """`LocalProvider` mixin that recovers from quorum loss; see `ForcingNew`."""
 
     directory: Path
     _cluster: LocalCluster
@@ -60,7 +60,8 @@ class LocalRecovery(LocalArchive):
             if not (local.data_dir / "member").exists():
                 found, etcd = self._choose(node, archived, archive_id)
                 found = replace(found, undoable=keep)
-                # The token first: the other settings would let an empty node bootstrap a cluster.
+                # Save only the token for now. The other settings would let the still empty node bootstrap a
+                # cluster.
                 self._cluster.save(spec.changed(replace(local.spec, token=found.token)))
                 _run(node, sole_member.arguments(str(local.data_dir), str(archived), found, etcd, node, bump))
                 spec, local = self._cluster.refresh(), self._cluster.node(node)
@@ -70,8 +71,8 @@ class LocalRecovery(LocalArchive):
 
 
 def _run(node: str, arguments: list[str]) -> None:
-    """Run the script. Raises NodeError: it fails or does not end."""
-    # In a group of its own, so that its etcd ends with it.
+    """Run the recovery script. Raises NodeError if it fails or times out."""
+    # Use a separate process group, so that the etcd started by the script is terminated with it.
     with subprocess.Popen(
         ["/bin/sh", "-c", sole_member.SCRIPT, "sh", *arguments],
         stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
