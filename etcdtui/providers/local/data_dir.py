@@ -50,8 +50,8 @@ class LocalArchive:
     def _last_archive(self, node: str) -> str:
         """Return the path of a node's newest archive, or an empty string."""
         archives = [note.parent for note in (self.directory / ASIDE).glob(f"{node}-*/{NOTE}")]
-        found = [each for each in archives if self.archived(node, each.name[len(node) + 1 :]).exists()]
-        return str(max(found, key=lambda archive: archive.stat().st_mtime, default=""))
+        with_data = [path for path in archives if self.archived(node, path.name[len(node) + 1 :]).exists()]
+        return str(max(with_data, key=lambda archive: archive.stat().st_mtime, default=""))
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         """Return the file system that holds the node's data; see `HasDisks`."""
@@ -95,8 +95,8 @@ class LocalArchive:
                     note = {key: getattr(local.spec, key) for key in _START_SETTINGS}
                     write_json(archive / NOTE, note, durable=True)
                 # Do this before moving the data, so that the empty node cannot bootstrap a new cluster.
-                free = replace(spec.emptied(local.spec), initial_state="existing", initial_cluster="")
-                self._cluster.save(spec.changed(free))
+                emptied = replace(spec.emptied(local.spec), initial_state="existing", initial_cluster="")
+                self._cluster.save(spec.changed(emptied))
                 if local.data_dir.exists() and not archived.exists():
                     move_away(local.data_dir, archived)
             except OSError as error:
@@ -286,23 +286,23 @@ def _environment() -> dict[str, str]:
 
 def knows(command: list[str], flag: str) -> bool:
     """Return whether the tool's ``snapshot restore`` command supports a flag."""
-    asked = [*command, "snapshot", "restore", "--help"]
-    done = subprocess.run(
-        asked, capture_output=True, text=True, errors="replace", check=False, timeout=10, env=_environment()
+    argv = [*command, "snapshot", "restore", "--help"]
+    result = subprocess.run(
+        argv, capture_output=True, text=True, errors="replace", check=False, timeout=10, env=_environment()
     )
-    return flag in done.stdout
+    return flag in result.stdout
 
 
 def _run(node: str, argv: list[str]) -> None:
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             argv, capture_output=True, text=True, errors="replace", check=False, timeout=RESTORE_TIMEOUT,
             env=_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
     except subprocess.TimeoutExpired:
         raise NodeError(f"{node}: {argv[0]} has not restored it within {RESTORE_TIMEOUT:g} s") from None
-    if done.returncode:
-        output = (done.stderr or done.stdout).strip().splitlines()
+    if result.returncode:
+        output = (result.stderr or result.stdout).strip().splitlines()
         # The error is on the last line, after the log output.
         raise NodeError(
             f"{node}: {Path(argv[0]).name}: {sanitize(output[-1] if output else 'no reason given', 200)}"

@@ -34,10 +34,10 @@ RELEASES = "https://github.com/etcd-io/etcd/releases/download"
 PROGRAMS = ("etcd", "etcdctl", "etcdutl")
 SILENCE_TIMEOUT = 8.0
 """Abort the download if no data arrives for this many seconds."""
-LIMIT = 180.0
+DOWNLOAD_TIMEOUT = 180.0
 """Timeout in seconds for the whole download."""
 _CLEAR = "\r\x1b[K"
-MOST = 200_000_000
+MAX_ARCHIVE_BYTES = 200_000_000
 """Maximum size of the archive in bytes."""
 
 
@@ -59,7 +59,7 @@ class Download:
                 self.size = int(answer.headers.get("Content-Length") or 0)
                 while part := answer.read(1 << 16):
                     self.data += part
-                    if len(self.data) > MOST:
+                    if len(self.data) > MAX_ARCHIVE_BYTES:
                         raise ValueError("the archive is too large")
         except (OSError, ValueError) as error:
             self.error = sanitize(str(getattr(error, "reason", "") or error), 100) or type(error).__name__
@@ -73,7 +73,7 @@ class Download:
             now = time.monotonic()
             if len(self.data) > seen:
                 seen, moved = len(self.data), now
-            _show(seen, self.size)
+            _show_progress(seen, self.size)
             if now - moved > patience or now - began > limit:
                 raise ProviderError("the server is too slow")
         if self.error:
@@ -81,7 +81,7 @@ class Download:
         return bytes(self.data)
 
 
-def _show(done: int, size: int) -> None:
+def _show_progress(done: int, size: int) -> None:
     """Draw a progress bar if stderr is a terminal."""
     if done and sys.stderr.isatty():
         bar = f"[{'#' * (30 * done // size):<30}] " if size else ""
@@ -98,7 +98,9 @@ def has_current(cache_dir: Path) -> bool:
     return version is not None and version >= OLDEST_PATCHED and not known_defect(version)
 
 
-def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit: float = LIMIT) -> Path:
+def fetch(
+    releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit: float = DOWNLOAD_TIMEOUT
+) -> Path:
     """Download, verify and unpack the release. Return the directory with the binaries.
 
     Args:
@@ -112,20 +114,20 @@ def fetch(releases: str, machine: str, patience: float = SILENCE_TIMEOUT, limit:
     name, expected = SHA256[machine]
     folder = f"etcd-v{RELEASE}-linux-{name}"
     archive = Download(f"{releases}/v{RELEASE}/{folder}.tar.gz").wait(patience, limit)
-    if (found := hashlib.sha256(archive).hexdigest()) != expected:
-        raise ProviderError(f"the archive has the SHA-256 {found} instead of {expected}")
+    if (actual := hashlib.sha256(archive).hexdigest()) != expected:
+        raise ProviderError(f"the archive has the SHA-256 {actual} instead of {expected}")
     where = paths.cache_dir() / "etcd" / RELEASE
     where.parent.mkdir(parents=True, exist_ok=True)
     # Unpack under a temporary name, because another process may be searching for etcd or downloading it too.
-    with tempfile.TemporaryDirectory(prefix=f".{RELEASE}-", dir=where.parent) as making:
-        whole = Path(making) / "whole"
-        whole.mkdir()
+    with tempfile.TemporaryDirectory(prefix=f".{RELEASE}-", dir=where.parent) as staging:
+        unpacked = Path(staging) / "whole"
+        unpacked.mkdir()
         with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
             for program in PROGRAMS:
                 content = tar.extractfile(f"{folder}/{program}")
-                (whole / program).write_bytes(content.read() if content is not None else b"")
-                (whole / program).chmod(0o755)
-        whole.rename(where)
+                (unpacked / program).write_bytes(content.read() if content is not None else b"")
+                (unpacked / program).chmod(0o755)
+        unpacked.rename(where)
     return where
 
 

@@ -14,8 +14,8 @@ from etcdtui.model.text import sanitize
 
 ROTATE_ABOVE = 16 * 1024 * 1024
 """A log larger than this many bytes is rotated when its node starts."""
-_BLOCK = 64 * 1024
-_POLL = 0.2
+_BLOCK_SIZE = 64 * 1024
+_POLL_INTERVAL = 0.2
 
 
 def rotate(path: Path) -> None:
@@ -38,7 +38,7 @@ def _start_of_last(stream: BinaryIO, lines: int) -> int:
     end = position = stream.seek(0, os.SEEK_END)
     data = b""
     while lines > 0 and position > 0 and data.count(b"\n") <= lines:
-        step = min(_BLOCK, position)
+        step = min(_BLOCK_SIZE, position)
         position = stream.seek(position - step)
         data = stream.read(step) + data
     return end - (sum(map(len, data.splitlines(keepends=True)[-lines:])) if lines > 0 else 0)
@@ -49,18 +49,18 @@ def since(path: Path, moment: str, lines: int) -> tuple[str, ...]:
 
     A line without a timestamp belongs to the previous line. The rotated log is read first. Raises OSError.
     """
-    found: list[str] = []
+    selected: list[str] = []
     for file in (path.with_name(path.name + ".1"), path):
         if not file.exists():
             continue
         with file.open("rb") as stream:
             for raw in stream:
                 line = raw.decode("utf-8", "replace").rstrip("\r\n")
-                if found or stamp_of(line) >= moment:
-                    found.append(line)
-                if len(found) >= lines:
-                    return tuple(found)
-    return tuple(found)
+                if selected or stamp_of(line) >= moment:
+                    selected.append(line)
+                if len(selected) >= lines:
+                    return tuple(selected)
+    return tuple(selected)
 
 
 def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[str, None, None]:
@@ -71,7 +71,7 @@ def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[st
         if stream is not None:
             stream.seek(_start_of_last(stream, lines))
         while not stop():
-            if stream is not None and (data := stream.read(_BLOCK)):
+            if stream is not None and (data := stream.read(_BLOCK_SIZE)):
                 *whole, rest = (rest + data).split(b"\n")
                 yield from (line.decode("utf-8", "replace") for line in whole)
                 continue
@@ -81,7 +81,7 @@ def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[st
                 stream, rest = (path.open("rb") if path.exists() else None), b""
                 if stream is not None:
                     continue
-            time.sleep(_POLL)
+            time.sleep(_POLL_INTERVAL)
     finally:
         if stream is not None:
             stream.close()
@@ -101,8 +101,8 @@ def reason_for_exit(path: Path, offset: int, *, fatal_only: bool = False) -> str
             start = offset if offset <= size else 0
             # Read both ends: startup errors are at the beginning of the run, and crashes are at the end.
             stream.seek(start)
-            head = stream.read(_BLOCK)
-            stream.seek(max(start + len(head), size - _BLOCK))
+            head = stream.read(_BLOCK_SIZE)
+            stream.seek(max(start + len(head), size - _BLOCK_SIZE))
             data = head + stream.read()
     except OSError:
         return ""

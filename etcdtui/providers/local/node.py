@@ -122,14 +122,14 @@ def serves(command: Sequence[str], data_dir: Path) -> bool:
 
 def search_process(data_dir: Path) -> psutil.Process | None:
     """Search all processes for an etcd that uses this data directory. Returns None if there is none."""
-    for found in psutil.process_iter():
+    for process in psutil.process_iter():
         with contextlib.suppress(psutil.Error, OSError):
-            command = found.cmdline()
+            command = process.cmdline()
             # etcd's first argument is a flag. This excludes ``etcdutl snapshot restore``, which starts with a
             # subcommand.
             etcd = command[1:2] and command[1].startswith("-") and serves(command, data_dir)
-            if etcd and is_running(found) and _may_write(found, data_dir):
-                return found
+            if etcd and is_running(process) and _may_write(process, data_dir):
+                return process
     return None
 
 
@@ -196,11 +196,11 @@ def send(process: psutil.Process, number: signal.Signals) -> None:
         raise ProviderError(f"pid {process.pid}: {number.name} could not be sent: {error}") from None
 
 
-_ROOM_NEW = 128 * 1000 * 1000
+_MIN_FREE_BYTES_NEW = 128 * 1000 * 1000
 """Disk space in bytes that a new member needs for two preallocated WAL segments (SegmentSizeBytes in
 server/storage/wal/wal.go).
 """
-_ROOM_OLD = 1000 * 1000
+_MIN_FREE_BYTES_EXISTING = 1000 * 1000
 
 
 class LocalNode:
@@ -242,8 +242,8 @@ class LocalNode:
 
     def check_stopped(self) -> None:
         """Raise NodeError if the node's etcd is running or frozen."""
-        if found := self.process():
-            raise NodeError(f"{self.name}: etcd is running (pid {found.pid})", "stop it first")
+        if process := self.process():
+            raise NodeError(f"{self.name}: etcd is running (pid {process.pid})", "stop it first")
 
     def known_process(self) -> psutil.Process | None:
         """Like `process`, but falls back to the last known process on errors. Used during shutdown."""
@@ -258,9 +258,9 @@ class LocalNode:
         seen, known = self._found
         if seen is not None and (seen.pid, seen.created) == (run.pid, run.created) and known is not None:
             return known if is_running(known) else None
-        found = find_process(run, self.data_dir)
-        self._found = (run, found)
-        return found
+        process = find_process(run, self.data_dir)
+        self._found = (run, process)
+        return process
 
     def observe(self, version: str) -> Node:
         """Return the node's current state.
@@ -271,13 +271,13 @@ class LocalNode:
         Raises ProviderError in the same cases as `process`.
         """
         run = self.run()
-        found = self._process_of(run) if run is not None else None
+        process = self._process_of(run) if run is not None else None
         pid: int | None = None
         if run is None:
             state, detail = RunState.STOPPED, "never started"
-        elif found is not None:
-            pid, version = found.pid, run.version
-            state, detail = _alive(found)
+        elif process is not None:
+            pid, version = process.pid, run.version
+            state, detail = _live_state(process)
         else:
             state, detail = self._ended(run)
         return Node(
@@ -396,7 +396,7 @@ class LocalNode:
             raise NodeError(f"{self.name}: {error.filename}: {error.strerror}") from None
         if not os.access(self.data_dir, os.R_OK | os.W_OK | os.X_OK):
             raise NodeError(f"{self.name}: {self.data_dir}: the data directory is not writable")
-        room = _ROOM_NEW if new else _ROOM_OLD
+        room = _MIN_FREE_BYTES_NEW if new else _MIN_FREE_BYTES_EXISTING
         if free < room:
             raise NodeError(
                 f"{self.name}: {self._directory}: the disk is full: "
@@ -408,12 +408,15 @@ class LocalNode:
         write_json(self.run_file, asdict(run))
 
 
-def _alive(found: psutil.Process) -> tuple[RunState, str]:
+def _live_state(process: psutil.Process) -> tuple[RunState, str]:
     try:
-        frozen = found.status() in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)
+        frozen = process.status() in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)
     except psutil.NoSuchProcess:
         # The next poll reports the exit status.
         return RunState.UNKNOWN, "has just ended"
     if frozen:
-        return RunState.FROZEN, f"pid {found.pid} is stopped by a signal; kill -CONT {found.pid} resumes it"
-    return RunState.RUNNING, f"pid {found.pid}"
+        return (
+            RunState.FROZEN,
+            f"pid {process.pid} is stopped by a signal; kill -CONT {process.pid} resumes it",
+        )
+    return RunState.RUNNING, f"pid {process.pid}"

@@ -33,9 +33,9 @@ class NodeLock:
                 # Retry, because `who_locked` also takes the lock briefly.
                 time.sleep(0.02)
             if not left:
-                found = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
+                current_holder = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
                 self.release()
-                raise NodesLocked(found, forcible=False)
+                raise NodesLocked(current_holder, forcible=False)
         os.ftruncate(self._descriptor, 0)
         os.pwrite(self._descriptor, holder.encode(), 0)
 

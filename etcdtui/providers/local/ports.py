@@ -34,8 +34,8 @@ def port_range(environ: Mapping[str, str]) -> range:
     given = environ.get(VARIABLE, "")
     if not given:
         return _RANGE
-    found = re.fullmatch(r"(\d{1,5})-(\d{1,5})", given)
-    first, last = (int(found[1]), int(found[2])) if found else (0, 0)
+    match = re.fullmatch(r"(\d{1,5})-(\d{1,5})", given)
+    first, last = (int(match[1]), int(match[2])) if match else (0, 0)
     if not 0 < first <= last < 65536:
         raise UsageError(f"{VARIABLE}={given!r}: expected FIRST-LAST, such as 20000-31999")
     return range(first, last + 1)

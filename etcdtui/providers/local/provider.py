@@ -83,15 +83,15 @@ class LocalReleases:
 
     def releases(self) -> tuple[Release, ...]:
         """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
-        return tuple(Release(found.version, found.path) for found in self._installed().values())
+        return tuple(Release(binary.version, binary.path) for binary in self._installed().values())
 
     def _installed(self) -> dict[str, Binary]:
         """Return one etcd binary per version, oldest first."""
         self._cluster.refresh()
-        found: dict[str, Binary] = {}
+        binaries: dict[str, Binary] = {}
         for binary in find_releases(self.directory, self._cluster.known_paths()):
-            found.setdefault(binary.version, binary)
-        return dict(sorted(found.items(), key=lambda item: version_key(item[0])))
+            binaries.setdefault(binary.version, binary)
+        return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
 
     def note(self) -> str:
         """Return an empty string, because a local cluster has no provider summary; see `Inspected`."""
@@ -107,7 +107,9 @@ class LocalReleases:
         fault = "gets no more patches" if version < OLDEST_PATCHED else known_defect(version)
         if not fault:
             return ()
-        newer = [found for found in self._installed() if version_key(found) > version_key(running)]
+        newer = [
+            candidate for candidate in self._installed() if version_key(candidate) > version_key(running)
+        ]
         remedy = f"{', '.join(newer)} can be installed with `upgrade` (U)" if newer else how_to_get_newer()
         text = f"etcd {running} {fault}: {remedy}"
         return (Finding("known issues", Severity.WARNING, text, "upgrade" if newer else ""),)
@@ -138,13 +140,15 @@ class LocalReleases:
 
         data = self._cluster.node(node).data_dir
         # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
-        found = [each.path for each in self._installed().values() if minor_version(each.version) == (3, 5)]
-        tool = str(Path(found[-1]).with_name("etcdutl")) if found else ""
+        binaries_3_5 = [
+            binary.path for binary in self._installed().values() if minor_version(binary.version) == (3, 5)
+        ]
+        tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
         argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
-        done = subprocess.run(
+        result = subprocess.run(
             argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
         )
-        return v2store.judge(node, done.returncode, done.stdout)
+        return v2store.judge(node, result.returncode, result.stdout)
 
     def describe_switch(self, node: str, version: str) -> str:
         self._cluster.node(node)
@@ -163,11 +167,11 @@ class LocalReleases:
             NodeError: if that version cannot run on the node's data.
             ProviderError: if that version is not installed.
         """
-        found = self._installed()
-        if version not in found:
-            installed = ", ".join(found) or "none"
+        binaries = self._installed()
+        if version not in binaries:
+            installed = ", ".join(binaries) or "none"
             raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
-        binary = found[version]
+        binary = binaries[version]
         with locked(self.directory, LOCK_WAIT):
             spec = self._cluster.refresh()
             local = self._cluster.node(node)
@@ -183,7 +187,7 @@ SETTLE = 0.3
 """
 KILL_WAIT = 5.0
 """Timeout in seconds for a process to exit after SIGKILL."""
-_RESTART_PAUSE = 0.3
+_RESTART_DELAY = 0.3
 SIGTERM_WAIT = 1.0
 """Delay in seconds between SIGTERM and SIGKILL when the whole cluster is stopped.
 
@@ -193,13 +197,13 @@ because all acknowledged writes are in its WAL.
 """
 
 
-_DYING = 2.0
+_PORT_RELEASE_TIMEOUT = 2.0
 """Time in seconds during which the kernel may still accept connections for a killed etcd."""
 
 
-def _answers_without(node: LocalNode) -> bool:
+def _port_used_by_other_process(node: LocalNode) -> bool:
     """Return whether another process is listening on the client port of a stopped node."""
-    deadline = time.monotonic() + _DYING
+    deadline = time.monotonic() + _PORT_RELEASE_TIMEOUT
     while node.process() is None and accepts(port_of(node.spec.client_url)):
         if time.monotonic() > deadline:
             return True
@@ -268,7 +272,7 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         from etcdtui.etcd.rpc import dial
 
         own = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
-        if own is not None and _answers_without(own):
+        if own is not None and _port_used_by_other_process(own):
             text = f"{url}: what answers there does not have its data in {own.data_dir}"
             raise ProviderError(text, "open the directory from which this one was copied")
         try:
@@ -331,18 +335,18 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
             # is undone.
             before = None
         if before is None:
-            self._start_patiently(node)
+            self._start_with_retries(node)
         run = local.run()
-        what = f"etcd {run.version}, pid {run.pid}" if run else "etcd"
-        return f"{node}: already running ({what})" if before else f"{node}: started ({what})"
+        detail = f"etcd {run.version}, pid {run.pid}" if run else "etcd"
+        return f"{node}: already running ({detail})" if before else f"{node}: started ({detail})"
 
-    def _start_patiently(self, node: str) -> None:
+    def _start_with_retries(self, node: str) -> None:
         """Start one node. Like systemd, restart it as long as it fails to fetch the cluster version."""
         deadline = time.monotonic() + JOIN_TIMEOUT
         while error := self._start(node, SETTLE).get(node) or join_error(self._cluster.node(node)):
             if not may_join_later(error) or time.monotonic() >= deadline:
                 raise error
-            time.sleep(_RESTART_PAUSE)
+            time.sleep(_RESTART_DELAY)
 
     def _start(self, node: str | None, settle: float) -> dict[str, NodeError]:
         """Start one node, or all if `node` is None. Return the errors of the nodes that failed to start."""
@@ -385,22 +389,22 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
         return self._end(node, "killed", KILL_WAIT)
 
     def _describe(self, name: str, node: str) -> str:
-        found = self._cluster.node(node).process()
-        return f"kill -{name} {found.pid}  (etcd {node})" if found else f"nothing: {node} is not running"
+        process = self._cluster.node(node).process()
+        return f"kill -{name} {process.pid}  (etcd {node})" if process else f"nothing: {node} is not running"
 
     def _end(self, node: str, how: str, timeout: float) -> str:
         local = self._cluster.node(node)
         with locked(self.directory, LOCK_WAIT):
-            found = local.process()
-            if found is None:
+            process = local.process()
+            if process is None:
                 return f"{node}: is not running"
-            local.signal(found, how)
-        if wait_gone([found], timeout):
+            local.signal(process, how)
+        if wait_gone([process], timeout):
             stopped = how == "stopped"
             text = f"is still running {timeout:g} s after {'SIGTERM' if stopped else 'SIGKILL'}"
             hint = "wait, or kill it" if stopped else "check its disk"
-            raise NodeError(f"{node}: pid {found.pid} {text}", hint)
-        return f"{node}: {how} (pid {found.pid})"
+            raise NodeError(f"{node}: pid {process.pid} {text}", hint)
+        return f"{node}: {how} (pid {process.pid})"
 
     # -- shutdown --------------------------------------------------------------------------
 
@@ -448,12 +452,12 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
 
     def _stop(self, names: tuple[str, ...], patience: float) -> tuple[str, ...]:
         nodes = self._cluster.nodes
-        running = {name: found for name in names if (found := nodes[name].known_process())}
-        for name, found in running.items():
-            nodes[name].signal(found, "stopped")
+        running = {name: etcd for name in names if (etcd := nodes[name].known_process())}
+        for name, etcd in running.items():
+            nodes[name].signal(etcd, "stopped")
         left = wait_gone(list(running.values()), patience)
-        for found in left:
-            send(found, signal.SIGKILL)
+        for etcd in left:
+            send(etcd, signal.SIGKILL)
         if still := wait_gone(left, 2.0):
             pids = ", ".join(str(process.pid) for process in still)
             raise ProviderError(f"{self.name}: still running after SIGKILL: pid {pids}")

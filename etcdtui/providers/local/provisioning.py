@@ -148,14 +148,14 @@ class LocalProvisioning:
 
     def _archive(self, node: str, *files: Path) -> Path | None:
         """Archive the files that exist. Return the archive's path, or None if no file exists."""
-        there = [path for path in files if path.exists()]
-        if not there:
+        existing = [path for path in files if path.exists()]
+        if not existing:
             return None
         stamp = datetime.now(UTC).strftime("%Y%m%dT%H%M%S.%fZ")
         archive = self.directory / ASIDE / f"{node}-{stamp}"
         try:
             archive.mkdir(mode=0o700, parents=True)
-            for path in there:
+            for path in existing:
                 move_away(path, archive / path.name)
         except OSError as error:
             raise ProviderError(f"{error.filename}: cannot be moved to {archive}: {error.strerror}") from None

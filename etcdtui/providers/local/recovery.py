@@ -58,12 +58,15 @@ class LocalRecovery(LocalArchive):
             local.check_stopped()
             settings = start_settings(JsonFile(archive / NOTE).read() or {}, archive)
             if not (local.data_dir / "member").exists():
-                found, etcd = self._choose(node, archived, archive_id)
-                found = replace(found, undoable=keep)
+                survivor, etcd = self._choose(node, archived, archive_id)
+                survivor = replace(survivor, undoable=keep)
                 # Save only the token for now. The other settings would let the still empty node bootstrap a
                 # cluster.
-                self._cluster.save(spec.changed(replace(local.spec, token=found.token)))
-                _run(node, sole_member.arguments(str(local.data_dir), str(archived), found, etcd, node, bump))
+                self._cluster.save(spec.changed(replace(local.spec, token=survivor.token)))
+                _run(
+                    node,
+                    sole_member.arguments(str(local.data_dir), str(archived), survivor, etcd, node, bump),
+                )
                 spec, local = self._cluster.refresh(), self._cluster.node(node)
             settings["token"] = local.spec.token
             self._cluster.save(spec.changed(replace(local.spec, **settings)))
@@ -79,7 +82,7 @@ def _run(node: str, arguments: list[str]) -> None:
         text=True, errors="replace", start_new_session=True,
     ) as script:  # fmt: skip
         try:
-            _, said = script.communicate(timeout=sole_member.TIMEOUT)
+            _, stderr = script.communicate(timeout=sole_member.TIMEOUT)
         except subprocess.TimeoutExpired:
             raise NodeError(
                 f"{node}: etcd has not applied its log within {sole_member.TIMEOUT:g} s"
@@ -88,4 +91,4 @@ def _run(node: str, arguments: list[str]) -> None:
             if script.poll() is None:
                 os.killpg(script.pid, signal.SIGTERM)
     if script.returncode:
-        raise sole_member.failure(node, said.splitlines())
+        raise sole_member.failure(node, stderr.splitlines())
