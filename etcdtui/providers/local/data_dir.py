@@ -171,7 +171,7 @@ def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
     if why := newer(note):
         raise ProviderError(f"{archive / NOTE}: {why}", "upgrade etcdtui")
     if any(not isinstance(note.get(key), str) for key in _START_SETTINGS):
-        raise ProviderError(f"{archive / NOTE}: damaged", "move the data back by hand")
+        raise ProviderError(f"{archive / NOTE}: damaged", "move the data back manually")
     return {key: note[key] for key in _START_SETTINGS}
 
 
@@ -300,7 +300,9 @@ def _run(node: str, argv: list[str]) -> None:
             env=_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
     except subprocess.TimeoutExpired:
-        raise NodeError(f"{node}: {argv[0]} has not restored it within {RESTORE_TIMEOUT:g} s") from None
+        raise NodeError(
+            f"{node}: {argv[0]} did not finish the restore within {RESTORE_TIMEOUT:g} s"
+        ) from None
     if result.returncode:
         output = (result.stderr or result.stdout).strip().splitlines()
         # The error is on the last line, after the log output.

@@ -56,7 +56,7 @@ def open_demo(
     if nodes is not None and nodes != len(spec.nodes):
         raise UsageError(
             f"--nodes {nodes}: the demo in {where} has {len(spec.nodes)} nodes",
-            f"leave --nodes out, or move {where} aside for a new one",
+            f"omit --nodes, or move {where} aside to create a new demo",
         )
     provider = LocalProvider(where, binary=binary)
     if (count := len(spec.nodes)) % 2 == 0:
@@ -87,7 +87,7 @@ def _create(where: Path, count: int, name: str, options: Sequence[str]) -> Clust
             )
     ports = free_ports(2 * count)
     if len(ports) < 2 * count:
-        raise ProviderError(f"{name}: this machine has no {2 * count} free ports for {count} nodes")
+        raise ProviderError(f"{name}: cannot find {2 * count} free ports for {count} nodes")
     spec = bootstrap_spec(name, f"{name}-{os.urandom(4).hex()}", ports, tuple(options))
     save_spec(where, spec)
     return spec

@@ -110,7 +110,7 @@ def fetch(
     Raises ProviderError if the download or the checksum fails.
     """
     if machine not in SHA256:
-        raise ProviderError(f"there is none for {machine}")
+        raise ProviderError(f"no download is available for {machine}")
     name, expected = SHA256[machine]
     folder = f"etcd-v{RELEASE}-linux-{name}"
     archive = Download(f"{releases}/v{RELEASE}/{folder}.tar.gz").wait(patience, limit)
@@ -140,7 +140,7 @@ def main(releases: str = RELEASES) -> None:
     try:
         text = f"etcd {RELEASE} is in {fetch(releases, platform.machine())}"
     except (ProviderError, OSError, tarfile.TarError, KeyError) as error:
-        text = f"no etcd {RELEASE} ({error}): the demo runs on the one that comes with etcdtui"
+        text = f"could not download etcd {RELEASE} ({error}): the demo uses the bundled etcd"
     sys.stderr.write(f"{_CLEAR if sys.stderr.isatty() else ''}{text}\n")
 
 

@@ -153,9 +153,9 @@ def exit_code(run: Run) -> int | None:
 
 def describe_exit(code: int, reason: str = "") -> str:
     """Describe an exit code, e.g. ``exited with 1`` or ``terminated by SIGKILL``, with an optional reason."""
-    text = f"exited with {code}" if code >= 0 else f"ended by signal {-code}"
+    text = f"exited with {code}" if code >= 0 else f"terminated by signal {-code}"
     with contextlib.suppress(ValueError):
-        text = f"ended by {signal.Signals(-code).name}"
+        text = f"terminated by {signal.Signals(-code).name}"
     return f"{text}: {reason}" if reason else text
 
 
@@ -321,7 +321,7 @@ class LocalNode:
             why = logs.reason_for_exit(self.log, run.log_offset, fatal_only=True)
             if code is not None and not why:
                 return RunState.STOPPED, describe_exit(code)
-            return RunState.FAILED, f"ended by itself: {why or 'its log does not say why'}"
+            return RunState.FAILED, f"exited unexpectedly: {why or 'no reason in its log'}"
         why = logs.reason_for_exit(self.log, run.log_offset) if code > 0 else ""
         return RunState.FAILED, describe_exit(code, why)
 
@@ -349,7 +349,7 @@ class LocalNode:
                 raise NodeError(
                     f"{self.name}: port {port} of 127.0.0.1 is taken by "
                     f"{sanitize(ports.port_user(port), 80)}",
-                    f"end that process, or move {self._directory} aside for a new cluster on other ports",
+                    f"stop that process, or move {self._directory} aside for a new cluster on other ports",
                 )
         self._check_files(argv[0])
         try:
@@ -413,7 +413,7 @@ def _live_state(process: psutil.Process) -> tuple[RunState, str]:
         frozen = process.status() in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)
     except psutil.NoSuchProcess:
         # The next poll reports the exit status.
-        return RunState.UNKNOWN, "has just ended"
+        return RunState.UNKNOWN, "has just exited"
     if frozen:
         return (
             RunState.FROZEN,

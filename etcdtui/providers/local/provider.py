@@ -104,7 +104,7 @@ class LocalReleases:
         version = parse_version(running)
         if version is None:
             return ()
-        fault = "gets no more patches" if version < OLDEST_PATCHED else known_defect(version)
+        fault = "no longer receives patches" if version < OLDEST_PATCHED else known_defect(version)
         if not fault:
             return ()
         newer = [
@@ -273,7 +273,7 @@ class LocalProvider(LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, 
 
         own = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
         if own is not None and _port_used_by_other_process(own):
-            text = f"{url}: what answers there does not have its data in {own.data_dir}"
+            text = f"{url}: the process listening there does not use the data in {own.data_dir}"
             raise ProviderError(text, "open the directory from which this one was copied")
         try:
             return dial(target(url))

@@ -46,7 +46,7 @@ class LocalProvisioning:
         taken = used | self._proposed_ports
         free = [port for port in free_ports(2 * count + len(taken)) if port not in taken][: 2 * count]
         if len(free) < 2 * count:
-            raise ProviderError(f"{spec.name}: this machine has no {2 * count} free ports for {count} nodes")
+            raise ProviderError(f"{spec.name}: cannot find {2 * count} free ports for {count} nodes")
         self._proposed_ports |= frozenset(free)
         names = (name for n in numbers(1) if self._free_name(spec, name := f"n{n}"))
         new = (

@@ -84,9 +84,7 @@ def _run(node: str, arguments: list[str]) -> None:
         try:
             _, stderr = script.communicate(timeout=sole_member.TIMEOUT)
         except subprocess.TimeoutExpired:
-            raise NodeError(
-                f"{node}: etcd has not applied its log within {sole_member.TIMEOUT:g} s"
-            ) from None
+            raise NodeError(f"{node}: etcd did not replay its WAL within {sole_member.TIMEOUT:g} s") from None
         finally:
             if script.poll() is None:
                 os.killpg(script.pid, signal.SIGTERM)

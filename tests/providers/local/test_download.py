@@ -85,13 +85,13 @@ def test_the_release_is_checked_and_found_by_the_demo(
     assert find_etcd(tmp_path, "").version == release("3.6") and download.has_current(tmp_path)
 
 
-@pytest.mark.parametrize("why", ["SHA-256", "too slow", "Not Found", "none for riscv64"])
+@pytest.mark.parametrize("why", ["SHA-256", "too slow", "Not Found", "no download is available for riscv64"])
 def test_a_release_that_cannot_be_had_leaves_nothing(cache: Path, why: str) -> None:
     hang = threading.Event() if why == "too slow" else None
     with serving(b"no archive" * 10_000, hang) as url:
         where = f"{url}/elsewhere" if why == "Not Found" else url
         with pytest.raises(ProviderError, match=why):
-            download.fetch(where, "riscv64" if why.startswith("none") else "x86_64", patience=0.5)
+            download.fetch(where, "riscv64" if why.endswith("riscv64") else "x86_64", patience=0.5)
     assert not cache.exists()
     with pytest.raises(ProviderError, match="refused"):
         download.fetch(url, "x86_64")

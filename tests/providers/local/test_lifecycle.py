@@ -268,7 +268,7 @@ def test_death_by_itself_is_failed_with_its_reason_for_every_console(tmp_path: P
         assert victims["n1"] and victims["n2"]
         os.kill(victims["n1"], signal.SIGKILL)
         wait_until(lambda: node(provider, "n1").run_state is RunState.FAILED, "failed")
-        assert node(provider, "n1").detail == "ended by SIGKILL"
+        assert node(provider, "n1").detail == "terminated by SIGKILL"
         assert [size > free for free, size in node(provider, "n1").disks] == [True]
         # Written down, so that other processes know it too.
         assert json.loads((tmp_path / "n1.run.json").read_text())["exit_code"] == -signal.SIGKILL
@@ -277,7 +277,7 @@ def test_death_by_itself_is_failed_with_its_reason_for_every_console(tmp_path: P
         # Ended from outside as a service manager would: not a failure, as systemd sees it.
         os.kill(victims["n2"], signal.SIGTERM)
         wait_until(lambda: node(provider, "n2").run_state is RunState.STOPPED, "stopped")
-        assert node(provider, "n2").detail == "ended by SIGTERM"
+        assert node(provider, "n2").detail == "terminated by SIGTERM"
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
@@ -288,7 +288,9 @@ def test_taken_port_names_port_pid_and_way_out(tmp_path: Path, version: str) -> 
             squatter.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # of others' ended connections
             squatter.bind(("0.0.0.0", port))
             squatter.listen()
-            wanted = rf"^n1: port {port} of 127.0.0.1 is taken by pid {os.getpid()} \(.*\) \(end that process"
+            wanted = (
+                rf"^n1: port {port} of 127.0.0.1 is taken by pid {os.getpid()} \(.*\) \(stop that process"
+            )
             with pytest.raises(NodeError, match=wanted):
                 provider.start_node("n1")
         assert provider.start_node("n1").startswith("n1: started")
@@ -352,9 +354,7 @@ def test_wrong_sizes(tmp_path: Path) -> None:
         with pytest.raises(UsageError, match=f"--nodes {count}: a demo has 1 to 9 nodes"):
             open_demo(tmp_path, nodes=count, launch=False)
     assert open_demo(tmp_path, launch=False).notes == ()
-    with pytest.raises(
-        UsageError, match=r"--nodes 5: the demo in .* has 3 nodes \(leave --nodes out, or move"
-    ):
+    with pytest.raises(UsageError, match=r"--nodes 5: the demo in .* has 3 nodes \(omit --nodes, or move"):
         open_demo(tmp_path, nodes=5, launch=False)
     even = open_demo(tmp_path / "even", nodes=4, launch=False)
     assert even.notes == ("4 voters tolerate no more failures than 3: an odd number is better",)

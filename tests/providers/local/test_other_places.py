@@ -19,7 +19,7 @@ def test_a_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None
     with cluster(tmp_path / "c") as provider:
         shutil.copytree(tmp_path / "c", tmp_path / "copy", ignore_dangling_symlinks=True)
         copy = LocalProvider(tmp_path / "copy")
-        with pytest.raises(ProviderError, match="does not have its data in"):
+        with pytest.raises(ProviderError, match="does not use the data in"):
             copy.dial(copy.seeds()[0])
         with (
             console(copy, tmp_path / "other") as session,

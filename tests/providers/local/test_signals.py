@@ -126,7 +126,7 @@ def test_a_zombie_of_another_console_is_not_shown_as_running(tmp_path: Path) -> 
         wait_until(lambda: node(provider, "n1").run_state is RunState.FAILED, "failed")
         # Its parent sleeps and has not reaped it.
         assert psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
-        assert node(provider, "n1").detail == "ended by itself: its log does not say why"
+        assert node(provider, "n1").detail == "exited unexpectedly: no reason in its log"
 
 
 def test_keep_leaves_the_cluster(tmp_path: Path) -> None:
