@@ -1,4 +1,4 @@
-"""The commands `auth`, `user` and `role`."""
+"""The `auth`, `user` and `role` commands."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     except LineError as error:
         if missing not in error.message:
             raise
-        # As etcdctl does.
+        # Like etcdctl, create the root role and grant it to the root user.
         if "root" not in cluster.ask("AuthRoleList").roles:
             cluster.change("AuthRoleAdd", "RoleAdd root", name="root")
         cluster.change("AuthUserGrantRole", "UserGrantRole root root", user="root", role="root")
@@ -230,7 +230,7 @@ def _role_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -
 
 
 def _range(args: argparse.Namespace, words: list[str]) -> tuple[bytes, bytes]:
-    """Return the range of a permission. Raises LineError."""
+    """Return the key range of a permission. Raises LineError."""
     if args.prefix and args.from_key:
         raise LineError("--from-key and --prefix flags are mutually exclusive")
     if len(words) > 1 and (args.prefix or args.from_key):

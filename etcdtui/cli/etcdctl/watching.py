@@ -1,4 +1,4 @@
-"""The command `watch`."""
+"""The `watch` command."""
 
 from __future__ import annotations
 
@@ -23,7 +23,6 @@ from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.values import prefix_end
 
 _PAUSE = 0.5
-"""Seconds before reconnecting."""
 _TYPES = ("PUT", "DELETE")
 
 
@@ -38,7 +37,7 @@ def watch(args: argparse.Namespace) -> int:
 
 
 def request(args: argparse.Namespace, key: str) -> tuple[dict[str, Any], Sequence[str]]:
-    """Return the WatchCreateRequest of a line and the command after ``--``. Raises LineError.
+    """Return the WatchCreateRequest fields and the command after ``--``. Raises LineError.
 
     Args:
         key: the value of ETCDCTL_WATCH_KEY.
@@ -73,7 +72,7 @@ def request(args: argparse.Namespace, key: str) -> tuple[dict[str, Any], Sequenc
 
 
 def _interactive(args: argparse.Namespace) -> int:
-    """Begin a watch for every line of standard input."""
+    """Start a watch for every line of standard input."""
     from etcdtui.cli.parser import build_parser
 
     with opened(args) as cluster:
@@ -97,7 +96,7 @@ def _interactive(args: argparse.Namespace) -> int:
 def _follow(
     cluster: Cluster, args: argparse.Namespace, fields: dict[str, Any], command: Sequence[str]
 ) -> None:
-    """Print events until etcd cancels the watch; continue after a lost connection."""
+    """Print events until etcd cancels the watch. Resume the watch after a lost connection."""
     ended, begun = threading.Event(), False
 
     def begin(api: Verbatim) -> Iterator[Any]:

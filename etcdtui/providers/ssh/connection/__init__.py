@@ -1,1 +1,1 @@
-"""Everything about SSH, nothing about etcd; the only importer of paramiko."""
+"""The SSH client, which knows nothing about etcd. Only this package imports paramiko."""

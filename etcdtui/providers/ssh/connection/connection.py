@@ -1,4 +1,4 @@
-"""One SSH connection, watched and re-established."""
+"""An SSH connection that is monitored and reconnects automatically."""
 
 from __future__ import annotations
 
@@ -14,7 +14,9 @@ from pathlib import Path
 from typing import Any
 
 import paramiko
-from paramiko.ssh_exception import ChannelException as ChannelException  # for those who open channels
+
+# re-exported for callers of `channel`
+from paramiko.ssh_exception import ChannelException as ChannelException
 from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.errors import NodeError, NotYet, ProviderError
@@ -31,7 +33,7 @@ SILENT = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
 
 def refused(error: ChannelException, server: str) -> str:
-    """Return why a server did not open a channel."""
+    """Describe why a server refused to open a channel."""
     reasons = {
         1: f"{server} does not allow forwarding (AllowTcpForwarding or PermitOpen of its sshd)",
         2: f"{server} cannot connect: connection refused or no route",
@@ -41,7 +43,7 @@ def refused(error: ChannelException, server: str) -> str:
 
 
 def describe_error(error: BaseException) -> str:
-    """Return a message for an exception of socket or paramiko."""
+    """Return a message for a socket or paramiko exception."""
     if isinstance(error, socket.gaierror):
         return "the host name cannot be resolved"
     if isinstance(error, TimeoutError):
@@ -61,11 +63,11 @@ def describe_error(error: BaseException) -> str:
 
 
 BACK_OFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
-"""Seconds before each next attempt to connect; the last applies to all further ones."""
+"""Seconds to wait before each reconnection attempt. The last value repeats."""
 REFUSED_PAUSE = 60.0
-"""Seconds before the next attempt at a server that refused the login or whose key was not accepted."""
+"""Seconds before retrying a server that refused the login or whose host key was not accepted."""
 CHANNEL_TIMEOUT = 5.0
-"""Seconds a server may take to open a channel; it has its own attempt to connect."""
+"""Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
 
 # Otherwise paramiko writes errors to stderr, which is the console's terminal.
 logging.getLogger("paramiko").setLevel(logging.CRITICAL + 1)
@@ -84,11 +86,11 @@ class Status(StrEnum):
 
 
 class Connection:
-    """A connection to one hop, through the connection before it.
+    """A connection to one hop, tunneled through the connection to the previous hop.
 
     Args:
-        via: the connection to the hop before; None when it is reached directly.
-        changed: called in the connection's own thread with its previous and its new status.
+        via: the connection to the previous hop; None for a direct connection.
+        changed: called in the connection's thread with the old and the new status.
     """
 
     def __init__(
@@ -111,10 +113,10 @@ class Connection:
         self._pinging = threading.Lock()
         self._last_received = 0.0
 
-    # -- for its users -----------------------------------------------------------------------
+    # -- public API --------------------------------------------------------------------------
 
     def open(self) -> None:
-        """Begin to connect, once; does not wait."""
+        """Start connecting in the background, unless already started."""
         with self._cv:
             if self.status is not Status.IDLE:
                 return
@@ -124,15 +126,15 @@ class Connection:
         threading.Thread(target=self._live, name=f"etcdtui-ssh-{self.hop.name}", daemon=True).start()
 
     def hurry(self) -> None:
-        """Begin the next attempt to connect at once."""
+        """Skip the backoff and retry the connection now."""
         with self._cv:
             self._hurry = True
             self._cv.notify_all()
 
     def transport(self, timeout: float) -> Transport:
-        """Return the transport once connected, at most `timeout` seconds from now.
+        """Wait up to `timeout` seconds for the connection and return its transport.
 
-        Raises ProviderError: it does not; the message says why, or what is being waited for.
+        Raises ProviderError with the reason if it is not connected by then.
         """
         self.open()
         deadline = time.monotonic() + timeout
@@ -149,16 +151,16 @@ class Connection:
 
     @property
     def reconnects(self) -> int:
-        """How often the connection was re-established."""
+        """The number of times the connection was re-established."""
         return max(0, self._times_up - 1)
 
     def wait_for_reconnect(self, before: int, timeout: float) -> bool:
-        """Wait for a lost connection; return whether there was one, and it came back in `timeout` seconds.
+        """Return whether the connection was lost and came back within `timeout` seconds.
 
         Args:
-            before: what `reconnects` was before it was lost.
+            before: the value of `reconnects` before the suspected loss.
         """
-        # Commands break off a moment before the connection is known to be lost: an answer tells.
+        # Commands fail slightly before the loss is detected, so send a keepalive to find out.
         if not self._times_up or (self.reconnects == before and self.answers(self.hop.alive_interval)):
             return False
         with self._cv:
@@ -171,8 +173,8 @@ class Connection:
         """Open a TCP connection from the server to an address.
 
         Raises:
-            ProviderError: the connection is down, or the server does not answer.
-            ChannelException: the server refused it: code 1 is forbidden, 2 is connection failed.
+            ProviderError: if the SSH connection is down or the server does not respond.
+            ChannelException: if the server refuses. Code 1 means forbidden, code 2 that the connect failed.
         """
         transport = self.transport(timeout)
         try:
@@ -193,7 +195,7 @@ class Connection:
             raise ProviderError(f"{self.hop.label}: no session: {describe_error(error)}") from None
 
     def answers(self, timeout: float) -> bool:
-        """Return whether the server responds within `timeout` seconds; callers share one request."""
+        """Return whether the server responds within `timeout` seconds. Concurrent callers share a ping."""
         asked = time.monotonic()
         transport = self._transport
         if transport is None or not transport.is_active():
@@ -208,30 +210,30 @@ class Connection:
         return bool(transport.is_active())
 
     def chain(self) -> tuple[Connection, ...]:
-        """Return the connections to all hops, outermost first, this one last."""
+        """Return the connections to all hops, from the first jump host to this connection."""
         return (*(self.via.chain() if self.via else ()), self)
 
     def why(self) -> str:
-        """Return why there is no connection, named after the first hop that lacks one."""
+        """Return the error of the first hop that is not connected."""
         for connection in self.chain():
             if connection.status is not Status.UP:
                 return connection.reason
         return self.reason
 
     def close(self) -> None:
-        """Close the connection; does not wait."""
+        """Close the connection without waiting."""
         with self._cv:
             self.status, transport = Status.CLOSED, self._transport
             self.reason = f"{self.hop.label}: closed"
             self._transport = None
             self._cv.notify_all()
         if transport is not None:
-            # Not transport.close(), which waits for a thread that may hang in the network.
+            # Avoid transport.close(): it waits for a thread that may be blocked on the network.
             transport.active = False
             transport.packetizer.close()
             transport.sock.close()
 
-    # -- its own thread ------------------------------------------------------------------------
+    # -- the connection's thread ---------------------------------------------------------------
 
     def _live(self) -> None:
         attempt = 0
@@ -253,7 +255,7 @@ class Connection:
             self._rest(pause)
 
     def _rest(self, pause: float) -> None:
-        """Wait before the next attempt, but no longer than until the jump host is connected again."""
+        """Wait before the next attempt, or until the jump host has reconnected."""
         deadline = time.monotonic() + pause
         broken = self.via is not None and self.via.status is not Status.UP
         while self.status is not Status.CLOSED and (left := deadline - time.monotonic()) > 0:
@@ -277,14 +279,14 @@ class Connection:
             self._changed(self, old, status)
 
     def _established(self, transport: Transport) -> None:
-        """Watch the connection until it is lost, with keep-alive requests."""
+        """Monitor the connection with keepalive requests until it is lost."""
         self._last_received = time.monotonic()
         self._set(Status.UP, "", transport)
         silent = 0
         why = ""
         while transport.is_active() and self.status is not Status.CLOSED:
             transport.join(self.hop.alive_interval)
-            # One whose thread has crashed calls itself active for ever.
+            # A paramiko Transport still reports `is_active()` after its thread has crashed.
             if not (transport.is_active() and transport.is_alive()):
                 break
             silent = 0 if self.answers(self.hop.alive_interval) else silent + 1
@@ -300,7 +302,7 @@ class Connection:
             if self._last_received >= asked or not transport.is_active():
                 return
             sent = time.monotonic()
-            # Any answer is a sign of life, a refusal too; None when the connection is gone.
+            # Any reply, even a refusal, shows that the server is alive.
             with contextlib.suppress(SSHException, EOFError, OSError):
                 transport.global_request("keepalive@openssh.com", wait=True)
         if transport.is_active():
@@ -311,13 +313,13 @@ class Connection:
     # -- files -----------------------------------------------------------------------------------
 
     def upload(self, local: Path, path: str, progress: Callable[[int, int], None]) -> None:
-        """Copy a file to the server over SFTP; it appears there as a whole, readable by the account alone.
+        """Upload a file atomically over SFTP, readable only by the SSH user.
 
         Raises:
-            NodeError: the server cannot write it.
-            ProviderError: the server cannot be reached, or the connection was lost.
+            NodeError: if the server cannot write the file.
+            ProviderError: if the server is unreachable or the connection is lost.
         """
-        # Several hosts may share the directory.
+        # Include the host name in the temporary name, because several hosts may share the directory.
         name, part = self.hop.name, f"{path}.{self.hop.name}"
         try:
             with self.transport(10.0).open_sftp_client() as sftp:
@@ -344,7 +346,7 @@ class Connection:
             transport = Transport(sock)
             transport.daemon = True
             transport.banner_timeout = transport.handshake_timeout = hop.connect_timeout
-            # A person may have to look for a passphrase, but a server has no reason to think long.
+            # This limits only the server's responses. Time spent typing a passphrase does not count.
             transport.auth_timeout = max(hop.connect_timeout, 15.0)
             transport.prefer(known_kinds(hop))
             transport.start_client(timeout=hop.connect_timeout)
@@ -360,7 +362,7 @@ class Connection:
             _shut(transport, sock)
             raise
         except (SSHException, EOFError, OSError, ValueError) as error:
-            # A ValueError is paramiko's for what it cannot read.
+            # paramiko raises ValueError for data that it cannot parse.
             why = _proxy_command_end(sock) or describe_error(error)
             _shut(transport, sock)
             raise ProviderError(f"{hop.label}: {why}") from None
@@ -393,11 +395,11 @@ class Connection:
 
 
 class _Refused(ProviderError):
-    """The server was reached and refuses the login, however often one tries."""
+    """The server is reachable but the login was refused, so a quick retry will not help."""
 
 
 def _ended(transport: Transport) -> str:
-    """Return why a connection was lost, as far as paramiko knows."""
+    """Return the reason for a lost connection, as far as paramiko knows it."""
     error = transport.get_exception()
     if why := _proxy_command_end(transport.sock):
         return why
@@ -409,7 +411,7 @@ def _ended(transport: Transport) -> str:
 
 
 def _proxy_command_end(sock: Any) -> str:
-    """Return how the ProxyCommand ended; empty if it is running or there is none."""
+    """Describe the ProxyCommand's exit; empty if it is still running or there is none."""
     return sock.ended() if isinstance(sock, ProxyCommandSocket) else ""
 
 

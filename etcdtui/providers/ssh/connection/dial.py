@@ -1,4 +1,4 @@
-"""The TCP connection to the first server on a way, as ssh makes it."""
+"""Opens the TCP connection to the first hop, the same way as ssh."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
 
 def dial(hop: Hop) -> socket.socket:
-    """Connect to the first address of a host that answers. Raises OSError."""
+    """Connect to the first reachable address of a host. Raises OSError."""
     problem = OSError(errno.EADDRNOTAVAIL, "no address")
     family = _FAMILIES.get(hop.family, socket.AF_UNSPEC)
     try:
@@ -32,21 +32,21 @@ def dial(hop: Hop) -> socket.socket:
             problem = error
             sock.close()
             continue
-        # Small packets go out at once: through two servers a call takes 2 ms with this and 44 ms without.
+        # Disable Nagle's algorithm: through two servers, a request then takes 2 ms instead of 44 ms.
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return sock
     raise problem
 
 
 def is_loopback(sock: object) -> bool:
-    """Return whether a TCP connection leads to a server of this machine."""
+    """Return whether a socket is connected to a loopback address."""
     if not isinstance(sock, socket.socket) or sock.family not in _FAMILIES.values():
         return False
     return ipaddress.ip_address(sock.getpeername()[0].partition("%")[0]).is_loopback
 
 
 def _own_address(hop: Hop, kind: int) -> str:
-    """Return the address to connect from. Raises OSError: this machine has none of that kind."""
+    """Return the local address to bind to. Raises OSError if there is none in this address family."""
     if hop.bind_address:
         try:
             found = socket.getaddrinfo(hop.bind_address, None, kind, socket.SOCK_STREAM)

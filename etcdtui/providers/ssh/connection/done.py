@@ -15,16 +15,16 @@ class Done:
 
     @property
     def text(self) -> str:
-        """The output as text; untrusted."""
+        """The standard output as text; untrusted."""
         return self.out.decode("utf-8", "replace")
 
     @property
     def last_error(self) -> str:
-        """The last line of the error messages; untrusted."""
+        """The last line of standard error; untrusted."""
         return last_line(self.err)
 
 
 def last_line(text: str) -> str:
-    """Return the last line of a text that is not empty."""
+    """Return the last non-empty line of a text."""
     lines = [line for line in text.splitlines() if line.strip()]
     return lines[-1].strip() if lines else ""

@@ -1,4 +1,4 @@
-"""One SSH server on the way to a host and the settings to log in there; plain values, no I/O."""
+"""The login settings for one SSH server on the route to a host. Plain values, no I/O."""
 
 from __future__ import annotations
 
@@ -10,24 +10,24 @@ from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
 CONNECT_TIMEOUT = 10.0
-"""Seconds for each of TCP, key exchange and authentication, by default."""
+"""Default timeout in seconds for each phase: TCP connect, key exchange and authentication."""
 ALIVE_INTERVAL = 3.0
-"""Seconds between two keep-alive requests to a silent server (ssh's ServerAliveInterval)."""
+"""Seconds between keepalive requests (ssh's ServerAliveInterval)."""
 ALIVE_COUNT = 3
-"""Unanswered keep-alive requests after which a connection counts as lost (ssh's ServerAliveCountMax)."""
+"""The number of missed keepalives after which a connection is lost (ssh's ServerAliveCountMax)."""
 METHODS = {
     "publickey": "pubkeyauthentication",
     "keyboard-interactive": "kbdinteractiveauthentication",
     "password": "passwordauthentication",
 }
-"""The ways to log in, each with the option of ssh that turns it off."""
+"""The authentication methods, each with the ssh option that controls it."""
 UNSUPPORTED = {
     "gssapi-with-mic": "GSSAPIAuthentication",
     "hostbased": "HostbasedAuthentication",
     "publickey": "PKCS11Provider",
     "host key": "VerifyHostKeyDNS",
 }
-"""Options of ssh that nothing here can replace, by what they are for: a way to log in, or the host key."""
+"""The ssh options that etcdtui does not support, by authentication method or ``host key``."""
 
 _HOST = re.compile(r"(?:(?P<user>\S+)@)?(?P<host>\[[^\]\s]+\]|[^:@\s\[\]]+|[0-9a-fA-F:]*::[0-9a-fA-F:]*)"
                    r"(?::(?P<port>\d{1,5}))?")  # fmt: skip
@@ -35,7 +35,7 @@ _HOST = re.compile(r"(?:(?P<user>\S+)@)?(?P<host>\[[^\]\s]+\]|[^:@\s\[\]]+|[0-9a
 
 @dataclass(frozen=True, slots=True)
 class HostSpec:
-    """A host as typed: ``[user@]host[:port]``; None or empty for what is left out."""
+    """A parsed ``[user@]host[:port]``. Omitted parts are None or empty."""
 
     host: str
     user: str = ""
@@ -44,54 +44,56 @@ class HostSpec:
 
 @dataclass(frozen=True, slots=True)
 class Hop:
-    """One login. Hops with equal fields share one connection."""
+    """The settings for one SSH login. Equal hops share one connection."""
 
     name: str
-    """What the operator calls it."""
+    """The name or alias that the user gave."""
     host: str
-    """What is dialed."""
+    """The host name or address to connect to."""
     port: int = 22
     user: str = ""
     identity_files: tuple[str, ...] = ()
     certificate_files: tuple[str, ...] = ()
     methods: tuple[str, ...] = tuple(METHODS)
-    """The ways to log in that may be used."""
+    """The allowed authentication methods."""
     unsupported: tuple[str, ...] = ()
-    """Options of ssh's configuration with which ssh may get further than we do."""
+    """The configured ssh options that etcdtui does not support. With them, ssh may succeed where etcdtui
+    fails.
+    """
     identities_only: bool = False
     agent: str = ""
-    """Socket of the agent; empty for the environment's, ``none`` for none."""
+    """The agent's socket path; empty for SSH_AUTH_SOCK, ``none`` to disable the agent."""
     known_hosts: tuple[str, ...] = ()
-    """The files searched for host keys; an accepted one is added to the first."""
+    """The files searched for host keys. An accepted key is added to the first file."""
     known_hosts_command: str = ""
-    """Prints more host keys (ssh's KnownHostsCommand)."""
+    """A command that prints additional host keys (ssh's KnownHostsCommand)."""
     revoked_keys: tuple[str, ...] = ()
-    """Files with host keys that are refused (ssh's RevokedHostKeys)."""
+    """Files that list revoked host keys (ssh's RevokedHostKeys)."""
     trusts_loopback: bool = False
-    """Whether servers of this machine need no known host key (ssh's NoHostAuthenticationForLocalhost)."""
+    """Whether to skip host key checks on loopback (ssh's NoHostAuthenticationForLocalhost)."""
     key_alias: str = ""
-    """The name the host key is filed under instead of `host`."""
+    """The name to use instead of `host` in known_hosts (ssh's HostKeyAlias)."""
     strict: bool = False
     """Whether an unknown host key is refused without asking."""
     accept_new: bool = False
-    """Whether an unknown host key is accepted without asking; a changed one never is."""
+    """Whether an unknown host key is accepted without asking. A changed key is never accepted."""
     hash_known_hosts: bool = False
     family: str = "any"
-    """``inet`` or ``inet6`` for addresses of one kind alone (ssh's AddressFamily)."""
+    """``inet`` or ``inet6`` to use only one address family (ssh's AddressFamily)."""
     bind_address: str = ""
-    """The own address to connect from (ssh's BindAddress)."""
+    """The local address to connect from (ssh's BindAddress)."""
     bind_interface: str = ""
-    """The network interface whose address that is (ssh's BindInterface)."""
+    """The network interface to connect from (ssh's BindInterface)."""
     proxy_command: str = ""
     passes_socket: bool = False
-    """Whether that command hands over a connection instead of carrying one (ssh's ProxyUseFdpass)."""
+    """Whether the ProxyCommand passes back a connected socket instead of relaying (ssh's ProxyUseFdpass)."""
     connect_timeout: float = CONNECT_TIMEOUT
     alive_interval: float = ALIVE_INTERVAL
     alive_count: int = ALIVE_COUNT
 
     @property
     def account(self) -> bytes:
-        """The user's name as ssh sends it: in the bytes of its configuration, which may be Latin-1."""
+        """The user name as ssh sends it: the raw bytes from the configuration, which may be Latin-1."""
         return os.fsencode(self.user)
 
     @property
@@ -101,7 +103,7 @@ class Hop:
         return sanitize(f"{self.user}@{self.name}{port}")
 
     def missing(self, *purposes: str) -> str:
-        """Return the end of a message: which of ssh's options might have helped, and are not supported."""
+        """Return an error message suffix that names the unsupported ssh options that might have helped."""
         options = [option for purpose in purposes if (option := UNSUPPORTED.get(purpose)) in self.unsupported]
         return f" (ssh's {' and '.join(options)} is not supported here)" if options else ""
 
@@ -114,11 +116,11 @@ class Hop:
 
 
 def parse_host(text: str) -> HostSpec:
-    """Parse ``[user@]host[:port]``, also ``ssh://...`` and IPv6 in brackets.
+    """Parse ``[user@]host[:port]``, including ``ssh://...`` and IPv6 addresses in brackets.
 
-    As for ssh, the host begins after the last ``@``: an account may be ``jane@example.com``.
+    As in ssh, the host starts after the last ``@``, so the user can be ``jane@example.com``.
 
-    Raises UsageError: it is not a host.
+    Raises UsageError if the text is not a valid host.
     """
     word = text.strip().removeprefix("ssh://").rstrip("/")
     found = _HOST.fullmatch(word)

@@ -1,4 +1,4 @@
-"""Host keys: known_hosts, certificates of hosts."""
+"""Verifies host keys and host certificates against known_hosts."""
 
 from __future__ import annotations
 
@@ -50,17 +50,17 @@ def fingerprint(kind: str, blob: bytes) -> str:
 
 
 def entries(files: Sequence[str], name: str) -> list[Line]:
-    """Return the entries for a host; none for a file that is missing or cannot be read."""
+    """Return the known_hosts entries for a host. Missing or unreadable files are skipped."""
     return [line for file in files for line in _read(file) if _matches(line.names, name)]
 
 
 AUTHORITY = "@cert-authority"
 CERTIFICATE = "-cert-v01@openssh.com"
-"""End of the kinds of key that are certificates."""
+"""The suffix of key types that are certificates."""
 
 
 def known_kinds(hop: Hop) -> list[str]:
-    """Return the kinds of key known for a host, to prefer them; empty strings stand for certificates."""
+    """Return the key types known for a host, to prefer them. An empty string stands for certificates."""
     lines = _known(hop, hop.key_name)
     certified = any(line.marker == AUTHORITY for line in lines)
     return [*([""] if certified else []), *(line.kind for line in lines if not line.marker)]
@@ -70,9 +70,9 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     """Verify the host key that a server presents.
 
     Args:
-        key: paramiko's, with the host's certificate if it has one.
+        key: the paramiko key, including the host certificate if there is one.
 
-    Raises ProviderError: the key is revoked, another one than the known one, or unknown and not accepted.
+    Raises ProviderError if the key is revoked, has changed, or is unknown and not accepted.
     """
     kind, own = key.get_name(), base64.b64encode(key.asbytes()).decode()
     shown = fingerprint(kind, key.asbytes())
@@ -84,14 +84,14 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     for file in hop.revoked_keys:
         if _is_revoked(hop, key, file):
             raise ProviderError(f"{hop.label}: its host key {shown} is revoked: {file}")
-    # Where ssh finds nothing for the host at its port, it takes what is known of it at the usual one.
+    # If ssh finds no entry for `[host]:port`, it falls back to the entries for the plain host name.
     usual = _known(hop, hop.host, key) if hop.host != hop.key_name and not hop.key_alias else []
     usual = [] if _revoked(usual, own, signer) else usual
     trusted = any(line.marker == AUTHORITY and line.key == signer for line in (*lines, *usual))
     if trusted and not invalid:
         return
     plain = [line for line in lines if not line.marker]
-    # A certificate of nobody it knows is nothing, so that ssh looks further, whatever key there is.
+    # For a certificate from an unknown CA, ssh uses that fallback even if `[host]:port` has a plain key.
     elsewhere = usual if signer or not plain else []
     if any(line.key == own for line in (*plain, *elsewhere) if not line.marker):
         return
@@ -115,7 +115,7 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
 
 
 def _known(hop: Hop, name: str, key: Any = None) -> list[Line]:
-    """Return all entries for a name: those of the files, then those that ssh's KnownHostsCommand prints."""
+    """Return all entries for a name: from the known_hosts files, then from ssh's KnownHostsCommand."""
     found = entries(hop.known_hosts, name)
     if not hop.known_hosts_command:
         return found
@@ -136,9 +136,9 @@ def _known(hop: Hop, name: str, key: Any = None) -> list[Line]:
 
 
 def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
-    """Return whether a file of ssh's RevokedHostKeys has a key: a list, or what `ssh-keygen -k` has written.
+    """Return whether a RevokedHostKeys file lists a key. The file is a plain list or a KRL.
 
-    Raises ProviderError: it cannot be read. ssh refuses every host then.
+    Raises ProviderError if the file cannot be read. ssh also refuses every host in that case.
     """
     try:
         data = Path(file).read_bytes()
@@ -154,14 +154,14 @@ def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
 
 
 def _revoked(lines: list[Line], own: str, signer: str) -> Line | None:
-    """Return the entry that revokes a host key, or the authority that has certified it."""
+    """Return the entry that revokes a host key or the CA that signed it."""
     return next((line for line in lines if line.marker == "@revoked" and line.key in (own, signer)), None)
 
 
 def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:
-    """Return the key of the authority that has signed a host's certificate, and what is wrong with that.
+    """Return the key of the CA that signed a host certificate, and the certificate's problem, if any.
 
-    Both are empty for what is no certificate, or is damaged.
+    Both are empty if the blob is damaged or is not a certificate.
     """
     from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
     from cryptography.hazmat.primitives.serialization import (
@@ -201,7 +201,7 @@ def _fingerprint_of(line: Line) -> str:
 
 
 def _add(hop: Hop, kind: str, key: str) -> None:
-    """Add an accepted key to the first file. Where that cannot be written, ssh goes on as well."""
+    """Add an accepted key to the first known_hosts file. Write errors are ignored, as in ssh."""
     if not hop.known_hosts or hop.known_hosts[0].lower() in ("", "none"):
         return
     file = Path(hop.known_hosts[0])
@@ -235,7 +235,7 @@ def _parse(file: str, data: bytes) -> Iterator[Line]:
 
 
 def _is_key(kind: str, key: str) -> bool:
-    """Return whether ssh takes an entry for a key: it skips damaged ones, and those of SSH 1."""
+    """Return whether ssh would use an entry's key. It skips damaged keys and SSH-1 keys."""
     try:
         rest, parts = base64.b64decode(key, validate=True), []
     except ValueError:
@@ -262,7 +262,7 @@ def _matches(names: str, name: str) -> bool:
     found = False
     for pattern in names.lower().split(","):
         negated = pattern.startswith("!")
-        # Brackets belong to the name (``[host]:port``), they are no character class.
+        # Brackets are part of the name (``[host]:port``), not a character class.
         glob = pattern.lstrip("!").replace("[", "[[]")
         if fnmatch.fnmatchcase(name.lower(), glob):
             if negated:

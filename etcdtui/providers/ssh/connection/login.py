@@ -1,4 +1,4 @@
-"""Logging in: agent, keys, certificates, passwords, one-time codes."""
+"""SSH authentication with an agent, keys, certificates, passwords and one-time codes."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 
 
 def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
-    """Authenticate with all methods that the server allows.
+    """Authenticate with the methods that the server allows.
 
     Raises:
-        ProviderError: it refuses everything there is; the message says what was tried.
-        SSHException: the connection broke.
+        ProviderError: if the server refuses all methods. The message lists the attempts.
+        SSHException: if the connection breaks.
     """
     tried: list[str] = []
     try:
@@ -29,7 +29,7 @@ def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
         return
     except BadAuthenticationType as answer:
         allowed = list(answer.allowed_types)
-    for _ in range(4):  # a server may want several kinds, one after the other
+    for _ in range(4):  # a server may require several methods in sequence
         usable = set(hop.methods) & set(allowed)
         remaining = public_keys.log_in(transport, hop, secrets, tried) if "publickey" in usable else None
         if remaining is None and usable - {"publickey"}:
@@ -49,9 +49,9 @@ def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
 def _password(
     transport: paramiko.Transport, hop: Hop, secrets: Secrets, allowed: set[str], tried: list[str]
 ) -> list[str] | None:
-    """Return the methods still required after a password or code was accepted; None if none was.
+    """Try a password or code. Return the methods still required, or None if it was not accepted.
 
-    As ssh does, the server asks its own questions where it can: one-time codes need them.
+    Like ssh, prefer keyboard-interactive, which one-time codes need.
     """
     if "keyboard-interactive" in allowed:
         conversation = _Conversation(transport, hop, secrets)
@@ -87,40 +87,41 @@ def _password(
 
 
 GRACE = 120.0
-"""Seconds that a login may take with a person's answers, sshd's LoginGraceTime."""
+"""Timeout in seconds for a login that prompts the user. Matches sshd's default LoginGraceTime."""
 _CODE = re.compile(r"code|token|otp|factor|one.time|\bpin\b|\bduo\b", re.IGNORECASE)
-"""In a question for something that is right only once."""
+"""Matches prompts for one-time codes, whose answers must not be cached."""
 
 
 class _Conversation:
-    """Answers the questions of keyboard-interactive.
+    """Answers keyboard-interactive prompts.
 
-    The first hidden one is taken for the password, which is kept; others are asked of the person each time.
+    The first hidden prompt is treated as the password, which is cached. The user answers all other prompts
+    each time.
     """
 
     def __init__(self, transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
         self.asked = False
-        """Whether the server has asked anything."""
+        """Whether the server has sent any prompt."""
         self._transport, self._hop, self._secrets = transport, hop, secrets
         self._purpose = f"login {hop.label}"
         self._password: str | None = None
-        """The one that was sent last."""
+        """The password that was sent last."""
         self._first = self._declined = self._late = False
         self._busy = threading.Lock()
 
     def hold(self) -> list[str] | None:
-        """Log in; return the methods still required, or None if the answers were refused.
+        """Log in. Return the methods still required, or None if the answers were refused.
 
         Raises:
-            ProviderError: the person gave no answer.
-            SSHException: the answer came too late, or the connection broke.
+            ProviderError: if the user gave no answer.
+            SSHException: if the answer came too late or the connection broke.
         """
         self.asked, self._first = False, True
         usual, self._transport.auth_timeout = self._transport.auth_timeout, GRACE
         try:
             return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
         except SSHException as error:
-            # A question that nobody has answered in time stays open: another attempt would ask it twice.
+            # A prompt stays open after a timeout. Wait for it, or the next attempt would open a second one.
             with self._busy:
                 pass
             if self._declined:
@@ -138,7 +139,7 @@ class _Conversation:
             self._transport.auth_timeout = usual
 
     def give_up(self) -> None:
-        """Ask no more until the person wants to be asked."""
+        """Stop prompting until the user reconnects."""
         self._secrets.refused(self._purpose, "", often=True)
 
     def _answer(self, title: str, text: str, questions: list[tuple[str, bool]]) -> list[str]:
@@ -149,7 +150,7 @@ class _Conversation:
         given = [answer for answer in answers if answer is not None]
         self._declined = len(given) < len(answers)
         if self._declined:
-            # Nothing is sent: it would count as a wrong password.
+            # Send nothing: an empty answer would count as a wrong password.
             raise SSHException("declined")
         return given
 

@@ -1,4 +1,4 @@
-"""The keys and certificates that a server is offered, in ssh's order."""
+"""Offers keys and certificates to a server, in the same order as ssh."""
 
 from __future__ import annotations
 
@@ -28,32 +28,32 @@ from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 AGENT_TIMEOUT = 5.0
-"""Seconds an agent may take to list its keys."""
+"""Timeout in seconds for an agent to list its keys."""
 TRIES = 3
-"""Passwords or passphrases that a person may try (ssh's NumberOfPasswordPrompts)."""
+"""The number of attempts for a password or passphrase (ssh's NumberOfPasswordPrompts)."""
 
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """A public key or certificate, and what signs for it."""
+    """A public key or certificate, with the agent key or private key file that signs for it."""
 
     name: str
     public: bytes
-    """Empty for the key of a file that does not show it without its passphrase."""
+    """Empty if the public key cannot be read from the file without its passphrase."""
     signer: AgentKey | Path
 
     @property
     def kind(self) -> str:
-        """The kind of key, such as ``ssh-ed25519``."""
+        """The key type, for example ``ssh-ed25519``."""
         return str(Message(self.public).get_text()) if self.public else ""
 
 
 def log_in(transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str]) -> list[str] | None:
-    """Return the methods still required after a key was accepted; None if none was.
+    """Try all keys. Return the methods still required, or None if no key was accepted.
 
     Raises:
-        ProviderError: the server has closed the connection after too many keys.
-        SSHException: the connection broke.
+        ProviderError: if the server closes the connection after too many keys.
+        SSHException: if the connection breaks.
     """
     for offer in offers(hop):
         try:
@@ -64,7 +64,7 @@ def log_in(transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: lis
             tried.append(offer.name)
             return list(transport.auth_publickey(hop.account, key) or [])
         except SSHException as error:
-            # Refused, or a key this server's algorithms do not go with; the next one may do.
+            # The server refused the key or does not support its algorithm. Try the next key.
             _still_there(transport, hop, tried, error)
     return None
 
@@ -80,11 +80,11 @@ def _still_there(transport: paramiko.Transport, hop: Hop, tried: list[str], erro
 
 
 def offers(hop: Hop) -> list[Offer]:
-    """Return what may be offered to a server.
+    """Return the keys and certificates to offer to a server.
 
-    First the certificates that ssh's configuration names, then those keys of the agent whose files it names,
-    the agent's other ones, and the files whose keys the agent lacks: a server closes the connection after a
-    few wrong ones (MaxAuthTries).
+    The order matters, because a server disconnects after a few wrong keys (MaxAuthTries): configured
+    certificates, agent keys whose files are configured, other agent keys, then key files that are not in the
+    agent.
     """
     named = [(file, public) for file in hop.identity_files for public in _identities(file, hop)]
     agent = {key.blob: key for key in _agent_keys(hop)} if hop.agent.lower() != "none" else {}
@@ -104,12 +104,12 @@ def offers(hop: Hop) -> list[Offer]:
             if blob not in wanted
         ]
     files = [Offer(file, public, Path(file)) for file, public in named if public not in agent]
-    # A file that does not show its key needs a person for each attempt: it comes last.
+    # Files without a readable public key come last, because trying them requires the passphrase.
     return found + sorted(files, key=lambda offer: not offer.public)
 
 
 def _identities(file: str, hop: Hop) -> Iterator[bytes]:
-    """Yield the public key of an identity file, and its certificate unless the configuration names some."""
+    """Yield an identity file's public key, and its certificate unless CertificateFile is set."""
     public = _public(file)
     if public or Path(file).is_file():
         yield public
@@ -118,7 +118,7 @@ def _identities(file: str, hop: Hop) -> Iterator[bytes]:
 
 
 def _public(file: str) -> bytes:
-    """Return the public key in a file, in the one beside it, or of a private key; empty if none shows it."""
+    """Return the public key from a file, its ``.pub`` file or the private key; empty if unavailable."""
     for name in (file, f"{file}.pub"):
         with contextlib.suppress(OSError):
             for line in Path(name).read_bytes().split(b"\n"):
@@ -134,7 +134,7 @@ def _public(file: str) -> bytes:
 
 
 def _outside(private: bytes) -> bytes:
-    """Return the public key that OpenSSH's files of private keys show without a passphrase."""
+    """Return the unencrypted public key that is stored in an OpenSSH private key file."""
     begin, _, rest = private.partition(b"-----BEGIN OPENSSH PRIVATE KEY-----")
     magic = b"openssh-key-v1\0"
     data = base64.b64decode(rest.partition(b"-----END")[0]) if not begin.strip() else b""
@@ -148,7 +148,7 @@ def _outside(private: bytes) -> bytes:
 
 
 def _certified(certificate: bytes) -> bytes:
-    """Return the public key that a certificate is for; empty for what is no certificate."""
+    """Return the public key inside a certificate; empty if the data is not a certificate."""
     from cryptography.hazmat.primitives.serialization import (
         Encoding,
         PublicFormat,
@@ -167,15 +167,15 @@ def _certified(certificate: bytes) -> bytes:
     return base64.b64decode(public.split()[1])
 
 
-# -- files of private keys ----------------------------------------------------------------------
+# -- private key files --------------------------------------------------------------------------
 
 
 def _load(
     transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], offer: Offer
 ) -> Any | None:
-    """Return the private key of a file; None if it cannot be used, or the server does not want it.
+    """Load the private key from a file. Return None if it is unusable or the server would refuse it.
 
-    Raises SSHException: the connection broke.
+    Raises SSHException if the connection breaks.
     """
     file = Path(str(offer.signer))
     if offer.kind.startswith(("sk-", "ssh-dss")):
@@ -200,12 +200,12 @@ def _load(
 
 
 class _Inquiry(AuthHandler):  # type: ignore[misc]  # paramiko has no types
-    """Asks a server whether it would take a key: nobody is asked for the passphrase of another one."""
+    """Asks a server whether it would accept a key, to avoid passphrase prompts for keys that it refuses."""
 
     _would_do = False
 
     def would_do(self, user: bytes, offer: Offer) -> bool:
-        """Return the answer. Raises SSHException: the connection broke."""
+        """Return whether the server would accept the key. Raises SSHException if the connection breaks."""
         answered = threading.Event()
         self.transport.auth_handler = self
         self.auth_publickey(user, offer, answered)
@@ -227,7 +227,7 @@ class _Inquiry(AuthHandler):  # type: ignore[misc]  # paramiko has no types
         self.transport._send_message(request)
 
     def _parse_userauth_info_request(self, message: Any) -> None:
-        # After this request the message with that number is SSH_MSG_USERAUTH_PK_OK.
+        # In reply to this request, the message number of INFO_REQUEST means SSH_MSG_USERAUTH_PK_OK.
         del message
         self._would_do = True
         self.auth_event.set()
@@ -261,10 +261,9 @@ def _agent_keys(hop: Hop) -> list[AgentKey]:
 
 
 class _AgentAt(AgentSSH):  # type: ignore[misc]  # paramiko has no types
-    """An agent on another socket (ssh's IdentityAgent); paramiko knows the environment's only.
+    """An agent at a given socket (ssh's IdentityAgent). paramiko only supports SSH_AUTH_SOCK.
 
-    Raises:
-        OSError, SSHException: nothing answers there.
+    Raises OSError or SSHException if no agent responds there.
     """
 
     def __init__(self, socket_path: str) -> None:
@@ -277,5 +276,5 @@ class _AgentAt(AgentSSH):  # type: ignore[misc]  # paramiko has no types
         except BaseException:
             conn.close()
             raise
-        # A signature may wait for a person's touch.
+        # No timeout: signing may wait for the user to touch a security key.
         conn.settimeout(None)
