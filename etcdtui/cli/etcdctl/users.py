@@ -142,16 +142,16 @@ def _user_passwd(cluster: Cluster, args: argparse.Namespace, words: list[str]) -
 def _grant_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user grant command requires user name and role name as its argument")
     name, role_name = words
-    what = f"UserGrantRole {name} {role_name}"
-    answer = cluster.change("AuthUserGrantRole", what, user=name, role=role_name)
+    description = f"UserGrantRole {name} {role_name}"
+    answer = cluster.change("AuthUserGrantRole", description, user=name, role=role_name)
     show_done(args, answer, f"Role {role_name} is granted to user {name}")
 
 
 def _revoke_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user revoke-role requires user name and role name as its argument")
     name, role_name = words
-    what = f"UserRevokeRole {name} {role_name}"
-    answer = cluster.change("AuthUserRevokeRole", what, name=name, role=role_name)
+    description = f"UserRevokeRole {name} {role_name}"
+    answer = cluster.change("AuthUserRevokeRole", description, name=name, role=role_name)
     show_done(args, answer, f"Role {role_name} is revoked from user {name}")
 
 
@@ -196,21 +196,21 @@ def _show_role(args: argparse.Namespace, answer: Any, name: str) -> None:
             yield title
             if name == "root" and not answer.perm:
                 yield "\t[, <open ended>"
-            yield from (_permission(each) for each in answer.perm if each.permType != other)
+            yield from (_permission(permission) for permission in answer.perm if permission.permType != other)
 
     def lines() -> Texts:
         yield from header(answer, args)
         kinds = {number: kind.upper() for kind, number in _ACCESS.items()}
-        for each in answer.perm:
-            yield f'"PermType" :  {kinds[each.permType]}'
-            yield f'"Key" : {quoted(each.key)}'
-            yield f'"RangeEnd" : {quoted(each.range_end)}'
+        for permission in answer.perm:
+            yield f'"PermType" :  {kinds[permission.permType]}'
+            yield f'"Key" : {quoted(permission.key)}'
+            yield f'"RangeEnd" : {quoted(permission.range_end)}'
 
     show(args, answer, simple, lines)
 
 
-def _permission(each: Any) -> bytes:
-    key, end = bytes(each.key), bytes(each.range_end)
+def _permission(permission: Any) -> bytes:
+    key, end = bytes(permission.key), bytes(permission.range_end)
     if not end:
         return b"\t" + key
     text = b"\t[" + key + (b", <open ended>" if end == b"\0" else b", " + end + b")")
@@ -252,8 +252,8 @@ def _grant_permission(cluster: Cluster, args: argparse.Namespace, words: list[st
         raise LineError(f"invalid permission type: {words[1]}")
     key, end = _range(args, words[2:])
     permission = {"permType": _ACCESS[access], "key": key, "range_end": end}
-    what = f"RoleGrantPermission {name} {access} {words[2]}"
-    answer = cluster.change("AuthRoleGrantPermission", what, name=name, perm=permission)
+    description = f"RoleGrantPermission {name} {access} {words[2]}"
+    answer = cluster.change("AuthRoleGrantPermission", description, name=name, perm=permission)
     show_done(args, answer, f"Role {name} updated")
 
 
@@ -263,8 +263,8 @@ def _revoke_permission(cluster: Cluster, args: argparse.Namespace, words: list[s
         raise LineError(text)
     name, shown = words[:2]
     key, end = _range(args, words[1:])
-    what = f"RoleRevokePermission {name} {shown}"
-    answer = cluster.change("AuthRoleRevokePermission", what, role=name, key=key, range_end=end)
+    description = f"RoleRevokePermission {name} {shown}"
+    answer = cluster.change("AuthRoleRevokePermission", description, role=name, key=key, range_end=end)
     where = f"key {shown}"
     if end:
         last = "<open ended>" if end == b"\0" else f"{end.decode(errors='surrogateescape')})"

@@ -22,7 +22,7 @@ from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.values import prefix_end
 
-_PAUSE = 0.5
+_RECONNECT_DELAY = 0.5
 _TYPES = ("PUT", "DELETE")
 
 
@@ -119,15 +119,15 @@ def _follow(
             except Unreachable:
                 if not begun:
                     raise
-                time.sleep(_PAUSE)
+                time.sleep(_RECONNECT_DELAY)
     finally:
         ended.set()
 
 
 def _print(args: argparse.Namespace, answer: Any) -> None:
     if answer.canceled:
-        why = answer.cancel_reason or "etcdserver: mvcc: required revision has been compacted"
-        print(f"watch was canceled ({why})", file=sys.stderr)
+        reason = answer.cancel_reason or "etcdserver: mvcc: required revision has been compacted"
+        print(f"watch was canceled ({reason})", file=sys.stderr)
     elif not answer.events:
         print(f"progress notify: {answer.header.revision}", flush=True)
     answer.ClearField("watch_id")

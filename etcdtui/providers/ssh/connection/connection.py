@@ -29,7 +29,7 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 
-SILENT = "connected, but no SSH greeting: not an SSH server, or overloaded"
+NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
 
 def refused(error: ChannelException, server: str) -> str:
@@ -58,13 +58,13 @@ def describe_error(error: BaseException) -> str:
     if "Timeout opening" in text:
         return "no answer in time"
     if "banner" in text.lower():
-        return SILENT
+        return NO_BANNER_MESSAGE
     return text or type(error).__name__
 
 
-BACK_OFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
+RECONNECT_BACKOFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
 """Seconds to wait before each reconnection attempt. The last value repeats."""
-REFUSED_PAUSE = 60.0
+REFUSED_RETRY_DELAY = 60.0
 """Seconds before retrying a server that refused the login or whose host key was not accepted."""
 CHANNEL_TIMEOUT = 5.0
 """Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
@@ -196,14 +196,14 @@ class Connection:
 
     def answers(self, timeout: float) -> bool:
         """Return whether the server responds within `timeout` seconds. Concurrent callers share a ping."""
-        asked = time.monotonic()
+        called_at = time.monotonic()
         transport = self._transport
         if transport is None or not transport.is_active():
             return False
-        threading.Thread(target=self._ping, args=(transport, asked), daemon=True).start()
+        threading.Thread(target=self._ping, args=(transport, called_at), daemon=True).start()
         with self._cv:
-            while self._last_received < asked and transport.is_active():
-                left = asked + timeout - time.monotonic()
+            while self._last_received < called_at and transport.is_active():
+                left = called_at + timeout - time.monotonic()
                 if left <= 0:
                     return False
                 self._cv.wait(left)
@@ -239,18 +239,18 @@ class Connection:
         attempt = 0
         while self.status is not Status.CLOSED:
             self._hurry = False
-            pause = BACK_OFF[min(attempt, len(BACK_OFF) - 1)]
+            pause = RECONNECT_BACKOFF[min(attempt, len(RECONNECT_BACKOFF) - 1)]
             try:
                 transport = self._connect()
             except _Refused as error:
-                pause = REFUSED_PAUSE
+                pause = REFUSED_RETRY_DELAY
                 self._set(Status.REFUSED, str(error))
             except ProviderError as error:
                 self._set(Status.LOST, str(error))
             else:
                 attempt = 0
-                pause = BACK_OFF[0]
-                self._established(transport)
+                pause = RECONNECT_BACKOFF[0]
+                self._monitor(transport)
             attempt += 1
             self._rest(pause)
 
@@ -278,24 +278,24 @@ class Connection:
         if old is not status:
             self._changed(self, old, status)
 
-    def _established(self, transport: Transport) -> None:
+    def _monitor(self, transport: Transport) -> None:
         """Monitor the connection with keepalive requests until it is lost."""
         self._last_received = time.monotonic()
         self._set(Status.UP, "", transport)
-        silent = 0
-        why = ""
+        missed = 0
+        reason = ""
         while transport.is_active() and self.status is not Status.CLOSED:
             transport.join(self.hop.alive_interval)
             # A paramiko Transport still reports `is_active()` after its thread has crashed.
             if not (transport.is_active() and transport.is_alive()):
                 break
-            silent = 0 if self.answers(self.hop.alive_interval) else silent + 1
-            if silent >= self.hop.alive_count:
-                why = f"no response for {silent * 2 * self.hop.alive_interval:g} s"
+            missed = 0 if self.answers(self.hop.alive_interval) else missed + 1
+            if missed >= self.hop.alive_count:
+                reason = f"no response for {missed * 2 * self.hop.alive_interval:g} s"
                 break
-        why = why or _ended(transport)
+        reason = reason or _ended(transport)
         transport.close()
-        self._set(Status.LOST, f"connection to {self.hop.label} lost: {why}; connecting again")
+        self._set(Status.LOST, f"connection to {self.hop.label} lost: {reason}; connecting again")
 
     def _ping(self, transport: Transport, asked: float) -> None:
         with self._pinging:
@@ -351,7 +351,7 @@ class Connection:
             transport.prefer(known_kinds(hop))
             transport.start_client(timeout=hop.connect_timeout)
             if not transport.initial_kex_done:
-                raise ProviderError(f"{hop.label}: {SILENT}")
+                raise ProviderError(f"{hop.label}: {NO_BANNER_MESSAGE}")
             try:
                 if not (hop.trusts_loopback and is_loopback(sock)):
                     verify(hop, transport.get_remote_server_key(), self._secrets)
@@ -359,13 +359,13 @@ class Connection:
             except ProviderError as error:
                 raise _Refused(error.message, error.hint) from None
         except ProviderError:
-            _shut(transport, sock)
+            _close_quietly(transport, sock)
             raise
         except (SSHException, EOFError, OSError, ValueError) as error:
             # paramiko raises ValueError for data that it cannot parse.
-            why = _proxy_command_end(sock) or describe_error(error)
-            _shut(transport, sock)
-            raise ProviderError(f"{hop.label}: {why}") from None
+            reason = _proxy_command_exit(sock) or describe_error(error)
+            _close_quietly(transport, sock)
+            raise ProviderError(f"{hop.label}: {reason}") from None
         return transport
 
     def _socket(self) -> Any:
@@ -401,8 +401,8 @@ class _Refused(ProviderError):
 def _ended(transport: Transport) -> str:
     """Return the reason for a lost connection, as far as paramiko knows it."""
     error = transport.get_exception()
-    if why := _proxy_command_end(transport.sock):
-        return why
+    if reason := _proxy_command_exit(transport.sock):
+        return reason
     if transport.disconnect_reason:
         return f"the server ended it: {transport.disconnect_reason}"
     if error is None or isinstance(error, EOFError):
@@ -410,12 +410,12 @@ def _ended(transport: Transport) -> str:
     return describe_error(error)
 
 
-def _proxy_command_end(sock: Any) -> str:
+def _proxy_command_exit(sock: Any) -> str:
     """Describe the ProxyCommand's exit; empty if it is still running or there is none."""
     return sock.ended() if isinstance(sock, ProxyCommandSocket) else ""
 
 
-def _shut(transport: Transport | None, sock: Any) -> None:
+def _close_quietly(transport: Transport | None, sock: Any) -> None:
     with contextlib.suppress(SSHException, EOFError, OSError):
         if transport is not None:
             transport.close()

@@ -16,17 +16,17 @@ def dial(hop: Hop) -> socket.socket:
     problem = OSError(errno.EADDRNOTAVAIL, "no address")
     family = _FAMILIES.get(hop.family, socket.AF_UNSPEC)
     try:
-        found = socket.getaddrinfo(hop.host, hop.port, family, socket.SOCK_STREAM)
+        addresses = socket.getaddrinfo(hop.host, hop.port, family, socket.SOCK_STREAM)
     except socket.gaierror:
         if family:
             raise OSError(errno.EADDRNOTAVAIL, f"no address for AddressFamily {hop.family}") from None
         raise
-    for kind, _, _, _, address in found:
+    for kind, _, _, _, address in addresses:
         sock = socket.socket(kind, socket.SOCK_STREAM)
         try:
             sock.settimeout(hop.connect_timeout)
             if hop.bind_address or hop.bind_interface:
-                sock.bind((_own_address(hop, kind), 0))
+                sock.bind((_source_address(hop, kind), 0))
             sock.connect(address)
         except OSError as error:
             problem = error
@@ -45,19 +45,19 @@ def is_loopback(sock: object) -> bool:
     return ipaddress.ip_address(sock.getpeername()[0].partition("%")[0]).is_loopback
 
 
-def _own_address(hop: Hop, kind: int) -> str:
+def _source_address(hop: Hop, kind: int) -> str:
     """Return the local address to bind to. Raises OSError if there is none in this address family."""
     if hop.bind_address:
         try:
-            found = socket.getaddrinfo(hop.bind_address, None, kind, socket.SOCK_STREAM)
+            addresses = socket.getaddrinfo(hop.bind_address, None, kind, socket.SOCK_STREAM)
         except socket.gaierror:
-            found = []
-        usable = [str(address[0]) for _, _, _, _, address in found]
+            addresses = []
+        usable = [str(address[0]) for _, _, _, _, address in addresses]
     else:
         import psutil
 
         interface = psutil.net_if_addrs().get(hop.bind_interface, [])
-        usable = [each.address for each in interface if each.family == kind]
+        usable = [entry.address for entry in interface if entry.family == kind]
         usable.sort(key=_is_local)
     if not usable:
         option = (

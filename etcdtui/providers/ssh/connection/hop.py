@@ -123,8 +123,8 @@ def parse_host(text: str) -> HostSpec:
     Raises UsageError if the text is not a valid host.
     """
     word = text.strip().removeprefix("ssh://").rstrip("/")
-    found = _HOST.fullmatch(word)
-    port = int(found["port"]) if found and found["port"] else None
-    if found is None or (port is not None and not 0 < port < 65536):
+    match = _HOST.fullmatch(word)
+    port = int(match["port"]) if match and match["port"] else None
+    if match is None or (port is not None and not 0 < port < 65536):
         raise UsageError(f"{sanitize(text, 80)!r} is not a host", "write it as [user@]host[:port]")
-    return HostSpec(found["host"].strip("[]"), found["user"] or "", port)
+    return HostSpec(match["host"].strip("[]"), match["user"] or "", port)

@@ -61,7 +61,7 @@ CERTIFICATE = "-cert-v01@openssh.com"
 
 def known_kinds(hop: Hop) -> list[str]:
     """Return the key types known for a host, to prefer them. An empty string stands for certificates."""
-    lines = _known(hop, hop.key_name)
+    lines = _all_entries(hop, hop.key_name)
     certified = any(line.marker == AUTHORITY for line in lines)
     return [*([""] if certified else []), *(line.kind for line in lines if not line.marker)]
 
@@ -77,62 +77,66 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     kind, own = key.get_name(), base64.b64encode(key.asbytes()).decode()
     shown = fingerprint(kind, key.asbytes())
     signer, invalid = _certificate(hop, key.public_blob) if key.public_blob is not None else ("", "")
-    lines = _known(hop, hop.key_name, key)
-    if line := _revoked(lines, own, signer):
-        what = "the authority that has certified it" if line.key == signer else f"its host key {shown}"
-        raise ProviderError(f"{hop.label}: {what} is revoked: {line.file}:{line.number}")
+    lines = _all_entries(hop, hop.key_name, key)
+    if line := _revocation_entry(lines, own, signer):
+        subject = "the authority that has certified it" if line.key == signer else f"its host key {shown}"
+        raise ProviderError(f"{hop.label}: {subject} is revoked: {line.file}:{line.number}")
     for file in hop.revoked_keys:
         if _is_revoked(hop, key, file):
             raise ProviderError(f"{hop.label}: its host key {shown} is revoked: {file}")
     # If ssh finds no entry for `[host]:port`, it falls back to the entries for the plain host name.
-    usual = _known(hop, hop.host, key) if hop.host != hop.key_name and not hop.key_alias else []
-    usual = [] if _revoked(usual, own, signer) else usual
-    trusted = any(line.marker == AUTHORITY and line.key == signer for line in (*lines, *usual))
+    portless = _all_entries(hop, hop.host, key) if hop.host != hop.key_name and not hop.key_alias else []
+    portless = [] if _revocation_entry(portless, own, signer) else portless
+    trusted = any(line.marker == AUTHORITY and line.key == signer for line in (*lines, *portless))
     if trusted and not invalid:
         return
     plain = [line for line in lines if not line.marker]
     # For a certificate from an unknown CA, ssh uses that fallback even if `[host]:port` has a plain key.
-    elsewhere = usual if signer or not plain else []
+    elsewhere = portless if signer or not plain else []
     if any(line.key == own for line in (*plain, *elsewhere) if not line.marker):
         return
     if plain:
-        line = next((each for each in plain if each.kind == kind), plain[0])
+        line = next((entry for entry in plain if entry.kind == kind), plain[0])
         raise ProviderError(
             f"{hop.label}: the host key has changed: the server presents {shown}, {line.file}:{line.number} "
             f"has {_fingerprint_of(line)}",
             f"if you expected that: ssh-keygen -R {sanitize(hop.key_name)} -f {line.file}",
         )
     where = sanitize(hop.label if hop.host == hop.name else f"{hop.label} ({hop.host})")
-    why = (f"; its host certificate {invalid}" if trusted else "") + hop.missing("host key")
+    detail = (f"; its host certificate {invalid}" if trusted else "") + hop.missing("host key")
     if hop.strict:
-        raise ProviderError(f"{where}: its host key {shown} is unknown, and StrictHostKeyChecking is on{why}")
+        raise ProviderError(
+            f"{where}: its host key {shown} is unknown, and StrictHostKeyChecking is on{detail}"
+        )
     if not hop.accept_new and not secrets.accepts(where, shown):
         raise ProviderError(
-            f"{where}: its host key {shown} is unknown and was not accepted{why}",
+            f"{where}: its host key {shown} is unknown and was not accepted{detail}",
             f"verify it, then run `ssh {sanitize(hop.name)}` once, or accept it in the console",
         )
-    _add(hop, kind, own)
+    _add_known_host(hop, kind, own)
 
 
-def _known(hop: Hop, name: str, key: Any = None) -> list[Line]:
+def _all_entries(hop: Hop, name: str, key: Any = None) -> list[Line]:
     """Return all entries for a name: from the known_hosts files, then from ssh's KnownHostsCommand."""
-    found = entries(hop.known_hosts, name)
+    file_entries = entries(hop.known_hosts, name)
     if not hop.known_hosts_command:
-        return found
+        return file_entries
     tokens = {"H": name, "I": "ORDER" if key is None else "HOSTNAME", "t": "NONE", "K": "NONE", "f": "NONE"}
     if key is not None:
         kind, blob = key.get_name(), key.asbytes()
         tokens |= {"t": kind, "K": base64.b64encode(blob).decode(), "f": fingerprint(kind, blob).split()[1]}
     try:
         argv = [replace_tokens(word, tokens) for word in shlex.split(hop.known_hosts_command)]
-        done = subprocess.run(
+        result = subprocess.run(
             argv, stdin=subprocess.DEVNULL, capture_output=True, timeout=DEADLINE, check=True
         )
     except (OSError, ValueError, subprocess.SubprocessError) as error:
         raise ProviderError(
             f"{hop.label}: its KnownHostsCommand failed: {sanitize(str(error), 160)}"
         ) from None
-    return found + [line for line in _parse("KnownHostsCommand", done.stdout) if _matches(line.names, name)]
+    return file_entries + [
+        line for line in _parse("KnownHostsCommand", result.stdout) if _matches(line.names, name)
+    ]
 
 
 def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
@@ -146,14 +150,14 @@ def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
             return base64.b64encode(key.asbytes()) in data.split()
         text = f"{key.get_name()} {base64.b64encode(key.asbytes()).decode()}\n".encode()
         argv = ["ssh-keygen", "-Q", "-f", file, "/dev/stdin"]
-        done = subprocess.run(argv, input=text, capture_output=True, timeout=DEADLINE, check=False)
+        result = subprocess.run(argv, input=text, capture_output=True, timeout=DEADLINE, check=False)
     except (OSError, subprocess.TimeoutExpired) as error:
-        why = sanitize(str(error), 160)
-        raise ProviderError(f"{hop.label}: its RevokedHostKeys cannot be read: {why}") from None
-    return done.returncode != 0
+        reason = sanitize(str(error), 160)
+        raise ProviderError(f"{hop.label}: its RevokedHostKeys cannot be read: {reason}") from None
+    return result.returncode != 0
 
 
-def _revoked(lines: list[Line], own: str, signer: str) -> Line | None:
+def _revocation_entry(lines: list[Line], own: str, signer: str) -> Line | None:
     """Return the entry that revokes a host key or the CA that signed it."""
     return next((line for line in lines if line.marker == "@revoked" and line.key in (own, signer)), None)
 
@@ -182,13 +186,15 @@ def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:
     except (ValueError, UnsupportedAlgorithm, InvalidSignature):
         return "", ""
     name = (hop.key_alias or hop.host).lower()
-    principals = [each.decode("utf-8", "replace").lower() for each in certificate.valid_principals]
+    principals = [principal.decode("utf-8", "replace").lower() for principal in certificate.valid_principals]
     problem = ""
     if certificate.type is not SSHCertificateType.HOST or certificate.critical_options:
         problem = "is not one for hosts"
     elif not certificate.valid_after <= time.time() < certificate.valid_before:
         problem = "has expired, or is not valid yet"
-    elif principals and not any(fnmatch.fnmatchcase(name, each.replace("[", "[[]")) for each in principals):
+    elif principals and not any(
+        fnmatch.fnmatchcase(name, principal.replace("[", "[[]")) for principal in principals
+    ):
         problem = f"is for {sanitize(', '.join(principals), 80)}"
     return authority.decode().split()[1], problem
 
@@ -200,7 +206,7 @@ def _fingerprint_of(line: Line) -> str:
         return "a damaged one"
 
 
-def _add(hop: Hop, kind: str, key: str) -> None:
+def _add_known_host(hop: Hop, kind: str, key: str) -> None:
     """Add an accepted key to the first known_hosts file. Write errors are ignored, as in ssh."""
     if not hop.known_hosts or hop.known_hosts[0].lower() in ("", "none"):
         return
@@ -259,7 +265,7 @@ def _matches(names: str, name: str) -> bool:
         except (binascii.Error, ValueError):
             return False
         return hmac.compare_digest(hmac.new(salt, name.encode(), hashlib.sha1).digest(), digest)
-    found = False
+    matched = False
     for pattern in names.lower().split(","):
         negated = pattern.startswith("!")
         # Brackets are part of the name (``[host]:port``), not a character class.
@@ -267,5 +273,5 @@ def _matches(names: str, name: str) -> bool:
         if fnmatch.fnmatchcase(name.lower(), glob):
             if negated:
                 return False
-            found = True
-    return found
+            matched = True
+    return matched

@@ -86,7 +86,7 @@ def _password(
     return None
 
 
-GRACE = 120.0
+INTERACTIVE_LOGIN_TIMEOUT = 120.0
 """Timeout in seconds for a login that prompts the user. Matches sshd's default LoginGraceTime."""
 _CODE = re.compile(r"code|token|otp|factor|one.time|\bpin\b|\bduo\b", re.IGNORECASE)
 """Matches prompts for one-time codes, whose answers must not be cached."""
@@ -117,7 +117,7 @@ class _Conversation:
             SSHException: if the answer came too late or the connection broke.
         """
         self.asked, self._first = False, True
-        usual, self._transport.auth_timeout = self._transport.auth_timeout, GRACE
+        usual, self._transport.auth_timeout = self._transport.auth_timeout, INTERACTIVE_LOGIN_TIMEOUT
         try:
             return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
         except SSHException as error:

@@ -65,11 +65,11 @@ def log_in(transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: lis
             return list(transport.auth_publickey(hop.account, key) or [])
         except SSHException as error:
             # The server refused the key or does not support its algorithm. Try the next key.
-            _still_there(transport, hop, tried, error)
+            _require_connected(transport, hop, tried, error)
     return None
 
 
-def _still_there(transport: paramiko.Transport, hop: Hop, tried: list[str], error: Exception) -> None:
+def _require_connected(transport: paramiko.Transport, hop: Hop, tried: list[str], error: Exception) -> None:
     """Raise SSHException if the connection broke, ProviderError if it was closed for too many keys."""
     if transport.is_active() and "timeout" not in str(error).lower():
         return
@@ -90,34 +90,38 @@ def offers(hop: Hop) -> list[Offer]:
     agent = {key.blob: key for key in _agent_keys(hop)} if hop.agent.lower() != "none" else {}
     signers: dict[bytes, AgentKey | Path] = {public: Path(file) for file, public in reversed(named) if public}
     signers |= agent
-    found = [
+    candidates = [
         Offer(file, certificate, signers[key])
         for file in hop.certificate_files
-        if (certificate := _public(file)) and (key := _certified(certificate)) in signers
+        if (certificate := _read_public_key(file)) and (key := _certified_key(certificate)) in signers
     ]
-    wanted = {public: file for file, public in reversed(named)}
-    found += [Offer(f"agent key {wanted[blob]}", blob, key) for blob, key in agent.items() if blob in wanted]
+    file_by_key = {public: file for file, public in reversed(named)}
+    candidates += [
+        Offer(f"agent key {file_by_key[blob]}", blob, key)
+        for blob, key in agent.items()
+        if blob in file_by_key
+    ]
     if not hop.identities_only:
-        found += [
+        candidates += [
             Offer(f"agent key {sanitize(key.comment or key.name, 40)}", blob, key)
             for blob, key in agent.items()
-            if blob not in wanted
+            if blob not in file_by_key
         ]
     files = [Offer(file, public, Path(file)) for file, public in named if public not in agent]
     # Files without a readable public key come last, because trying them requires the passphrase.
-    return found + sorted(files, key=lambda offer: not offer.public)
+    return candidates + sorted(files, key=lambda offer: not offer.public)
 
 
 def _identities(file: str, hop: Hop) -> Iterator[bytes]:
     """Yield an identity file's public key, and its certificate unless CertificateFile is set."""
-    public = _public(file)
+    public = _read_public_key(file)
     if public or Path(file).is_file():
         yield public
-    if not hop.certificate_files and (certificate := _public(f"{file}-cert")):
+    if not hop.certificate_files and (certificate := _read_public_key(f"{file}-cert")):
         yield certificate
 
 
-def _public(file: str) -> bytes:
+def _read_public_key(file: str) -> bytes:
     """Return the public key from a file, its ``.pub`` file or the private key; empty if unavailable."""
     for name in (file, f"{file}.pub"):
         with contextlib.suppress(OSError):
@@ -129,11 +133,11 @@ def _public(file: str) -> bytes:
     with contextlib.suppress(
         OSError, ValueError, TypeError, SSHException, UnknownKeyType, UnsupportedAlgorithm
     ):
-        return _outside(Path(file).read_bytes()) or paramiko.PKey.from_path(file).asbytes()
+        return _embedded_public_key(Path(file).read_bytes()) or paramiko.PKey.from_path(file).asbytes()
     return b""
 
 
-def _outside(private: bytes) -> bytes:
+def _embedded_public_key(private: bytes) -> bytes:
     """Return the unencrypted public key that is stored in an OpenSSH private key file."""
     begin, _, rest = private.partition(b"-----BEGIN OPENSSH PRIVATE KEY-----")
     magic = b"openssh-key-v1\0"
@@ -147,7 +151,7 @@ def _outside(private: bytes) -> bytes:
     return bytes(message.get_string())
 
 
-def _certified(certificate: bytes) -> bytes:
+def _certified_key(certificate: bytes) -> bytes:
     """Return the public key inside a certificate; empty if the data is not a certificate."""
     from cryptography.hazmat.primitives.serialization import (
         Encoding,
@@ -179,19 +183,19 @@ def _load(
     """
     file = Path(str(offer.signer))
     if offer.kind.startswith(("sk-", "ssh-dss")):
-        what = "a security key: load it into an agent" if offer.kind.startswith("sk-") else "DSA"
-        tried.append(f"{file} (cannot be used: {what})")
+        key_type = "a security key: load it into an agent" if offer.kind.startswith("sk-") else "DSA"
+        tried.append(f"{file} (cannot be used: {key_type})")
         return None
     try:
         return paramiko.PKey.from_path(file)
     except (PasswordRequiredException, TypeError):
         pass
     except (OSError, ValueError, SSHException, UnknownKeyType, UnsupportedAlgorithm) as error:
-        why = sanitize(str(error), 60) or type(error).__name__
-        why = "the agent lacks its private key" if file.suffix == ".pub" else f"cannot be used: {why}"
-        tried.append(f"{file} ({why})")
+        reason = sanitize(str(error), 60) or type(error).__name__
+        reason = "the agent lacks its private key" if file.suffix == ".pub" else f"cannot be used: {reason}"
+        tried.append(f"{file} ({reason})")
         return None
-    if offer.public and not _Inquiry(transport).would_do(hop.account, offer):
+    if offer.public and not _KeyAcceptanceQuery(transport).would_do(hop.account, offer):
         tried.append(offer.name)
         return None
     if (key := _unlock(file, hop, secrets)) is None:
@@ -199,7 +203,7 @@ def _load(
     return key
 
 
-class _Inquiry(AuthHandler):  # type: ignore[misc]  # paramiko has no types
+class _KeyAcceptanceQuery(AuthHandler):  # type: ignore[misc]  # paramiko has no types
     """Asks a server whether it would accept a key, to avoid passphrase prompts for keys that it refuses."""
 
     _would_do = False
