@@ -424,7 +424,7 @@ def test_a_host_is_known_by_the_certificate_of_a_trusted_authority(
         (authority, ["-h", "-n", "localhost,127.0.0.*"], ""),
         (authority, ["-h", "-n", "db-1.example"], "its host certificate is for db-1.example"),
         (authority, ["-h", "-V", "-2d:-1d"], "its host certificate has expired"),
-        (authority, ["-n", "127.0.0.1"], "host key .* is unknown|is not one for hosts"),
+        (authority, ["-n", "127.0.0.1"], "host key .* is unknown|is not valid for hosts"),
         (other, ["-h", "-n", "127.0.0.1"], "its host key ED25519 .* is unknown and was not accepted"),
     ):
         subprocess.run([*sign[:2], "-s", str(signer), *more, *sign[2:]], check=True)
@@ -560,7 +560,7 @@ def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
         # Of the same message, sent past the channel, sshd says what it thinks.
         link.transport(WAIT)._send_user_message(Message(late.asbytes()))
         until(lambda: link.reconnects == 1)
-        assert "the server ended it: " in told[1] and "nonexistent channel" in told[1]
+        assert "the server disconnected: " in told[1] and "nonexistent channel" in told[1]
     finally:
         close(link)
 

@@ -47,7 +47,7 @@ def describe_error(error: BaseException) -> str:
     if isinstance(error, socket.gaierror):
         return "the host name cannot be resolved"
     if isinstance(error, TimeoutError):
-        return "no answer to the attempt to connect"
+        return "connection timed out"
     if isinstance(error, EOFError):
         return "the server closed the connection"
     if isinstance(error, OSError) and error.strerror:
@@ -183,7 +183,7 @@ class Connection:
             raise
         except (SSHException, EOFError, OSError) as error:
             raise ProviderError(
-                f"{host}:{port} does not answer {self.hop.label}: {describe_error(error)}"
+                f"{host}:{port} cannot be reached from {self.hop.label}: {describe_error(error)}"
             ) from None
 
     def session(self, timeout: float) -> paramiko.Channel:
@@ -295,7 +295,7 @@ class Connection:
                 break
         reason = reason or _ended(transport)
         transport.close()
-        self._set(Status.LOST, f"connection to {self.hop.label} lost: {reason}; connecting again")
+        self._set(Status.LOST, f"connection to {self.hop.label} lost: {reason}; reconnecting")
 
     def _ping(self, transport: Transport, asked: float) -> None:
         with self._pinging:
@@ -404,7 +404,7 @@ def _ended(transport: Transport) -> str:
     if reason := _proxy_command_exit(transport.sock):
         return reason
     if transport.disconnect_reason:
-        return f"the server ended it: {transport.disconnect_reason}"
+        return f"the server disconnected: {transport.disconnect_reason}"
     if error is None or isinstance(error, EOFError):
         return "connection closed by the server"
     return describe_error(error)

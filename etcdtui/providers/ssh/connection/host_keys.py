@@ -79,7 +79,7 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     signer, invalid = _certificate(hop, key.public_blob) if key.public_blob is not None else ("", "")
     lines = _all_entries(hop, hop.key_name, key)
     if line := _revocation_entry(lines, own, signer):
-        subject = "the authority that has certified it" if line.key == signer else f"its host key {shown}"
+        subject = "the CA that signed its host certificate" if line.key == signer else f"its host key {shown}"
         raise ProviderError(f"{hop.label}: {subject} is revoked: {line.file}:{line.number}")
     for file in hop.revoked_keys:
         if _is_revoked(hop, key, file):
@@ -189,7 +189,7 @@ def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:
     principals = [principal.decode("utf-8", "replace").lower() for principal in certificate.valid_principals]
     problem = ""
     if certificate.type is not SSHCertificateType.HOST or certificate.critical_options:
-        problem = "is not one for hosts"
+        problem = "is not valid for hosts"
     elif not certificate.valid_after <= time.time() < certificate.valid_before:
         problem = "has expired, or is not valid yet"
     elif principals and not any(
@@ -203,7 +203,7 @@ def _fingerprint_of(line: Line) -> str:
     try:
         return fingerprint(line.kind, base64.b64decode(line.key))
     except binascii.Error:
-        return "a damaged one"
+        return "a damaged key"
 
 
 def _add_known_host(hop: Hop, kind: str, key: str) -> None:

@@ -126,7 +126,8 @@ class _Conversation:
                 pass
             if self._declined:
                 raise ProviderError(
-                    f"{self._hop.label}: login refused: no password was given", "connect again to be asked"
+                    f"{self._hop.label}: login refused: no password was given",
+                    "reconnect to be prompted again",
                 ) from None
             if self._late or "timeout" in str(error).lower():
                 raise SSHException("the answer came too late for the server") from None
