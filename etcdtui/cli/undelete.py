@@ -134,12 +134,12 @@ def _to_files(args: argparse.Namespace) -> int:
         source = _source(stack, args.source, args.identity)
         then, moment = _moment(args, source, cache(partial(_cluster, args, stack)))
         found = (kv for kv in then.keys(wanted.prefix) if wanted.includes(kv.key))
-        count = write_files((kv for kv in found if not wanted.is_left_out(kv.key)), directory)
+        count, warnings = write_files((kv for kv in found if not wanted.is_left_out(kv.key)), directory)
     text = f"{plural(count, 'key')} as of {moment} written to {directory}"
     if args.output == "json":
-        print_outcome("done", text, directory=str(directory), keys=count)
+        print_outcome("done", text, directory=str(directory), keys=count, warnings=warnings)
     else:
-        print(text)
+        print(text, *(f"warning: {warning}" for warning in warnings), sep="\n")
     return 0
 
 

@@ -12,6 +12,7 @@ ROOTS = (b"/registry/", b"/kubernetes.io/")
 """The second one is OpenShift's."""
 DEFINITIONS = "apiextensions.k8s.io/customresourcedefinitions"
 NAMESPACES = "namespaces"
+VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
 SHORT_LIVED = frozenset({"pods", "events", "leases", "endpoints", "endpointslices", "masterleases"})
 """Resources that Kubernetes makes anew by itself."""
 _TWO_PARTS = ("services", "apiextensions.k8s.io", "apiregistration.k8s.io")

@@ -263,7 +263,9 @@ def _value(kind: int, value: Any, type_name: str, budget: wire.Budget, depth: in
             return value
         case "meta.Time" | "meta.MicroTime":
             parts = {number: part for number, _, part in wire.fields(value)}
-            return rfc3339(wire.signed(parts.get(1, 0))) if parts.get(1) else None
+            # The API server rejects a MicroTime without exactly six decimals.
+            decimals = f".{parts.get(2, 0) // 1000:06}" if type_name == "meta.MicroTime" else ""
+            return rfc3339(wire.signed(parts[1])).replace("Z", f"{decimals}Z") if parts.get(1) else None
     message = _message(value, type_name, budget, depth + 1)
     match type_name:
         case "quantity.Quantity":

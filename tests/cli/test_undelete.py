@@ -19,8 +19,8 @@ from etcdtui.errors import AlreadyDone, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import client, dial
 from etcdtui.etcd.values import KeyValue
-from etcdtui.ops.undelete import plan
 from etcdtui.ops.undelete.chosen import ChosenKey
+from etcdtui.ops.undelete.writer import Writer
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import target
 from etcdtui.runtime.history import History, history_file
@@ -180,15 +180,15 @@ def test_moments_that_are_not_there(store: Store) -> None:
 def test_interrupted_in_the_middle_it_is_resumed_from_there(
     store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    write, calls = plan._write, list[int]()
+    write, calls = Writer.write, list[int]()
 
-    def once(api: EtcdWriter, batch: list[ChosenKey]) -> bool:
+    def once(writer: Writer, batch: list[ChosenKey]) -> None:
         calls.append(len(batch))
         if len(calls) == 2:
             raise Unreachable("no route")
-        return write(api, batch)
+        write(writer, batch)
 
-    monkeypatch.setattr(plan, "_write", once)
+    monkeypatch.setattr(Writer, "write", once)
     assert store.run("undelete", "/app/", "--at", str(store.revision), "--yes") == 1
     # Its values are needed although etcd may have compacted them, and what came back may have changed.
     store.api.compact(store.api.status(20).revision, 5)

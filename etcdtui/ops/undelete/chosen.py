@@ -1,31 +1,64 @@
-"""Keeps the keys that are to be written back in a private file, until they are.
+"""Stores the keys of an undelete plan in a private file until they are written.
 
-They may be secret, too many for memory or a stored plan, and gone from everywhere else a moment later, when
-etcd compacts its history.
+The values may be secret and too large for memory or a stored plan. After the next compaction this file may
+be their only copy.
 """
 
 from __future__ import annotations
 
 import contextlib
+import json
 import os
 import re
 import sqlite3
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import StoreError
+from etcdtui.etcd.values import prefix_range
+from etcdtui.model.kubernetes_keys import VOLUMES
+from etcdtui.ops.undelete.objects import claims_prefix, read_volume
 
-_BATCH, _BATCH_BYTES = 100, 1_000_000
-"""What one transaction may write: etcd takes 128 keys and 1.5 MB unless it is told otherwise."""
-_ABANDONED = 86_400.0
-"""Seconds after which a file is deleted that no plan needs: its console was killed during the review."""
-_SCHEMA = """
+MAX_KEYS, MAX_COMPARES, MAX_BYTES = 100, 128, 1_000_000
+"""Limits of one transaction. By default etcd accepts 128 operations and 1.5 MB."""
+LAST_RANK = 1 << 62
+_ABANDONED_AGE = 86_400.0
+"""Seconds after which a file without a plan is deleted: its process was killed during the review."""
+_FIRST_SCHEMA = """
 CREATE TABLE keys (key BLOB PRIMARY KEY, rank INTEGER, value BLOB, revision INTEGER, needed INTEGER);
-CREATE INDEX by_rank ON keys (rank, key);
 """
+_UPGRADE = (
+    "ALTER TABLE keys ADD COLUMN unit BLOB",
+    "ALTER TABLE keys ADD COLUMN depth INTEGER DEFAULT 0",
+    "ALTER TABLE keys ADD COLUMN lease INTEGER DEFAULT 0",
+    "ALTER TABLE keys ADD COLUMN requires TEXT DEFAULT '[]'",
+    "UPDATE keys SET unit = key",
+    "CREATE INDEX by_position ON keys (rank, unit, depth, key)",
+    "CREATE TABLE skipped (key BLOB PRIMARY KEY, reason TEXT)",
+    "PRAGMA user_version = 1",
+)
+
+
+class Position(NamedTuple):
+    """Where a key is in the write order; lower positions are written first."""
+
+    rank: int = 0
+    unit: bytes = b""
+    """Keys with the same rank and unit share a transaction, if they fit into one."""
+    depth: int = 0
+
+
+class Requirement(NamedTuple):
+    """An object that must exist when a key is written."""
+
+    key: bytes
+    """A key that ends in a slash is a prefix: no key of the plan below it may have been skipped."""
+    uid: str = ""
+    """Empty if any object with that name will do."""
 
 
 class ChosenKey(NamedTuple):
@@ -34,56 +67,78 @@ class ChosenKey(NamedTuple):
     key: bytes
     value: bytes
     revision: int
-    """Its mod revision when it was compared; 0 if it was gone."""
+    """Its mod revision when the plan was made; 0 if it did not exist."""
+    position: Position = Position()
+    requires: tuple[Requirement, ...] = ()
+    lease: int = 0
 
 
 class ChosenKeys:
-    """The keys that a plan writes back.
+    """The keys that a plan still has to write.
 
     Args:
-        name: the ID of the plan that they were chosen for.
+        name: the ID of the plan.
 
-    Raises StoreError: they are not there, or cannot be kept.
+    Raises StoreError: the file is missing or cannot be written.
     """
 
     def __init__(self, name: str, *, new: bool = False) -> None:
         self.path = _directory() / f"{name}.sqlite"
         if not re.fullmatch(r"[A-Za-z0-9-]{1,80}", name) or not (new or self.path.exists()):
             raise StoreError(f"{self.path}: the values are no longer there", "run `etcdtui undelete` again")
-        try:
+        with self._writing():
             if new:
                 self.path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
                 os.close(os.open(self.path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
             elif self.path.stat().st_uid != os.geteuid():
                 raise StoreError(f"{self.path}: belongs to another user")
             self._db = sqlite3.connect(self.path, isolation_level=None, check_same_thread=False)
+            self._db.execute("BEGIN")
             if new:
-                self._db.executescript(_SCHEMA)
-                self._db.execute("BEGIN")
-        except (OSError, sqlite3.Error) as error:
-            raise StoreError(f"{self.path}: cannot keep the values: {error}") from None
+                self._db.execute(_FIRST_SCHEMA)
+            if self._db.execute("PRAGMA user_version").fetchone() == (0,):
+                self._upgrade()
+            if not new:
+                self._db.execute("COMMIT")
 
-    def add(self, key: ChosenKey, rank: int, *, needed: bool) -> None:
-        """Keep a key, unless that was done already.
+    def _upgrade(self) -> None:
+        """Convert the first file format, which ordered volumes before their claims."""
+        for statement in _UPGRADE:
+            self._db.execute(statement)
+        query = "SELECT key, value FROM keys WHERE instr(key, ?)"
+        for key, value in self._db.execute(query, (f"/{VOLUMES}/".encode(),)).fetchall():
+            volume = read_volume(value)
+            requires = [Requirement(claims_prefix(key))] if volume is None else []
+            if volume is not None and volume.needs_claim:
+                requires = [Requirement(volume.claim_key(key), volume.claim_uid)]
+            update = "UPDATE keys SET rank = ?, requires = ? WHERE key = ?"
+            self._db.execute(update, (LAST_RANK, _encode(requires), key))
+            if volume is not None and volume.is_being_erased:
+                self._db.execute("DELETE FROM keys WHERE key = ?", (key,))
+                self._db.execute("INSERT INTO skipped VALUES (?, ?)", (key, "already released for deletion"))
 
-        Args:
-            rank: lower ones are written first.
-            needed: whether it comes only because others need it.
-        """
+    @contextlib.contextmanager
+    def _writing(self) -> Iterator[None]:
         try:
+            yield
+        except (OSError, sqlite3.Error) as error:
+            raise StoreError(f"{self.path}: cannot store the values: {error}") from None
+
+    def add(self, key: ChosenKey, *, needed: bool = False) -> None:
+        """Add a key, unless it was added before."""
+        rank, unit, depth = key.position
+        row = (key.key, rank, key.value, key.revision, needed, unit or key.key, depth, key.lease)
+        with self._writing():
             self._db.execute(
-                "INSERT INTO keys VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET needed = min(needed, ?)",
-                (key.key, rank, key.value, key.revision, needed, needed),
+                "INSERT INTO keys VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                " ON CONFLICT DO UPDATE SET needed = min(needed, ?)",
+                (*row, _encode(key.requires), needed),
             )
-        except sqlite3.Error as error:
-            raise StoreError(f"{self.path}: cannot keep the values: {error}") from None
 
     def save(self) -> None:
-        """Write all of them to the disk."""
-        try:
+        """Commit the added keys to disk."""
+        with self._writing():
             self._db.execute("COMMIT")
-        except sqlite3.Error as error:
-            raise StoreError(f"{self.path}: cannot keep the values: {error}") from None
 
     def total(self) -> tuple[int, int]:
         """Return the number of keys, and the bytes of keys and values."""
@@ -93,36 +148,57 @@ class ChosenKeys:
         return count, size
 
     def names(self, limit: int, *, needed: bool = False) -> tuple[list[bytes], int]:
-        """Return the first keys in the order in which they are written, and the number of the others.
-
-        Args:
-            needed: whether to return those that come only because others need them.
-        """
+        """Return the first keys in write order, and the number of the others."""
         query = "SELECT key FROM keys WHERE needed = ? ORDER BY rank, key LIMIT ?"
-        found = [key for (key,) in self._db.execute(query, (needed, limit))]
+        keys = [key for (key,) in self._db.execute(query, (needed, limit))]
         (count,) = self._db.execute("SELECT count(*) FROM keys WHERE needed = ?", (needed,)).fetchone()
-        return found, count - len(found)
+        return keys, count - len(keys)
 
     def next_batch(self) -> list[ChosenKey]:
-        """Return the next keys, as many as fit into one transaction; none when all were removed."""
-        batch, size = list[ChosenKey](), 0
-        for row in self._db.execute(
-            "SELECT key, value, revision FROM keys ORDER BY rank, key LIMIT ?", (_BATCH,)
-        ):
-            size += len(row[0]) + len(row[1])
-            if batch and size > _BATCH_BYTES:
-                break
-            batch.append(ChosenKey(*row))
+        """Return the keys of the next transaction; an empty list when all are done."""
+        query = (
+            "SELECT key, value, revision, rank, unit, depth, requires, lease FROM keys"
+            " ORDER BY rank, unit, depth, key"
+        )
+        batch, compared, size = list[ChosenKey](), set[bytes](), 0
+        with contextlib.closing(self._db.execute(query)) as rows:
+            for key, value, revision, rank, unit, depth, requires, lease in rows:
+                chosen = ChosenKey(
+                    key, value, revision, Position(rank, unit, depth), _decode(requires), lease
+                )
+                compared |= {key, *(required.key for required in chosen.requires)}
+                size += len(key) + len(value)
+                if batch and (len(batch) == MAX_KEYS or len(compared) > MAX_COMPARES or size > MAX_BYTES):
+                    # A unit is split only if it is too large for a transaction of its own.
+                    return [earlier for earlier in batch if earlier.position.unit != unit] or batch
+                batch.append(chosen)
         return batch
 
     def remove(self, keys: Sequence[ChosenKey]) -> None:
-        """Forget keys that were written."""
-        self._db.execute("BEGIN")
-        self._db.executemany("DELETE FROM keys WHERE key = ?", [(each.key,) for each in keys])
-        self._db.execute("COMMIT")
+        """Remove keys that were written or skipped."""
+        with self._writing():
+            self._db.execute("BEGIN")
+            self._db.executemany("DELETE FROM keys WHERE key = ?", [(chosen.key,) for chosen in keys])
+            self._db.execute("COMMIT")
+
+    def skip(self, key: bytes, reason: str) -> None:
+        """Record that a key was not written. The record survives an interruption."""
+        with self._writing():
+            self._db.execute("REPLACE INTO skipped VALUES (?, ?)", (key, reason))
+
+    def was_skipped(self, key: bytes) -> bool:
+        """Return whether a key was skipped; for a key that ends in a slash, any key below it."""
+        limits = prefix_range(key) if key.endswith(b"/") else (key, key + b"\0")
+        query = "SELECT 1 FROM skipped WHERE key >= ? AND key < ?"
+        return self._db.execute(query, limits).fetchone() is not None
+
+    def skipped(self) -> Mapping[str, list[bytes]]:
+        """Return the skipped keys by reason."""
+        rows = self._db.execute("SELECT reason, key FROM skipped ORDER BY reason, key")
+        return {reason: [key for _, key in group] for reason, group in groupby(rows, lambda row: row[0])}
 
     def close(self) -> None:
-        """Close the file, which stays."""
+        """Close the file without deleting it."""
         self._db.close()
 
     def delete(self) -> None:
@@ -131,22 +207,31 @@ class ChosenKeys:
         self.path.unlink(missing_ok=True)
 
 
+def _encode(requires: Sequence[Requirement]) -> str:
+    return json.dumps([(key.decode("latin-1"), uid) for key, uid in requires])
+
+
+def _decode(text: str) -> tuple[Requirement, ...]:
+    return tuple(Requirement(key.encode("latin-1"), uid) for key, uid in json.loads(text))
+
+
 def _directory() -> Path:
     return paths.state_dir() / "undelete"
 
 
 def delete_values(name: str) -> None:
-    """Delete the file of a plan, if it is still there."""
+    """Delete the file of a plan, if it exists."""
     (_directory() / f"{name}.sqlite").unlink(missing_ok=True)
 
 
 def delete_abandoned(needed: Collection[str]) -> None:
-    """Delete the files that no plan needs any more.
+    """Delete old files that belong to no plan.
 
     Args:
-        needed: the names of those that interrupted plans need.
+        needed: the IDs of the interrupted plans.
     """
     for file in _directory().glob("*.sqlite*"):
         with contextlib.suppress(OSError):
-            if file.name.partition(".")[0] not in needed and time.time() - file.stat().st_mtime > _ABANDONED:
+            age = time.time() - file.stat().st_mtime
+            if file.name.partition(".")[0] not in needed and age > _ABANDONED_AGE:
                 file.unlink()

@@ -2,30 +2,28 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale, Refused
-from etcdtui.etcd.api import EtcdWriter, Verbatim
+from contextlib import closing
+
+from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.maintenance.checks import FULL
 from etcdtui.ops.maintenance.executors import voter
-from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, delete_abandoned, delete_values
+from etcdtui.ops.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
 from etcdtui.ops.undelete.compare import Moment
 from etcdtui.ops.undelete.selection import Selection, Selector, Wanted, describe
+from etcdtui.ops.undelete.writer import Writer
 
 VERB = "keys.undelete"
 LISTED = 50
 """Keys that a review names."""
-_NAMED = 5
-"""Keys that a result names."""
-_MOD = 2
-"""``Compare.MOD`` of etcd's API."""
 
 
 def prepare(
@@ -138,44 +136,19 @@ def _fits(args: Args, snapshot: ClusterSnapshot) -> Answer:
 @executor(VERB)
 def _write_back(args: Args, context: Context) -> str:
     """Write the keys of a file. Args: ``chosen``, its name; ``keys``, their number."""
-    chosen, api = ChosenKeys(args["chosen"]), voter(context)
-    written, others = 0, list[bytes]()
-    try:
+    api, chosen = voter(context), ChosenKeys(args["chosen"])
+    with closing(chosen):
+        writer = Writer(api, chosen)
         while batch := chosen.next_batch():
-            refused = [] if _write(api, batch) else [each for each in batch if not _write_one(api, each)]
-            # What an interrupted plan has written is not written again: Kubernetes may have changed it.
+            writer.write(batch)
+            # A resumed plan must not write these keys again: Kubernetes may have changed them since.
             chosen.remove(batch)
-            written, others = written + len(batch) - len(refused), others + [each.key for each in refused]
-            report_progress(f"{written} of {args['keys']} keys written")
-    except BaseException:
-        chosen.close()
-        raise
+            report_progress(f"{writer.written} of {args['keys']} keys written")
+        skipped = [
+            f"{plural(len(keys), 'key')} {reason}: {', '.join(map(describe, keys[:LISTED]))}"
+            for reason, keys in chosen.skipped().items()
+        ]
     chosen.delete()
-    names = ", ".join(map(describe, others[:_NAMED])) + (" and others" if len(others) > _NAMED else "")
-    late = f"{plural(len(others), 'key')} written by somebody else since, and left alone: {names}"
-    if not written:
-        raise PlanStale(late if others else "all keys were written before", "compare again")
-    return f"{plural(written, 'key')} written back" + (f"; {late}" if others else "")
-
-
-def _write(api: EtcdWriter, batch: list[ChosenKey]) -> bool:
-    """Write keys in one transaction; return False if one of them has changed, or etcd takes fewer at once."""
-    if not isinstance(api, Verbatim):
-        return False
-    same = [{"key": each.key, "target": _MOD, "mod_revision": each.revision} for each in batch]
-    puts = [{"request_put": {"key": each.key, "value": each.value}} for each in batch]
-    try:
-        return bool(api.change("Txn", CALL_TIMEOUT, compare=same, success=puts).succeeded)
-    except Refused as error:
-        # Without details it is no answer of etcd's: some endpoints have no transactions.
-        if not error.details or "too many operations" in error.details or "too large" in error.details:
-            return False
-        raise
-
-
-def _write_one(api: EtcdWriter, each: ChosenKey) -> bool:
-    """Write a key; return whether it has that value now."""
-    if api.put_if(each.key, each.value, each.revision, CALL_TIMEOUT):
-        return True
-    current = api.get(each.key, CALL_TIMEOUT)
-    return current is not None and current.value == each.value
+    if not writer.written:
+        raise PlanStale("; ".join(skipped) or "all keys were written before", "compare again")
+    return "; ".join((f"{plural(writer.written, 'key')} written back", *skipped))

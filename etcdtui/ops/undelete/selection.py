@@ -9,12 +9,13 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import KubernetesKey, parse_key, possible_keys
+from etcdtui.model.kubernetes_keys import CLAIMS, VOLUMES, KubernetesKey, parse_key, possible_keys
 from etcdtui.model.kubernetes_objects import Owner, identity
 from etcdtui.model.text import sanitize
 from etcdtui.ops.keys import to_text
-from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys
+from etcdtui.ops.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
 from etcdtui.ops.undelete.compare import Difference, Moment, differences
+from etcdtui.ops.undelete.objects import read_volume
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,11 +131,11 @@ class Selector:
             if (waiting := self._waiting.pop(key, None)) is not None:
                 self._choose(waiting, needed=True)
         self.found.leased += candidate.leased
-        self._chosen.add(candidate.key, candidate.rank, needed=needed)
+        self._chosen.add(candidate.key, needed=needed)
 
     def _candidate(self, kv: KeyValue, now: KeyValue | None) -> _Candidate | str:
         """Return a key with all that it needs, or why it cannot come back."""
-        parts, needs = parse_key(kv.key), list[bytes]()
+        parts, needs, requires, lowest = parse_key(kv.key), list[bytes](), list[Requirement](), 0
         if parts is not None:
             lasting = self._lasting(kv)
             if lasting is None:
@@ -145,12 +146,36 @@ class Selector:
             needs = (
                 [parts.definition] * parts.is_custom + [parts.namespace_key] * bool(parts.namespace) + owners
             )
+            if parts.resource == CLAIMS and now is not None and _uid(now) != _uid(kv):
+                return "the claim was recreated; replacing it would release its new volume"
+            if parts.resource == VOLUMES:
+                claim = self._claim_of(kv)
+                if isinstance(claim, str):
+                    return claim
+                requires, lowest = claim, LAST_RANK
+                needs += [required.key for required in claim if required.uid]
         ranks = [self._rank(key) for key in needs]
         if missing := next((rank for rank in ranks if isinstance(rank, str)), ""):
             return missing
         revision = 0 if now is None else now.mod_revision
-        rank = max((rank + 1 for rank in ranks if isinstance(rank, int)), default=0)
-        return _Candidate(ChosenKey(kv.key, kv.value, revision), rank, tuple(needs), bool(kv.lease))
+        rank = max([lowest, *(rank + 1 for rank in ranks if isinstance(rank, int))])
+        chosen = ChosenKey(kv.key, kv.value, revision, Position(rank), tuple(requires))
+        return _Candidate(chosen, rank, tuple(needs), bool(kv.lease))
+
+    def _claim_of(self, kv: KeyValue) -> list[Requirement] | str:
+        """Return what keeps Kubernetes from erasing the disk of a volume, or why nothing does."""
+        volume = read_volume(kv.value)
+        if volume is None:
+            return "the volume cannot be decoded, so its claim cannot be checked"
+        if volume.is_being_erased:
+            return "Kubernetes had already released the volume to erase its disk"
+        if not volume.needs_claim:
+            return []
+        key = volume.claim_key(kv.key)
+        claim = self._now.get(key) or self._then.get(key)
+        if claim is None or _uid(claim) != volume.claim_uid:
+            return f"{describe(key)} is missing or has another UID, so Kubernetes would erase the disk"
+        return [Requirement(key, volume.claim_uid)]
 
     def _lasting(self, kv: KeyValue) -> KeyValue | None:
         """Return the last version of an object before its deletion began; None if that is not kept."""
@@ -212,6 +237,11 @@ class Selector:
             if now is not None:
                 return f"its owner, {owner.kind} {sanitize(owner.name)}, was created anew since"
         return None
+
+
+def _uid(kv: KeyValue) -> str | None:
+    stored = identity(kv.value)
+    return None if stored is None else stored.uid
 
 
 def describe(key: bytes) -> str:

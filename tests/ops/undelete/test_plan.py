@@ -15,7 +15,7 @@ from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.undelete import plan
-from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys
+from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Position
 from etcdtui.ops.undelete.selection import Selection
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import simple
@@ -29,7 +29,7 @@ class Store:
         self.refuses = ""
         self.calls: list[str] = []
 
-    def put_if(self, key: bytes, value: bytes, revision: int, _timeout: float) -> bool:
+    def put_if(self, key: bytes, value: bytes, revision: int, _timeout: float, lease: int = 0) -> bool:
         self.calls.append(f"put {key.decode()}")
         if self.keys.get(key, (b"", 0))[1] != revision:
             return False
@@ -60,7 +60,7 @@ class Transactions(Store):
 def chosen() -> Iterator[ChosenKeys]:
     keys = ChosenKeys("p1", new=True)
     for number, name in enumerate((b"a", b"b", b"c")):
-        keys.add(ChosenKey(name, b"old", 0), number, needed=name == b"a")
+        keys.add(ChosenKey(name, b"old", 0, Position(number)), needed=name == b"a")
     keys.save()
     yield keys
     keys.delete()
@@ -155,7 +155,7 @@ def test_a_review_says_what_comes_and_what_does_not(
         "also, because they need it: a",
     ]
     monkeypatch.setattr(plan, "LISTED", 1)
-    chosen.add(ChosenKey(b"d", b"", 0), 0, needed=True)
+    chosen.add(ChosenKey(b"d", b"", 0), needed=True)
     found = Selection(
         leased=1, changed=2, short_lived=3, left_out=Counter({"gone": 4}), doubtful=Counter({"odd": 5})
     )

@@ -1,0 +1,100 @@
+"""A volume with reclaim policy Delete is never in etcd without its claim. Runs on a real etcd."""
+
+import json
+import sqlite3
+
+import pytest
+
+from etcdtui import paths
+from etcdtui.etcd.rpc import dial
+from etcdtui.ops.engine.executors import EXECUTORS
+from etcdtui.ops.undelete import plan
+from etcdtui.providers.endpoints import target
+from tests.cli.test_undelete import run
+from tests.support.etcd import running
+
+CLAIM, VOLUME = b"/registry/persistentvolumeclaims/shop/data", b"/registry/persistentvolumes/pv"
+
+
+def stored(kind, uid, **fields):
+    return json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"uid": uid}, **fields}).encode()
+
+
+def claim(uid="c1"):
+    return stored("PersistentVolumeClaim", uid, spec={"volumeName": "pv"})
+
+
+def volume(phase="Bound"):
+    reference = {"namespace": "shop", "name": "data", "uid": "c1"}
+    spec = {"claimRef": reference, "persistentVolumeReclaimPolicy": "Delete"}
+    return stored("PersistentVolume", "v1", spec=spec, status={"phase": phase})
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("cluster"), 1) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def api(cluster):
+    api = dial(target(cluster.urls[0]))
+    api.delete(b"\0", 20, end=b"\0")
+    api.compact(api.put(b"/registry/namespaces/shop", stored("Namespace", "n1"), 20), 20)
+    yield api
+    api.close()
+
+
+def lose(api, keys):
+    for key, value in keys.items():
+        api.put(key, value, 20)
+    for key in keys:
+        api.delete(key, 20)
+
+
+def undelete(api, *words):
+    return run("undelete", *words, "--endpoints", api.target.url)
+
+
+def test_volume_brings_its_claim(api):
+    lose(api, {CLAIM: claim(), VOLUME: volume()})
+    assert undelete(api, VOLUME.decode(), "--yes") == 0
+    assert api.get(CLAIM, 20).mod_revision <= api.get(VOLUME, 20).mod_revision
+
+
+@pytest.mark.parametrize("when", ["before the review", "during the review"])
+def test_volume_is_left_out_if_its_claim_was_recreated(api, when, monkeypatch, capsys):
+    lose(api, {CLAIM: claim(), VOLUME: volume(), b"/registry/configmaps/shop/a": stored("ConfigMap", "m")})
+    monkeypatch.setattr("etcdtui.cli.actions.confirm", lambda *_: api.put(CLAIM, claim("c2"), 20))
+    if when == "before the review":
+        api.put(CLAIM, claim("c2"), 20)
+    assert undelete(api, "/registry/", "--changed") == 0
+    assert (api.get(CLAIM, 20).value, api.get(VOLUME, 20)) == (claim("c2"), None)
+    assert "left out" in "".join(capsys.readouterr())
+
+
+def test_released_volume_is_left_out(api):
+    lose(api, {CLAIM: claim(), VOLUME: volume("Released")})
+    assert undelete(api, "/registry/", "--yes") == 0
+    assert api.get(VOLUME, 20) is None
+
+
+@pytest.mark.parametrize("is_claim_recreated", [False, True])
+def test_plan_of_the_first_file_format_writes_the_claim_first(api, is_claim_recreated, monkeypatch):
+    file = paths.state_dir() / "undelete" / "old.sqlite"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    rows = [(VOLUME, 0, volume()), *((b"/a/%d" % n, 0, b"") for n in range(100)), (CLAIM, 1, claim())]
+    database = sqlite3.connect(file)
+    database.execute("CREATE TABLE keys (key BLOB PRIMARY KEY, rank, value, revision, needed)")
+    database.executemany("INSERT INTO keys VALUES (?, ?, ?, 0, 0)", rows)
+    database.commit()
+    database.close()
+    if is_claim_recreated:
+        api.put(CLAIM, claim("c2"), 20)
+    monkeypatch.setattr(plan, "voter", lambda _context: api)
+    result = EXECUTORS[plan.VERB]({"chosen": "old", "keys": len(rows)}, None)
+    if is_claim_recreated:
+        assert api.get(VOLUME, 20) is None
+        assert "missing or was recreated: persistentvolumes pv" in result
+    else:
+        assert api.get(CLAIM, 20).mod_revision <= api.get(VOLUME, 20).mod_revision
