@@ -1,4 +1,4 @@
-"""The way to a host: the chain of hops that a profile and ssh's configuration lead to."""
+"""Resolves the chain of SSH hops to a host from the profile and ssh_config."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ MAX_HOPS = 8
 
 
 class Route:
-    """The chains of SSH servers that lead to the hosts of a profile.
+    """Resolves the SSH hops to each host of a profile.
 
-    ssh begins at once to read its configuration for all of them; `hops` waits for it.
+    The constructor starts ``ssh -G`` for all hosts in the background, and `hops` waits for the results.
 
     Raises:
-        ConfigError: the profile's `ssh_config` is missing.
-        UsageError: the name of a host cannot be given to ssh.
+        ConfigError: the profile's `ssh_config` file does not exist.
+        UsageError: a hostname is not safe to pass to ssh.
     """
 
     def __init__(self, profile: SshProfile) -> None:
@@ -55,21 +55,24 @@ class Route:
 
     @property
     def note(self) -> str:
-        """Why ssh's configuration does not count, after a call of `hops`; empty if it does."""
+        """The reason why ssh_config is ignored, or empty if it is used.
+
+        Valid after `hops` has been called.
+        """
         return self._config.note
 
     def hops(self, text: str) -> tuple[Hop, ...]:
-        """Return the hops to a host: its jump hosts, outermost first, then the host.
+        """Return the hops to a host: its jump hosts, outermost first, and then the host itself.
 
-        A host's own `jump` counts before the profile's, and that before ssh's configuration; an empty one
-        means a direct connection.
+        The host's `jump` setting overrides the profile's, which overrides ssh_config. An empty `jump` means a
+        direct connection.
 
         Args:
             text: ``[user@]host[:port]``.
 
         Raises:
-            UsageError: the text is not a host, or its jump hosts form a loop.
-            ConfigError: ssh does not accept its configuration.
+            UsageError: the text is not a valid host, or its jump hosts form a loop.
+            ConfigError: ssh rejects its configuration.
         """
         last = parse_host(text)
         own = host_settings(self._profile, text)
@@ -93,22 +96,24 @@ class Route:
                 f"the jump hosts of {sanitize(seen[0])} form a loop: {sanitize(' > '.join(seen))}"
             )
         if len(seen) >= MAX_HOPS:
-            # As `Host *.example.com` with `ProxyJump gate.%h` has it, where each is another name.
+            # For example, `Host *.example.com` with `ProxyJump gate.%h` yields a new jump host at every
+            # level.
             raise UsageError(
                 f"{sanitize(seen[0])}: more than {MAX_HOPS} hops: each jump host has another one",
                 f"set `ProxyJump none` for {sanitize(seen[1])}",
             )
-        # Jump hosts share keys, known_hosts and timeouts with the hosts, but not these.
+        # Jump hosts use the profile's keys, known_hosts and timeouts, but not its user, port or proxy
+        # command.
         shared = SshHost() if is_jump else self._profile
         options = self._options(last, own, shared).result()
         hop, tokens = self._hop(last, own, shared, options)
         from_profile = jump is not None
         command = own.proxy_command or shared.proxy_command
         if not from_profile and not command:
-            # Of these two ssh has one at most.
+            # ssh reports either ProxyCommand or ProxyJump, never both.
             command = options.text("proxycommand")
             listed = replace_tokens(options.text("proxyjump"), tokens)
-            # OpenSSH 7.4 says "none" for none.
+            # OpenSSH 7.4 prints "none" if ProxyJump is unset.
             jump = tuple(listed.split(",")) if listed and listed.lower() != "none" else ()
         if not jump:
             if command and command.lower() != "none":
@@ -118,22 +123,26 @@ class Route:
         before: tuple[Hop, ...] = ()
         for number, word in enumerate(jump):
             its = host_settings(self._profile, word)
-            # As in ssh, only the first jump host may be behind a jump host or a command of its own.
+            # As in ssh, only the first jump host can have its own jump host or proxy command.
             jumps = its.jump if number == 0 else ()
-            # A host may be the jump host to itself with another account; ssh's file may not form a loop.
+            # In a profile, a host may be its own jump host (as another user). Only ssh_config is checked for
+            # loops.
             above = seen if from_profile else (*seen, last.host)
             before += self._hops(parse_host(word), its, jumps, above, is_jump=True)
         return (*before, hop)
 
     def _options(self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
-        """Begin to ask ssh for a host's options, with what the profile says as on its command line."""
+        """Start looking up a host's ssh options.
+
+        Profile settings are passed as ssh command-line arguments.
+        """
         user, port = last.user or own.user or shared.user, last.port or own.port or shared.port
         return self._config.ask(last.host, user, port, own.address.replace("%h", last.host))
 
     def _hop(
         self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile, options: Options
     ) -> tuple[Hop, dict[str, str]]:
-        """Return the hop, and what ssh's tokens stand for there."""
+        """Return the hop and the values of ssh's %-tokens for it."""
         profile = self._profile
         user = last.user or own.user or shared.user or options.text("user") or account()[0]
         port = last.port or own.port or shared.port or options.number("port") or 22
@@ -150,7 +159,7 @@ class Route:
         certificate = own.certificate_file or profile.certificate_file
         keys = [key] if key else options.all("identityfile") or [f"~/.ssh/{name}" for name in DEFAULT_KEYS]
         known: list[str | Path] = [profile.known_hosts] if profile.known_hosts else [
-            # The first one is where new keys are added.
+            # New host keys are added to the first file.
             *((options.paths("userknownhostsfile") or [""]) if "userknownhostsfile" in options else _KNOWN),
             *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL),
         ]  # fmt: skip
@@ -169,7 +178,7 @@ class Route:
             ),
             identities_only=profile.identities_only or options.is_on("identitiesonly"),
             agent=_agent(options, tokens),
-            # Tokens in their names are replaced already, by every ssh that knows any there.
+            # Every ssh version that supports tokens in these paths has already expanded them.
             known_hosts=tuple(expand(str(file), {}) for file in known),
             known_hosts_command=""
             if profile.known_hosts
@@ -182,7 +191,8 @@ class Route:
             family=options.text("addressfamily") or "any",
             bind_address=options.text("bindaddress"), bind_interface=options.text("bindinterface"),
             connect_timeout=profile.connect_timeout or options.number("connecttimeout") or CONNECT_TIMEOUT,
-            # Most set it to keep a firewall's state, to a minute or more: too long for a lost host.
+            # Users often set a minute or more to keep firewall state alive. That is too slow to detect a dead
+            # host.
             alive_interval=profile.alive_interval
             or min(options.number("serveraliveinterval") or ALIVE_INTERVAL, ALIVE_INTERVAL),
             alive_count=options.number("serveralivecountmax") or ALIVE_COUNT,
@@ -190,12 +200,12 @@ class Route:
 
 
 def host_settings(profile: SshProfile, text: str) -> SshHost:
-    """Return what the profile's `host_settings` have about a host, given as in `hosts` or by its name."""
+    """Return a host's entry in `host_settings`, looked up by its full `hosts` entry or by its hostname."""
     return profile.host_settings.get(text) or profile.host_settings.get(parse_host(text).host) or SshHost()
 
 
 def _methods(options: Options) -> tuple[str, ...]:
-    """Return the ways to log in that ssh's configuration leaves open."""
+    """Return the authentication methods that ssh_config allows."""
     preferred = options.text("preferredauthentications")
     return tuple(
         method
@@ -205,7 +215,7 @@ def _methods(options: Options) -> tuple[str, ...]:
 
 
 def _agent(options: Options, tokens: dict[str, str]) -> str:
-    """Return the agent's socket; empty for the environment's, ``none`` for none."""
+    """Return the path of the agent socket. Empty means SSH_AUTH_SOCK, and ``none`` means no agent."""
     agent = next(iter(options.all("identityagent")), "")
     if agent.startswith("$") and not agent.startswith("${"):
         return os.environ.get(agent[1:], "none")

@@ -1,4 +1,4 @@
-"""What a person answers: passwords, passphrases, one-time codes, and whether a host key is the right one."""
+"""Prompts for and caches passwords, passphrases, one-time codes and host key confirmations."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from etcdtui.providers.base import Prompter
 
 
 class Secrets:
-    """Passwords and other answers of a person, by purpose. Thread-safe; an open prompt blocks nobody else.
+    """A thread-safe cache of the user's answers, keyed by purpose. An open prompt does not block other
+    purposes.
 
-    What is declined, or refused too often, is not asked again until `ask_again`.
+    A prompt that was cancelled, or answered wrongly too often, is not shown again until `ask_again` is
+    called.
     """
 
     def __init__(self, prompter: Prompter) -> None:
@@ -23,23 +25,24 @@ class Secrets:
         self._asking: dict[str, threading.Lock] = {}
         self._lock = threading.Lock()
         self.open = 0
-        """How many prompts wait for an answer."""
+        """Number of prompts that are waiting for an answer."""
 
     def __repr__(self) -> str:
         return "Secrets(...)"
 
     def known(self, purpose: str) -> str | None:
-        """Return the secret for a purpose if it is known; never prompts."""
+        """Return the cached secret for a purpose, or None. Never prompts."""
         with self._lock:
             return self._known.get(purpose)
 
     def get(self, purpose: str, prompt: str, wrong: str | None = None) -> str | None:
-        """Return the secret for a purpose, prompting for it if needed; None once it was declined.
+        """Return the secret for a purpose, prompting if needed. Return None if the user cancelled the prompt.
 
         Args:
-            purpose: its key, such as the file of a key.
-            prompt: what the person reads.
-            wrong: an answer that turned out to be wrong: ask again, unless another is known meanwhile.
+            purpose: the cache key, such as the path of a private key.
+            prompt: the text shown to the user.
+            wrong: a previous answer that was rejected. Prompt again unless the cache already has a different
+                one.
         """
         with self._one_at_a_time(purpose):
             with self._lock:
@@ -58,10 +61,11 @@ class Secrets:
             return answer
 
     def refused(self, purpose: str, secret: str, *, often: bool = False) -> None:
-        """Forget a secret that was refused, so that it is never sent again: servers lock accounts.
+        """Forget a rejected secret so that it is never sent again, because servers lock accounts after
+        failures.
 
         Args:
-            often: whether the person has tried enough.
+            often: the user has used up all attempts, so do not prompt again.
         """
         with self._lock:
             if self._known.get(purpose) == secret:
@@ -70,7 +74,7 @@ class Secrets:
                 self._declined.add(purpose)
 
     def accepts(self, host: str, fingerprint: str) -> bool:
-        """Return whether the person accepts an unknown host key, or has done so: it may not be kept."""
+        """Ask whether to trust an unknown host key. The answer is cached, because saving the key may fail."""
         purpose = f"host key {host} {fingerprint}"
         with self._one_at_a_time(purpose):
             if purpose in self._declined | self._accepted:
@@ -82,7 +86,7 @@ class Secrets:
             return accepted
 
     def ask_once(self, purpose: str, prompt: str) -> str | None:
-        """Return an answer that is right only once, and not kept; None once it was declined."""
+        """Prompt for a one-time code, which is not cached. Return None if the user cancelled the prompt."""
         if purpose in self._declined:
             return None
         answer = self._ask(prompt)
@@ -95,12 +99,12 @@ class Secrets:
             return self._prompter.ask_secret(prompt)
 
     def ask_again(self) -> None:
-        """Ask again what was declined."""
+        """Allow cancelled prompts to be shown again."""
         with self._lock:
             self._declined.clear()
 
     def _one_at_a_time(self, purpose: str) -> threading.Lock:
-        """Return the lock of a prompt: whoever has the same question waits for its answer."""
+        """Return the lock for a purpose, so that threads that need the same secret share one prompt."""
         with self._lock:
             return self._asking.setdefault(purpose, threading.Lock())
 

@@ -1,4 +1,4 @@
-"""Commands on a host: run to their end, read as they print, or kept in the background."""
+"""Runs commands on a host: to completion, with streamed output, or in the background."""
 
 from __future__ import annotations
 
@@ -22,19 +22,21 @@ if TYPE_CHECKING:
 
 TIMEOUT = 10.0
 MAX_DESCRIPTION = 4000
-"""Characters of a command in a review: people copy it, and `--initial-cluster` has a URL for every member."""
+"""Maximum length of a command in a review. It is large because users copy commands with a long
+`--initial-cluster`.
+"""
 MAX_OUTPUT = 16 * 1024 * 1024
-"""Bytes of output that are kept of one command."""
+"""Maximum output of one command, in bytes."""
 TAKE = r"""
 take() {
     cat > "$1"
     [ "$(wc -c < "$1")" -eq "$2" ] || { rm -f -- "$1"; echo "only a part of it arrived" >&2; exit 1; }
 }
 """
-"""Begins a script that writes a file: ``take PATH BYTES`` from standard input.
+"""Shell prelude that defines ``take PATH BYTES``, which writes stdin to a file and verifies its size.
 
-When a console dies, its commands on the hosts read an early end and go on: without the number of bytes an
-empty file would replace a good one.
+If the console dies, its remote commands see EOF and continue. Without the size check, a truncated file would
+replace a good one.
 """
 
 SAFELY = r"""
@@ -63,24 +65,26 @@ version() {
     safely "$1" --version 2>/dev/null | sed -n 's/^etcd Version: *\([0-9A-Za-z.+-]*\)$/\1/p' | head -n 1
 }
 """
-"""Begins a script that runs programs of the host: whoever can replace a program that we run gets our rights.
+"""Shell prelude for running binaries on the host safely. Anyone who can replace such a binary would gain our
+privileges.
 
-``trusted PROGRAM``: no account can replace it but root and our own. ``safely PROGRAM ARGS``: run it; one that
-is not trusted only as ``nobody``, where we are root. ``version ETCD``: what it says it is, in one word.
+``trusted BINARY``: succeeds if only root and our own account can replace the binary.
+``safely BINARY ARGS``: runs the binary. An untrusted one is run as ``nobody`` if we are root, else refused.
+``version ETCD``: prints the version number of an etcd binary.
 """
 
 
 class Background:
-    """A command in the background; its standard input is open until `close`, or until the connection ends."""
+    """A background command. Its stdin stays open until `close` is called or the connection is lost."""
 
     def __init__(self, name: str, channel: paramiko.Channel) -> None:
         self._name = name
         self._channel = channel
 
     def lines(self, last: str, timeout: float) -> list[str]:
-        """Return the lines that it prints, to the line `last` or to their end; untrusted text.
+        """Return the output lines up to the line `last` or EOF. The text is untrusted.
 
-        Raises NodeError: neither came in time, or nothing but an error message.
+        Raises NodeError on a timeout, or if the command printed nothing on stdout.
         """
         deadline, text = time.monotonic() + timeout, b""
         try:
@@ -97,20 +101,20 @@ class Background:
         return text.decode("utf-8", "replace").splitlines()
 
     def ended(self) -> bool:
-        """Return whether it has ended, as far as known."""
+        """Return whether the command is known to have exited."""
         return bool(self._channel.closed or self._channel.exit_status_ready())
 
     def close(self) -> None:
-        """End its input, and so the command."""
+        """Close the command's stdin, which makes it exit."""
         self._channel.close()
 
 
 class Shell:
-    """Commands on one host.
+    """Runs commands on one host.
 
     Args:
-        name: the node's name, for messages.
-        may_sudo: whether sudo is used at all.
+        name: the node name, used in messages.
+        may_sudo: whether sudo may be used.
     """
 
     def __init__(self, name: str, connection: Connection, secrets: Secrets, *, may_sudo: bool = True) -> None:
@@ -120,15 +124,15 @@ class Shell:
 
     @property
     def root(self) -> Root:
-        """How the account becomes root, as far as known."""
+        """The method by which the login user becomes root, if it has been detected."""
         return self._sudo.root
 
     @property
     def uid(self) -> int:
-        """The account's user ID, -1 before it is known."""
+        """The login user's UID, or -1 until it has been detected."""
         return self._sudo.uid
 
-    # -- as the account --------------------------------------------------------------------------
+    # -- as the login user -----------------------------------------------------------------------
 
     def run(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT, secret: bytes = b""
@@ -139,8 +143,8 @@ class Shell:
             secret: the password that sudo reads before the command starts.
 
         Raises:
-            ProviderError: the host is not reached.
-            OutcomeUnknown: it was sent and its end not seen.
+            ProviderError: the host is unreachable.
+            OutcomeUnknown: the command was sent, but no exit status was received.
         """
         deadline = time.monotonic() + timeout
         channel = self.connection.session(timeout)
@@ -177,9 +181,9 @@ class Shell:
         return Done(code, out, err.decode("utf-8", "replace"))
 
     def lines(self, argv: Sequence[str], stop: Callable[[], bool], *, root: bool = False) -> Iterator[str]:
-        """Yield the lines that a command prints until it ends or `stop()`; untrusted text.
+        """Yield a command's output lines until it exits or `stop()` is true. The text is untrusted.
 
-        Raises ProviderError: the connection was lost.
+        Raises ProviderError if the connection is lost.
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         channel = self.connection.session(TIMEOUT)
@@ -198,7 +202,7 @@ class Shell:
                 if not data:
                     break
                 yield from (line.decode("utf-8", "replace") for line in reader.feed(data))
-            # A command that ends says how, soon after its last line.
+            # A command that exits sends its exit status soon after EOF. No status means a lost connection.
             lost = not stop() and channel.status_event.wait(TIMEOUT) and channel.recv_exit_status() < 0
         except OSError:
             lost = not stop()
@@ -210,9 +214,9 @@ class Shell:
     def stream(
         self, argv: Sequence[str], *, root: bool, stdin: bytes = b"", timeout: float
     ) -> Generator[bytes, None, Done]:
-        """Yield what a command prints, in chunks; return its result.
+        """Yield a command's output in chunks, and return its result.
 
-        Raises ProviderError: the host is not reached, or the connection broke or took longer than `timeout`.
+        Raises ProviderError if the host is unreachable, the connection breaks or `timeout` expires.
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         deadline = time.monotonic() + timeout
@@ -234,7 +238,10 @@ class Shell:
             channel.close()
 
     def start(self, argv: Sequence[str], *, timeout: float = TIMEOUT) -> Background:
-        """Start a command in the background, as root if that needs no prompt. Raises ProviderError."""
+        """Start a command in the background, as root if that is possible without a prompt.
+
+        Raises ProviderError.
+        """
         root = self.has_passwordless_root()
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         channel = self.connection.session(timeout)
@@ -256,41 +263,44 @@ class Shell:
         """Run a command as root.
 
         Args:
-            ask: whether a person may be asked for the password of sudo.
+            ask: whether the user may be prompted for the sudo password.
 
-        Raises NodeError: the account may not, or the password is wrong or not given.
+        Raises NodeError if sudo is not allowed, or if the password is wrong or missing.
         """
         whole, secret = self._sudo.command(argv, ask=ask)
         done = self.run(whole, stdin=stdin, timeout=timeout, secret=secret)
         return self._sudo.check(done) if secret else done
 
     def run_privileged(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT) -> Done:
-        """Run a command as root if that needs no prompt, else as the account."""
+        """Run a command as root if that is possible without a prompt, otherwise as the login user."""
         if self.has_passwordless_root():
             return self.sudo(argv, stdin=stdin, timeout=timeout, ask=False)
         return self.run(argv, stdin=stdin, timeout=timeout)
 
     def has_passwordless_root(self) -> bool:
-        """Return whether root needs no prompt."""
+        """Return whether commands can run as root without prompting the user."""
         return self._sudo.is_passwordless()
 
     def forget_root(self) -> None:
-        """Detect again how the account becomes root, unless it is root."""
+        """Discard the detected sudo method so that it is detected again.
+
+        Does nothing if we log in as root.
+        """
         self._sudo.forget()
 
     def unlock(self) -> bool:
-        """Get root, prompting for sudo's password if needed; return whether that worked."""
+        """Prompt for the sudo password if needed, and return whether commands can now run as root."""
         return self._sudo.unlock()
 
     def describe(self, command: str, *, root: bool = True) -> str:
-        """Return a command as it will be run, with login and sudo, for a review."""
+        """Format a command for a review, prefixed with the SSH login and sudo."""
         sudo = "sudo " if root and self.root is not Root.IS and self._sudo.allowed else ""
         return f"{self.connection.hop.label}: {sudo}{sanitize(command, MAX_DESCRIPTION)}"
 
     # -- files -------------------------------------------------------------------------------------
 
     def read(self, path: str) -> bytes:
-        """Return a file of the host, as root if that needs no prompt. Raises NodeError."""
+        """Read a file on the host, as root if that is possible without a prompt. Raises NodeError."""
         done = self.run_privileged(["cat", "--", path])
         if done.code:
             raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(done.last_error, 120)}")
@@ -300,7 +310,7 @@ class Shell:
 def _read_all(
     receive: Callable[[int], bytes], channel: paramiko.Channel, deadline: float, command: str
 ) -> bytes:
-    """Return all that a command prints. Raises TimeoutError, also if it never falls silent."""
+    """Read a command's output until EOF. Raises TimeoutError at the deadline, even if output keeps arriving."""
     parts: list[bytes] = []
     size = 0
     while (left := deadline - time.monotonic()) > 0:
@@ -316,13 +326,13 @@ def _read_all(
 
 
 def _in_english(argv: Sequence[str]) -> str:
-    """Return the command with English messages, by which errors of sudo and others are recognized."""
-    # On small hosts only the shell itself knows `kill`.
+    """Build a command line with LC_ALL=C, because errors of sudo and other tools are matched in English."""
+    # On minimal hosts, `kill` exists only as a shell builtin, so `env` cannot run it.
     return shlex.join(argv if argv[0] == "kill" else ["env", "LC_ALL=C", *argv])
 
 
 def checked(done: Done, what: str) -> Done:
-    """Return the result if the command succeeded. Raises NodeError with its error message."""
+    """Return the result if the command succeeded, otherwise raise NodeError with its error output."""
     if done.code:
         raise NodeError(
             f"{what}: {sanitize(done.last_error or last_line(done.text) or f'exit code {done.code}', 240)}"
@@ -331,7 +341,7 @@ def checked(done: Done, what: str) -> Done:
 
 
 def shown(argv: Sequence[str]) -> str:
-    """Return a command for people, without the text of scripts in it."""
+    """Format a command for display, replacing multi-line scripts with an ellipsis."""
     words = ["…" if "\n" in word.strip() else " ".join(word.split()) for word in argv]
     return sanitize(shlex.join(words).replace("'…'", "…"), 300)
 
@@ -341,13 +351,14 @@ _LOOP = "while IFS= read -r _; do (%s\n); printf '\\004\\n'; done"
 
 
 class Watch:
-    """A process that runs a script each time it is asked; not thread-safe.
+    """A long-lived remote shell that runs a script on each request. Not thread-safe.
 
-    A new command for each probe costs a dozen packets and a login shell on the host, this one two packets.
+    Starting a new command for each probe would cost a dozen packets and a login shell. This costs two
+    packets.
 
     Args:
-        script: a shell script that reads nothing.
-        args: its arguments.
+        script: a shell script that does not read stdin.
+        args: the script's arguments.
     """
 
     def __init__(self, name: str, connection: Connection, script: str, args: Sequence[str]) -> None:
@@ -358,9 +369,9 @@ class Watch:
         self._channel: paramiko.Channel | None = None
 
     def ask(self, timeout: float) -> str:
-        """Return what the script prints now; untrusted text.
+        """Run the script and return its output, which is untrusted.
 
-        Raises ProviderError: the host is not reached or does not answer in time.
+        Raises ProviderError if the host is unreachable or does not respond in time.
         """
         from paramiko.ssh_exception import SSHException
 
@@ -371,7 +382,7 @@ class Watch:
             self.close()
             raise ProviderError(f"{self._name}: no answer within {timeout:g} s") from None
         except (OSError, EOFError, SSHException):
-            # The last one where the channel is closed while its command is on its way.
+            # paramiko raises SSHException if the channel closes while the command is being sent.
             self.close()
             raise ProviderError(f"{self._name}: the connection broke") from None
 
@@ -396,7 +407,7 @@ class Watch:
         return data.removesuffix(_END).decode("utf-8", "replace")
 
     def close(self) -> None:
-        """End the process."""
+        """Stop the remote shell."""
         channel, self._channel = self._channel, None
         if channel is not None:
             channel.close()

@@ -1,4 +1,4 @@
-"""ssh's configuration for a host, as ssh itself reads it (``ssh -G``), and the tokens in it."""
+"""Reads a host's effective ssh configuration with ``ssh -G``, and expands ssh's %-tokens."""
 
 from __future__ import annotations
 
@@ -17,16 +17,18 @@ from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
 
 DEADLINE = 10.0
-"""Seconds that ssh may take: its configuration may run commands and look up names."""
+"""Timeout in seconds for ``ssh -G``. The configuration may run commands and resolve hostnames."""
 _HOST = re.compile(r"(?!-)[^\s\x00-\x1f\x7f'`\"$\\;&<>|(){}]+")
 _USER = re.compile(r"(?!-)(?!.*\s-)[^\x00-\x1f\x7f'`\";&<>|(){}]+(?<!\\)")
-"""What ssh takes for a name since 9.6; older ones hand anything to the shell of a ``Match exec``."""
+"""Host and user names that OpenSSH 9.6+ accepts. Older versions pass any name to the shell of ``Match exec``.
+"""
 
 
 def account() -> tuple[str, str]:
-    """Return our user name and home directory as ssh takes them: from the passwd entry, not the environment.
+    """Return our user name and home directory from the passwd entry, as ssh does.
 
-    Without an entry (a container with an arbitrary user ID) ssh refuses to run; the environment counts then.
+    Without a passwd entry (a container with an arbitrary UID), ssh refuses to run, and we use the
+    environment.
     """
     try:
         entry = pwd.getpwuid(os.getuid())
@@ -36,7 +38,7 @@ def account() -> tuple[str, str]:
 
 
 class Options:
-    """The options for one host, by lower-case keyword. Without ssh there are none."""
+    """The ssh options for one host, by lower-case keyword. Empty if ssh is unavailable."""
 
     def __init__(self, text: str = "") -> None:
         self._values: dict[str, list[str]] = {}
@@ -48,30 +50,30 @@ class Options:
         return key in self._values
 
     def all(self, key: str) -> list[str]:
-        """Return the values of an option that may be given several times."""
+        """Return all values of a repeatable option."""
         return self._values.get(key, [])
 
     def text(self, key: str) -> str:
-        """Return a value; empty if there is none."""
+        """Return an option's value, or an empty string."""
         return self._values.get(key, [""])[0]
 
     def number(self, key: str) -> int:
-        """Return a number, of seconds where it is a time; 0 for none."""
+        """Return a numeric option (times are in seconds), or 0 if it is unset."""
         value = self.text(key)
         return int(value) if value.isdecimal() else 0
 
     def is_on(self, key: str) -> bool:
-        """Return whether an option is on. Which word ssh prints for that depends on its version."""
+        """Return whether an option is enabled. ssh prints "yes" or "true", depending on its version."""
         return self.text(key).lower() in ("yes", "true")
 
     def is_off(self, key: str) -> bool:
-        """Return whether an option is off; one that is missing is not."""
+        """Return whether an option is explicitly disabled."""
         return self.text(key).lower() in ("no", "false", "off")
 
     def paths(self, key: str) -> list[str]:
-        """Return the files of an option that has them in one line.
+        """Return the paths of an option that lists several files on one line.
 
-        ssh prints them without quotes, so that a space may separate two of them or belong to a name.
+        ssh prints them unquoted, so a space can either separate two paths or be part of one.
         """
         found: list[str] = []
         for word in self.text(key).split(" "):
@@ -84,16 +86,16 @@ class Options:
 
 
 def _exists(path: str) -> bool:
-    return os.path.exists(expand(path, {}))  # noqa: PTH110 - Path would change what is no path
+    return os.path.exists(expand(path, {}))  # noqa: PTH110  # Path would normalize strings that are not paths
 
 
 class SshConfig:
-    """ssh's configuration of one user. Each question is one process; its answer is kept.
+    """The user's ssh configuration. Each lookup runs one ssh process, and the result is cached.
 
     Args:
-        file: the file to read instead of the user's and the system's.
+        file: a config file to read instead of the user and system files.
 
-    Raises ConfigError: there is no such file.
+    Raises ConfigError if `file` does not exist.
     """
 
     def __init__(self, file: Path | None = None) -> None:
@@ -102,16 +104,17 @@ class SshConfig:
         self._file = file
         self._answers: dict[tuple[str, ...], Future[Options]] = {}
         self.note = ""
-        """Why ssh's configuration does not count, once that is known."""
+        """The reason why ssh_config is ignored. Set by the first lookup that cannot run ssh."""
 
     def ask(self, host: str, user: str = "", port: int | None = None, address: str = "") -> Future[Options]:
-        """Begin to look up the options for a host; does not wait.
+        """Start looking up the options for a host in the background.
 
         Args:
-            user: given on the command line: it counts for ``Match user`` and ``%r``. So do the next two.
-            address: what is dialed instead of the host's name.
+            user: passed on the ssh command line, like `port` and `address`, so it affects ``Match user`` and
+                ``%r``.
+            address: the address to connect to instead of the hostname.
 
-        Raises UsageError: a name could do harm in a shell; some come from a cluster's member list.
+        Raises UsageError if a name is unsafe in a shell. Some names come from the cluster's member list.
         """
         for word, allowed in ((host, _HOST), (user, _USER), (address, _HOST)):
             if word and not allowed.fullmatch(word):
@@ -121,7 +124,7 @@ class SshConfig:
             *(["-l", user] if user else []),
             *(["-p", str(port)] if port else []),
             *(["-o", f"HostName={address.replace('%', '%%')}"] if address else []),
-            # The one option that every version prints with its tokens replaced: what %C stands for.
+            # ControlPath is the only option that every ssh version prints expanded, so use it to get %C.
             *("-o", "ControlPath=%C"),
             *("--", host),
         ]
@@ -150,12 +153,12 @@ class SshConfig:
     def _options(self, given: list[str]) -> Options:
         code, out, err = _run(["ssh", "-G", *given])
         if code:
-            # A Match exec may have said something before; what is wrong comes with its line.
+            # A `Match exec` command may also write to stderr. Prefer the error that has a line number.
             said = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
             why = next((line for line in said if " line " in line), said[-1])
             raise ConfigError(f"ssh -G {given[-1]}", None, "", sanitize(why.strip(), 200))
         if "addkeystoagent" not in Options(out):
-            # ssh before 7.8 leaves certificates out, and names them when it is about to log in.
+            # Before 7.8, `ssh -G` omits certificates. `ssh -v` lists them just before it logs in.
             _, _, err = _run(["ssh", "-v", "-S", "none", "-o", "ProxyCommand=true", *given])
             out += "".join(
                 f"\ncertificatefile {path}" for path in re.findall(_CERTIFICATE, err, re.MULTILINE)
@@ -168,9 +171,9 @@ _CERTIFICATE = r"^debug1: certificate file (.+) type -?\d+\r?$"
 
 
 def _run(argv: list[str]) -> tuple[int, str, str]:
-    """Return the exit code, output and errors of ssh. Raises OSError or ConfigError."""
+    """Run ssh and return its exit code, stdout and stderr. Raises OSError or ConfigError."""
     none, pipe = subprocess.DEVNULL, subprocess.PIPE
-    # In a session of its own, so that no command of a Match exec gets at the console's terminal.
+    # Start a new session, so that `Match exec` commands cannot access the console's terminal.
     process = subprocess.Popen(argv, stdin=none, stdout=pipe, stderr=pipe, start_new_session=True)
     try:
         out, err = process.communicate(timeout=DEADLINE)
@@ -184,11 +187,11 @@ def _run(argv: list[str]) -> tuple[int, str, str]:
 
 
 def tokens_for(name: str, host: str, port: int, user: str) -> dict[str, str]:
-    """Return what ssh's %-tokens stand for.
+    """Return the values of ssh's %-tokens.
 
     Args:
-        name: the host as it was asked for.
-        host: what is dialed.
+        name: the hostname as the user wrote it.
+        host: the address to connect to.
     """
     own, home = account()
     node = os.uname().nodename
@@ -199,15 +202,15 @@ def tokens_for(name: str, host: str, port: int, user: str) -> dict[str, str]:
 
 
 def replace_tokens(text: str, tokens: Mapping[str, str]) -> str:
-    """Replace %-tokens, as ssh does in a command; the rest of it is for the shell."""
+    """Expand %-tokens in a command, as ssh does. Everything else is left to the shell."""
     return re.sub(r"%(.)", lambda found: tokens.get(found[1], found[0]), text)
 
 
 def expand(path: str, tokens: Mapping[str, str]) -> str:
-    """Replace a leading ``~`` or ``~USER``, ``${VARIABLES}`` and %-tokens, as ssh does in names of files."""
+    """Expand a leading ``~`` or ``~USER``, ``${VARIABLES}`` and %-tokens in a path, as ssh does."""
     if path == "~" or path.startswith("~/"):
         path = account()[1] + path[1:]
-    path = os.path.expanduser(path)  # noqa: PTH111 - Path would change what is no path
+    path = os.path.expanduser(path)  # noqa: PTH111  # Path would normalize strings that are not paths
     known = {f"%{token}": value for token, value in tokens.items()}
     known |= {f"${{{name}}}": value for name, value in os.environ.items()}
     return re.sub(r"%.|\$\{\w+\}", lambda found: known.get(found[0], found[0]), path)

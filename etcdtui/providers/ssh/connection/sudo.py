@@ -1,4 +1,4 @@
-"""How a command becomes root on a host: directly, or by sudo with or without a password."""
+"""Runs commands as root on a host: directly, or through sudo with or without a password."""
 
 from __future__ import annotations
 
@@ -23,43 +23,43 @@ if TYPE_CHECKING:
 
 
 class Root(StrEnum):
-    """How the account becomes root."""
+    """The method by which the login user becomes root."""
 
     UNKNOWN = "unknown"
     IS = "is root"
     SUDO = "sudo without a password"
-    PASSWORD = "sudo with a password"  # noqa: S105 - a description, no password
+    PASSWORD = "sudo with a password"  # noqa: S105  # a description, not a password
     TERMINAL = "sudo with a terminal only"
-    """Sudoers has ``requiretty``."""
+    """The sudoers file sets ``requiretty``."""
     NEVER = "cannot become root"
 
 
 _PROMPT = "etcdtui-asks-for-the-password"
-"""What sudo prints each time it wants a password, whatever its language."""
+"""Our custom sudo password prompt, which is recognizable in any locale."""
 _ASKED = re.compile(rf"(\[sudo: )?{_PROMPT}(\] Password: \n?)?")
-"""The same with what sudo-rs adds."""
+"""Matches the prompt, including the text that sudo-rs adds around it."""
 _STARTED = "etcdtui-has-become-root"
-"""What a command prints on standard error before it runs.
+"""Marker that is printed on stderr after sudo succeeds and before the command runs.
 
-Its input has to wait for that: sudo-rs swallows what comes with the password, and any sudo takes it for
-further passwords if the first one is wrong.
+We send stdin only after this marker. sudo-rs discards input that arrives together with the password, and any
+sudo treats it as more password attempts if the first one is wrong.
 """
 _ANNOUNCE = f'printf %s {_STARTED} >&2; exec "$@"'
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
-"""In what sudo and sudo-rs say of an account that cannot become root, not even with a password."""
+"""Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
 _NO_PROGRAM = 127
-"""Exit code of a shell that finds no such program."""
+"""Shell exit code for "command not found"."""
 
 
 class Sudo:
-    """Root privileges on one host.
+    """Manages root privileges on one host.
 
-    Texts of sudo are only believed where they forbid: what else it says, a password may help.
+    Only an explicit denial from sudo is final. After any other sudo error, a password is tried.
 
     Args:
-        name: the node's name, for messages.
-        run: runs a command as the account, see `Shell.run`.
-        allowed: whether sudo is used at all.
+        name: the node name, used in messages.
+        run: runs a command as the login user, see `Shell.run`.
+        allowed: whether sudo may be used.
     """
 
     def __init__(
@@ -73,23 +73,23 @@ class Sudo:
     ) -> None:
         self.root = Root.UNKNOWN
         self.uid = -1
-        """The account's user ID, -1 before it is known."""
+        """The login user's UID, or -1 until it has been detected."""
         self.allowed = allowed
         self._name, self._hop, self._secrets, self._run = name, hop, secrets, run
         self._purpose = f"sudo {hop.label}"
         self._opened = False
-        """Whether sudo has accepted a password: from then on root needs no prompt."""
+        """Whether sudo has accepted the cached password, so that no further prompt is needed."""
         self._lock = threading.Lock()
 
     def is_passwordless(self) -> bool:
-        """Return whether root needs no prompt."""
+        """Return whether commands can run as root without prompting the user."""
         root = self._detect()
         return root in (Root.IS, Root.SUDO) or (root is Root.PASSWORD and self._opened)
 
     def unlock(self) -> bool:
-        """Get root, prompting for sudo's password if needed; return whether that worked.
+        """Prompt for the sudo password if needed, and return whether commands can now run as root.
 
-        False when the account cannot become root, or the password was not given.
+        Returns False if the login user cannot become root or no password was entered.
         """
         if not self.is_passwordless() and self.root is Root.PASSWORD:
             with contextlib.suppress(NodeError):
@@ -97,12 +97,12 @@ class Sudo:
         return self.is_passwordless()
 
     def command(self, argv: Sequence[str], *, ask: bool) -> tuple[list[str], bytes]:
-        """Return the argv that runs a command as root, and what sudo reads on standard input.
+        """Return the argv that runs a command as root, and the bytes to send to sudo's stdin.
 
         Args:
-            ask: whether a person may be asked for the password.
+            ask: whether the user may be prompted for the password.
 
-        Raises NodeError: the account may not, or the password is wrong or not given.
+        Raises NodeError if sudo is not allowed, or if the password is wrong or missing.
         """
         root = self._detect()
         if root is Root.IS:
@@ -110,7 +110,7 @@ class Sudo:
         if root is Root.SUDO:
             return ["sudo", "-n", "--", *argv], b""
         if root is Root.PASSWORD and (ask or self._opened):
-            # -k: sudo that remembers a login would leave the password to the command as its input.
+            # Without -k, sudo could use cached credentials and pass the password on to the command's stdin.
             whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", "sh", "-c", _ANNOUNCE, "sh", *argv]
             return whole, f"{self._password()}\n".encode()
         account = self._hop.user
@@ -123,7 +123,10 @@ class Sudo:
         raise NodeError(f"{self._name}: root is needed, and {why}", hint)
 
     def check(self, done: Done) -> Done:
-        """Return the result of a command, if sudo has accepted the password for it. Raises NodeError."""
+        """Return a command's result without sudo's prompts.
+
+        Raises NodeError if sudo rejected the password.
+        """
         result = replace(done, err=without_prompts(done.err))
         if _STARTED not in done.err:
             self._opened = False
@@ -133,7 +136,10 @@ class Sudo:
         return result
 
     def forget(self) -> None:
-        """Detect again how the account becomes root, unless it is root."""
+        """Discard the detected sudo method so that it is detected again.
+
+        Does nothing if we log in as root.
+        """
         if self.root is not Root.IS:
             self.root = Root.UNKNOWN
 
@@ -158,7 +164,7 @@ class Sudo:
             return found
 
     def _password(self) -> str:
-        """Return a password that sudo accepts, prompting for it if it is unknown. Raises NodeError."""
+        """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""
         label, purpose = self._hop.label, self._purpose
         if self._opened and (known := self._secrets.known(purpose)) is not None:
             return known
@@ -183,9 +189,9 @@ class Sudo:
 
 
 def send_input(channel: paramiko.Channel, secret: bytes, stdin: bytes, deadline: float) -> bytes:
-    """Send a password for sudo and, once the command has started, its input; return its first errors.
+    """Send the sudo password, wait for the command to start, then send stdin. Return the stderr read so far.
 
-    If it does not start the input is not sent.
+    If the command does not start, stdin is not sent.
     """
     early = b""
     if secret:
@@ -202,5 +208,5 @@ def send_input(channel: paramiko.Channel, secret: bytes, stdin: bytes, deadline:
 
 
 def without_prompts(err: str) -> str:
-    """Return standard error without what sudo and our announcement put there."""
+    """Remove sudo's prompts and our start marker from stderr."""
     return _ASKED.sub("", err).replace(_STARTED, "")

@@ -1,4 +1,4 @@
-"""paramiko's transport, with what ssh does differently."""
+"""A paramiko Transport subclass that behaves more like OpenSSH."""
 
 from __future__ import annotations
 
@@ -13,25 +13,26 @@ from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
 
 
 class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no types
-    """paramiko's transport, with channels that end in order.
+    """A paramiko Transport that never sends a message on a closed channel.
 
-    paramiko makes a message under its channel's lock and sends it after that. Where the channel is closed in
-    between, by another thread or because the server has closed it, the message follows the close, which has
-    to be the last (RFC 4254, 5.3). For such a message OpenSSH ends the whole connection, with all that its
-    other channels carry: "packet referred to nonexistent channel" (paramiko's issues 1115 and 1705).
+    paramiko builds a message under the channel's lock, but sends it after releasing the lock. If another
+    thread or the server closes the channel in between, the message follows the close message, which must be
+    the last one (RFC 4254, 5.3). OpenSSH then drops the whole connection, including all other channels, with
+    "packet referred to nonexistent channel" (paramiko issues 1115 and 1705).
     """
 
     def __init__(self, sock: Any) -> None:
         super().__init__(sock)
         self._channels = _Channels(self)
         self.disconnect_reason = ""
-        """Why the server has ended the connection, as far as it said so; untrusted text, sanitized."""
+        """The server's disconnect message, if it sent one. Untrusted text, already sanitized."""
 
     def prefer(self, kinds: list[str]) -> None:
-        """Ask for certificates first, and then for host keys of a known kind, as ssh does.
+        """Order host key algorithms like ssh: certificates first, and key types in known_hosts before the
+        others.
 
         Args:
-            kinds: an empty one stands for certificates of a known authority.
+            kinds: the known key types. An empty string stands for certificates signed by a known CA.
         """
         options = self.get_security_options()
         usual = (*(f"{kind}{CERTIFICATE}" for kind in options.key_types), *options.key_types)
@@ -41,26 +42,26 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
             certified = "" in kinds and plain != kind
             return certified or ("ssh-rsa" if plain.startswith("rsa-") else plain) in kinds
 
-        # Where the best kind is known ssh leaves them in their order.
+        # ssh keeps the default order if the most preferred key type is already known.
         options.key_types = (
             usual if is_known(usual[-len(usual) // 2]) else sorted(usual, key=is_known, reverse=True)
         )
 
     def open_channel(self, *args: Any, **more: Any) -> Any:
-        """Open a channel, as paramiko does."""
+        """Open a channel that sends nothing after its close message."""
         channel = super().open_channel(*args, **more)
         channel._set_transport(_ChannelTransport(self))
         return channel
 
     def _send_message(self, data: Any) -> None:
-        # Those of channels come one at a time: `_send_user_message` holds a lock.
+        # Channel messages arrive here one at a time, because `_send_user_message` holds a lock.
         sender, kind = getattr(data, "sender", None), data.asbytes()[0]
         if sender is not None and not sender.may_send(kind):
             return
         try:
             super()._send_message(data)
         except (OSError, EOFError):
-            # Whoever closes a channel of a broken connection has what they want.
+            # Closing a channel of a broken connection is not an error.
             if kind not in (MSG_CHANNEL_EOF, MSG_CHANNEL_CLOSE):
                 raise
 
@@ -70,9 +71,9 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
 
 
 class _Channels(ChannelMap):  # type: ignore[misc]  # paramiko has no types
-    """The channels of a transport; each knows it before it is listed.
+    """A channel map that sets each channel's transport before registering the channel.
 
-    paramiko lists a new channel first. A connection that ends at that moment crashes its thread.
+    paramiko registers the channel first. If the connection drops at that moment, its thread crashes.
     """
 
     def __init__(self, transport: Transport) -> None:
@@ -85,7 +86,7 @@ class _Channels(ChannelMap):  # type: ignore[misc]  # paramiko has no types
 
 
 class _ChannelTransport:
-    """The transport as one channel sees it: nothing is sent after the channel's close."""
+    """A per-channel proxy for the transport that drops messages sent after the channel's close message."""
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
@@ -99,7 +100,7 @@ class _ChannelTransport:
         self._transport._send_user_message(message)
 
     def may_send(self, kind: int) -> bool:
-        """Return whether a message of the channel may still be sent; asked in the order of the messages."""
+        """Return whether the channel may still send a message. Must be called in sending order."""
         allowed = not self._closed
         self._closed |= kind == MSG_CHANNEL_CLOSE
         return allowed
@@ -114,7 +115,7 @@ _ALGORITHMS = {
 
 
 def no_algorithm(message: str) -> str:
-    """Return which option of a server leaves no algorithm in common, from paramiko's message."""
+    """Translate paramiko's "no acceptable ..." error into a message that names the sshd option to change."""
     for word, (option, examples) in _ALGORITHMS.items():
         if f"no acceptable {word}" in message:
             return f"none of the server's {option} is supported here; allow {examples} there"

@@ -1,9 +1,9 @@
-"""Port forwarding, ProxyCommand, TLS for --auto-tls members.
+"""Port forwarding, ProxyCommand support, and TLS for members that use --auto-tls.
 
-Such a certificate is self-signed, for the address that etcd listens on, with a P-521 key. gRPC's library
-offers no signature of that curve, so that etcd breaks the handshake off, and it always verifies names and
-issuer. OpenSSL supports the curve. The certificate is not verified: the tunnel ends on etcd's own host, which
-SSH has verified.
+An --auto-tls certificate is self-signed, names etcd's listen address, and has a P-521 key. The gRPC library
+cannot be used with it: it offers no P-521 signature algorithm, so etcd aborts the handshake, and it always
+verifies the hostname and issuer. We use OpenSSL instead, which supports P-521. The certificate is not
+verified, because the tunnel terminates on the etcd host, which SSH has already authenticated.
 """
 
 from __future__ import annotations
@@ -31,21 +31,21 @@ class Tunnel:
     """A unix socket that forwards connections until it is closed.
 
     Args:
-        path: where; the directory keeps others out.
-        connect: makes the connection on the other side; raises EtcdtuiError.
+        path: path of the socket. Its directory must deny access to other users.
+        connect: opens the remote side of a connection. Raises EtcdtuiError.
     """
 
     def __init__(self, path: Path, connect: Callable[[], Any]) -> None:
         self.path = path
         self.error: EtcdtuiError | None = None
-        """Why the last attempt to connect failed; None after one that succeeded."""
+        """Error of the last connection attempt, or None if it succeeded."""
         self._connect = connect
         self._open: set[Any] = set()
         self._lock = threading.Lock()
         self._listener = Listener(path, self._serve)
 
     def close(self) -> None:
-        """Close the socket and every connection through it; does not wait."""
+        """Close the socket and all forwarded connections without waiting."""
         self._listener.close()
         with self._lock:
             ends, self._open = self._open, set()
@@ -66,7 +66,7 @@ class Tunnel:
         back = threading.Thread(target=_pump, args=(far.recv, near.sendall, lambda: _end(near)), daemon=True)
         back.start()
         _pump(near.recv, far.sendall, lambda: _end(far))
-        # What was pumped back ends with the channel.
+        # The reverse copy thread exits when the channel closes.
         back.join(1.0)
         with self._lock:
             self._open -= {near, far}
@@ -93,19 +93,19 @@ def _end(end: Any) -> None:
 
 
 _ENDED = 0.5
-"""Seconds to wait for the end of a command that has closed its output."""
+"""Timeout in seconds for a ProxyCommand to exit after it has closed its output."""
 
 
 class ProxyCommandSocket:
-    """A socket for paramiko whose other end is a command, run by the user's shell as ssh does it.
+    """A socket for paramiko that is connected to a ProxyCommand, which runs in the user's shell as with ssh.
 
-    paramiko's own takes no shell and, once the command has ended, asks its pipe again without a pause.
+    paramiko's ProxyCommand class uses no shell, and busy-loops on its pipe after the command exits.
 
     Args:
-        passing: seconds for a command that hands over a connection and ends (ssh's ProxyUseFdpass); 0 for one
-            that carries it.
+        passing: with ProxyUseFdpass, the timeout in seconds for the command to pass a connected socket. 0 if
+            the command relays the data itself.
 
-    Raises OSError: the shell cannot be run, or hands over nothing in time.
+    Raises OSError if the shell cannot be started or no socket is passed in time.
     """
 
     def __init__(self, command: str, passing: float = 0) -> None:
@@ -114,15 +114,15 @@ class ProxyCommandSocket:
         self._closing = threading.Lock()
         self._sock, theirs = socket.socketpair()
         with theirs:
-            # A bash that is the first of its kind and has a socket for its input takes itself for a remote
-            # one and reads .bashrc, whose words would come before the server's.
+            # With SHLVL unset or 0 and a socket on stdin, bash assumes a remote login and reads .bashrc. Any
+            # output from .bashrc would precede the server's banner.
             environ = {**os.environ, "SHLVL": os.environ.get("SHLVL", "").strip("0") or "1"}
-            # A group of its own: ^C at the terminal is not for it.
+            # Use a separate process group, so that Ctrl+C in the terminal does not reach the command.
             self._process = subprocess.Popen(
                 [os.environ.get("SHELL") or "/bin/sh", "-c", f"exec {command}"], env=environ,
                 stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._said, start_new_session=True,
             )  # fmt: skip
-        # No zombie is left, whenever it ends.
+        # Reap the process whenever it exits, so that it does not become a zombie.
         threading.Thread(target=self._process.wait, name="etcdtui-ssh-proxy", daemon=True).start()
         self._passed = False
         if passing:
@@ -132,7 +132,7 @@ class ProxyCommandSocket:
         return getattr(self._sock, name)
 
     def _take_over(self, timeout: float) -> None:
-        """Use the connection that the command passes; without one, `ended` says why."""
+        """Receive the socket that the command passes. If it passes none, `ended` returns the reason."""
         try:
             self._sock.settimeout(timeout)
             _, passed, _, _ = socket.recv_fds(self._sock, 1, 1)
@@ -144,7 +144,7 @@ class ProxyCommandSocket:
             self._sock, self._passed = socket.socket(fileno=passed[0]), True
 
     def close(self) -> None:
-        """End the command and its child processes; does not wait."""
+        """Terminate the command and its child processes without waiting."""
         with self._closing:
             if not self._closed:
                 self._by_us = self._process.returncode is None and not self._hung_up()
@@ -153,7 +153,7 @@ class ProxyCommandSocket:
                 with contextlib.suppress(ProcessLookupError, PermissionError):
                     os.killpg(self._process.pid, signal.SIGTERM)
         with contextlib.suppress(OSError):
-            # A reader in another thread is told.
+            # Wake up any thread that is blocked reading the socket.
             self._sock.shutdown(socket.SHUT_RDWR)
         self._sock.close()
 
@@ -166,9 +166,9 @@ class ProxyCommandSocket:
             return True
 
     def ended(self) -> str:
-        """Return how the command ended; empty while it is running, or if `close` ended it.
+        """Describe the command's exit. Empty if it is still running or was stopped by `close`.
 
-        Untrusted text, sanitized.
+        The text is untrusted and already sanitized.
         """
         try:
             code = self._process.wait(_ENDED)
@@ -185,17 +185,17 @@ class ProxyCommandSocket:
 
 
 HANDSHAKE = 5.0
-"""Seconds."""
+"""Timeout in seconds for the TLS handshake."""
 
 
 class AutoTlsConnection:
-    """TLS over another connection; one thread reads, another writes.
+    """TLS on top of another connection. Supports one reader thread and one writer thread.
 
     Args:
         inner: a channel or socket.
-        where: the other end, for messages.
+        where: name of the remote side, used in messages.
 
-    Raises TlsFailed: the other end does not speak TLS, or not in time.
+    Raises TlsFailed if the handshake fails or times out.
     """
 
     def __init__(self, inner: Any, where: str) -> None:
@@ -221,7 +221,7 @@ class AutoTlsConnection:
         self._inner.settimeout(seconds)
 
     def recv(self, size: int) -> bytes:
-        """Return the next bytes, none at the end. Raises OSError."""
+        """Return the next decrypted bytes, or no bytes at EOF. Raises OSError."""
         while True:
             try:
                 with self._state:
@@ -230,7 +230,7 @@ class AutoTlsConnection:
                 pass
             except (ssl.SSLZeroReturnError, ssl.SSLEOFError):
                 return b""
-            # The other end may have requested new keys: the answer to that has to be sent.
+            # The peer may have requested a key update, which needs a reply.
             self._flush()
             if not (data := self._inner.recv(_CHUNK)):
                 return b""

@@ -1,1 +1,1 @@
-"""One host and the etcd it runs."""
+"""Manages one SSH host and the etcd that runs on it."""

@@ -1,4 +1,4 @@
-"""etcd's configuration file, read as etcd reads it: YAML with anchors, or JSON, with or without tabs."""
+"""Reads and edits etcd's config file. Like etcd, accepts YAML (with anchors and tabs) and JSON."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from etcdtui.model.etcd_config import as_yaml
 from etcdtui.model.untrusted import MOST_YAML
 
 MOST_NODES = 100_000
-"""Values of a file with its aliases replaced: a few lines could mean more than there are atoms."""
+"""Maximum number of values after expanding YAML aliases. Protects against "billion laughs" files."""
 
 
 def load(text: str) -> dict[str, Any]:
-    """Return what a configuration file holds. Raises ValueError if it is not one."""
+    """Parse a config file. Raises ValueError if it is invalid."""
     return _read(text)[0]
 
 
 def _read(text: str) -> tuple[dict[str, Any], Any]:
-    """Return the values of the first document, and its node: what follows `---` is not read by etcd."""
+    """Return the values and the YAML node of the first document. etcd ignores any further documents."""
     import yaml
 
     if len(text) > MOST_YAML:
@@ -47,11 +47,11 @@ def _read(text: str) -> tuple[dict[str, Any], Any]:
 
 
 def _weigh(node: Any, known: dict[int, int]) -> int:
-    """Return the number of values below a node. Raises ValueError for too many."""
+    """Count the values under a node, with aliases expanded. Raises ValueError if there are too many."""
     import yaml
 
     if id(node) not in known:
-        # What holds itself weighs too much.
+        # Start at the limit, so that a node that contains itself exceeds it.
         known[id(node)] = MOST_NODES
         children: list[Any] = []
         if isinstance(node, yaml.MappingNode):
@@ -69,7 +69,7 @@ def _loader() -> Any:
     import yaml
 
     class Loader(yaml.SafeLoader):
-        """Takes tabs between words for blanks, as etcd's parser does."""
+        """Treats tabs between tokens as spaces, like etcd's parser."""
 
         def scan_to_next_token(self) -> None:
             """See `yaml.scanner.Scanner`."""
@@ -91,7 +91,7 @@ def _loader() -> Any:
     def number(loader: Any, node: Any) -> Any:
         return node.value if ":" in node.value else loader.construct_yaml_int(node)
 
-    # Go's reader knows no dates and no times here, but numbers such as 8e9, and y for yes.
+    # Match Go's YAML parser here: no dates or times, 8e9 is a number, and y/n are booleans.
     tag = "tag:yaml.org,2002:"
     Loader.bool_values = {**Loader.bool_values, "y": True, "n": False}
     Loader.add_implicit_resolver(f"{tag}bool", re.compile(r"[yYnN]$"), list("yYnN"))
@@ -102,12 +102,12 @@ def _loader() -> Any:
 
 
 def settings_of(text: str) -> dict[str, str]:
-    """Return the settings in a configuration file by the names of etcd's flags; none if it is invalid."""
+    """Return a config file's settings by etcd flag name. Empty if the file is invalid."""
     try:
         found = load(text)
     except ValueError:
         return {}
-    # In upper case names count too; of two, the one in lower case.
+    # Keys are case-insensitive. If both spellings are present, the lower-case key wins.
     named = {str(key).lower(): found[key] for key in sorted(found, key=str)}
     security = named.get("client-transport-security")
     values = {**named, **(security if isinstance(security, dict) else {})}
@@ -129,11 +129,11 @@ def _text(value: Any) -> str:
 
 
 def dump(value: object) -> str:
-    """Return YAML whose texts are texts for Go as well: 12e45 and y need quotes for that."""
+    """Serialize to YAML, quoting strings that Go would read as another type, such as 12e45 and y."""
     import yaml
 
     class Dumper(yaml.SafeDumper):
-        """Knows Go's numbers."""
+        """Quotes strings that look like numbers or booleans to Go."""
 
     def text(dumper: Any, value: str) -> Any:
         quotes = '"' if re.fullmatch(r"[ynYN]|[-+]?[\d.][\w.+-]*", value) else None
@@ -144,9 +144,9 @@ def dump(value: object) -> str:
 
 
 def changed_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
-    """Return a configuration file with other settings. Raises ValueError if it is not one.
+    """Return the config file with `changes` applied. Raises ValueError if the file is invalid.
 
-    All else stays as it is, also comments, wherever the file is plain enough.
+    Comments and formatting are preserved if the file is simple enough to edit in place.
     """
     wanted, node = _with(text, changes), _read(text)[1]
     with contextlib.suppress(ValueError):
@@ -157,7 +157,10 @@ def changed_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
 
 
 def remade_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
-    """Return the same settings with nothing else that the file has. Raises ValueError if it is not one."""
+    """Regenerate the config file with `changes` applied, dropping comments.
+
+    Raises ValueError if it is invalid.
+    """
     wanted = _with(text, changes)
     if text.lstrip().startswith("{"):
         return json.dumps(wanted, indent=2) + "\n"
@@ -170,9 +173,10 @@ def _with(text: str, changes: Mapping[str, str | bool | None]) -> dict[str, Any]
 
 
 def _edited(text: str, node: Any, changes: Mapping[str, str | bool | None]) -> str:
-    """Return the text with other values in the places of the old ones, and new settings at the end.
+    """Replace changed values in place, and append new settings at the end.
 
-    The result may be wrong for what is not plain. Raises ValueError where lines are no settings, as in JSON.
+    The result may be wrong for complex files, so the caller must verify it. Raises ValueError if settings
+    must be added to or removed from a flow-style mapping, such as JSON.
     """
     pairs = node.value if node is not None else []
     end, indent = (node.end_mark.index, node.start_mark.column) if node is not None else (len(text), 0)

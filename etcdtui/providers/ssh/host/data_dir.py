@@ -1,4 +1,4 @@
-"""The data directory of a host: archived, restored from a snapshot."""
+"""Archives a host's etcd data directory and restores it from a snapshot."""
 
 from __future__ import annotations
 
@@ -23,11 +23,12 @@ from etcdtui.providers.ssh.host.settings import change_settings, for_data_only, 
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 
 NOTE = "node.json"
-"""File beside archived data with the settings with which the node was to start."""
+"""File stored next to archived data. It records the node's initial-cluster settings."""
 MEMBERSHIP_SETTINGS = ("initial-cluster", "initial-cluster-state", "initial-cluster-token")
 RESTORE_TIMEOUT = 600.0
-"""Seconds a restore may take; it copies and hashes the whole file."""
-# The directory itself stays, with its owner: it may be a file system of its own, or a link to another disk.
+"""Timeout in seconds for a restore, which copies and hashes the whole snapshot."""
+# Only `member` is moved. The data directory and its owner stay, because it may be a mount point or a symlink
+# to another disk.
 _PLACE = """
 set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") place=$data.$2
 if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then place=$data/$2; fi
@@ -77,7 +78,7 @@ _TOOL = (
 if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
 """
 )
-# What an interrupted restore has left is not a member's data, and is deleted.
+# The script first deletes the partial output of any interrupted restore.
 _RESTORE = r"""
 data=$(readlink -m -- "$4"); up=$(dirname "$data") part=$data.etcdtui-part
 if [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then part=$data/etcdtui-part; fi
@@ -92,16 +93,16 @@ echo "$tool"
 
 
 class DataDir:
-    """The data directory of the etcd on one host; etcd must be stopped for every change.
+    """The etcd data directory on one host. etcd must be stopped for every change.
 
-    Methods raise NodeError when etcd runs or other data is in the way.
+    Methods raise NodeError if etcd is running or existing data would be overwritten.
     """
 
     def __init__(self, files: Files) -> None:
         self.host, self.files = files.host, files
 
     def inspect(self) -> StoredData:
-        """Return what the data directory of a stopped etcd holds; changes nothing."""
+        """Describe the contents of a stopped etcd's data directory. Read-only."""
         host = self.host
         if not host.probed:
             host.probe()
@@ -112,22 +113,27 @@ class DataDir:
         return inspect(host.name, ShellFiles(path, lambda argv: self.files.run(argv).out, wal))
 
     def require(self) -> str:
-        """Have a member that etcdtui has added name only itself, so that it does not start without data."""
+        """Make an added member list only itself in initial-cluster, so that it cannot start without its data."""
         name = self.host.name
         if self.host.etcd.manager is ServiceManager.STATIC_POD:
-            # The kubelet would restart it at once.
+            # Changing the manifest would make the kubelet restart etcd immediately.
             return f"{name}: its manifest names the other members until its next start by etcdtui"
         self.mark_existing()
         return f"{name}: does not start without its data"
 
     def restore_disks(self) -> tuple[Disk, ...]:
-        """Return the file systems of the data, and of the home directory that a snapshot is copied to."""
+        """Return the file systems of the data directory and of the home directory, where the snapshot is
+        uploaded.
+        """
         host = self.host
         home = checked(host.shell.run(["sh", "-c", "cd && pwd"]), host.name).text.strip()
         return measure(host.name, lambda argv: self.files.run(argv).out, self._full_path(), home)
 
     def mark_existing(self) -> None:
-        """Have a member that has data start only with it from now on; see `for_data_only`."""
+        """If the member has data, configure it so that it cannot start without that data.
+
+        See `for_data_only`.
+        """
         host = self.host
         if host.configured.command or not host.etcd.data_dir or not self.holds_member():
             return
@@ -141,23 +147,23 @@ class DataDir:
     # -- archive -----------------------------------------------------------------------------------
 
     def describe_archive(self, name: str) -> str:
-        """Return the command of `archive` or `archive_old_data`."""
+        """Describe the command that `archive` and `archive_old_data` run."""
         return self.host.shell.describe(f"mv {self._shown}/member {self._shown}.{name}/")
 
     def archive(self, archive_id: str) -> str:
-        """Move the data to ``.shelf-NAME`` beside its directory, with a note of how the node was to start."""
+        """Move the data to ``DATA_DIR.shelf-ID``, and record the node's initial-cluster settings there."""
         host, name = self.host, f"shelf-{archive_id}"
         host.require_stopped("archived")
         before = read(host)
         note = json.dumps({key: before.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
         self._run(TAKE + _NOTE, self.path(), name, NOTE, str(len(note)), stdin=note)
         if changes := for_data_only(host.etcd.settings):
-            # Before the data goes: an empty node must neither bootstrap a cluster nor join one.
+            # Do this before moving the data, so that the empty node can neither bootstrap nor join a cluster.
             change_settings(self.files, before, changes)
         return self._move(name)
 
     def archive_old_data(self) -> str:
-        """Move the data to ``.aside-TIME`` beside its directory."""
+        """Move the data to ``DATA_DIR.aside-TIME``."""
         self.host.require_stopped("archived")
         return self._move(f"aside-{stamp()}")
 
@@ -168,11 +174,11 @@ class DataDir:
         )
 
     def describe_unarchive(self, archive_id: str) -> str:
-        """Return the command of `unarchive`."""
+        """Describe the command that `unarchive` runs."""
         return self.host.shell.describe(f"mv {self._shown}.shelf-{archive_id}/member {self._shown}/")
 
     def unarchive(self, archive_id: str) -> str:
-        """Move archived data back and restore the settings with which the node was to start."""
+        """Move archived data back, and restore the node's recorded initial-cluster settings."""
         host, name = self.host, f"shelf-{archive_id}"
         if not host.probed:
             host.probe()
@@ -195,13 +201,13 @@ class DataDir:
         return f"{host.name}: its data is back in {self.path()}"
 
     def archive_path(self, name: str) -> str:
-        """Return the directory of archived data, which may not exist."""
+        """Return the path of an archive directory, which may not exist yet."""
         return self._run(f'{_PLACE}echo "$place"', self.path(), name)
 
     # -- restore -----------------------------------------------------------------------------------
 
     def describe_restore(self, snapshot: str, members: Mapping[str, str], token: str) -> str:
-        """Return the commands that do the same as `restore` by hand, once the data is archived."""
+        """Return the shell commands that are equivalent to `restore`, assuming that the data is archived."""
         host, data = self.host, self.path()
         find = ["sh", "-c", f'{_TOOL}echo "$tool"', "sh", *tool_arguments(host)]
         tool = checked(host.shell.run_privileged(find), host.name)
@@ -218,10 +224,10 @@ class DataDir:
         bump: int,
         report: Callable[[str], None],
     ) -> str:
-        """Upload a snapshot, restore it beside the data directory, and move the result into place.
+        """Upload a snapshot, restore it to a temporary directory, and move the result into place.
 
-        From then on the node starts with the given members (peer URLs by name) and token. Data under the
-        same token is a restore that was completed, and stays.
+        `members` maps member names to peer URLs. If the node already has data and is configured with `token`,
+        an earlier attempt completed the restore, and the data is kept.
         """
         host = self.host
         host.require_stopped("restored")
@@ -232,12 +238,12 @@ class DataDir:
             raise NodeError(f"{host.name}: {data} holds the data of a member", "archive it first")
         self.create(data, owner(self.files, before))
         changes = {
-            # Nobody else: without its data it must not start.
+            # List only this member, so that it cannot start without its data.
             "initial-cluster": initial_cluster_flag({host.member_name: members[host.member_name]}),
             "initial-cluster-state": "existing",
             "initial-cluster-token": token,
         }
-        # The token first: data under it proves afterwards that this restore was completed.
+        # Write the token first. Data together with this token later proves that the restore completed.
         change_settings(self.files, before, changes)
         digest = sha256(Path(snapshot))
         path = self.files.upload(Path(snapshot), f"{RECORDS}/snapshot-{digest[:16]}.db", digest, report)
@@ -247,10 +253,13 @@ class DataDir:
         host.shell.run(["rm", "-f", "--", path])
         return f"{host.name}: restored from {snapshot} with {tool}"
 
-    # -- parts of these ------------------------------------------------------------------------------
+    # -- helpers -------------------------------------------------------------------------------------
 
     def path(self) -> str:
-        """Return the full path. Raises NodeError if it is unknown, or the WAL is elsewhere."""
+        """Return the absolute path of the data directory.
+
+        Raises NodeError if it is unknown or --wal-dir is set.
+        """
         path = self._full_path()
         if self.host.etcd.settings.get("wal-dir"):
             raise NodeError(
@@ -265,7 +274,7 @@ class DataDir:
         return posixpath.normpath(path)
 
     def create(self, path: str, owner: str) -> None:
-        """Create the data directory unless it exists. Raises NodeError when it holds a member's data."""
+        """Create the data directory if it does not exist. Raises NodeError if it contains member data."""
         self._run(_ROOM, posixpath.normpath(path), owner)
 
     def holds_member(self) -> bool:
@@ -273,7 +282,10 @@ class DataDir:
         return bool(self._run('[ ! -e "$1/member" ] || echo yes', self._full_path()))
 
     def archive_as(self, name: str) -> str:
-        """Move the data into a directory beside its own; return that, empty when there was no data."""
+        """Move the data into a named archive directory.
+
+        Return its path, or an empty string if there was no data.
+        """
         return self._run(_ASIDE, self.path(), name)
 
     def _run(self, script: str, *args: str, **options: Any) -> str:
