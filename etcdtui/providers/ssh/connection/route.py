@@ -32,7 +32,7 @@ from etcdtui.providers.ssh.connection.ssh_config import (
 
 DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 _KNOWN = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
-_GLOBAL = ("/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2")
+_GLOBAL_KNOWN_HOSTS = ("/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2")
 MAX_HOPS = 8
 
 
@@ -122,13 +122,13 @@ class Route:
             return (hop,)
         before: tuple[Hop, ...] = ()
         for number, word in enumerate(jump):
-            its = host_settings(self._profile, word)
+            jump_settings = host_settings(self._profile, word)
             # As in ssh, only the first jump host can have its own jump host or proxy command.
-            jumps = its.jump if number == 0 else ()
+            jumps = jump_settings.jump if number == 0 else ()
             # In a profile, a host may be its own jump host (as another user). Only ssh_config is checked for
             # loops.
             above = seen if from_profile else (*seen, last.host)
-            before += self._hops(parse_host(word), its, jumps, above, is_jump=True)
+            before += self._hops(parse_host(word), jump_settings, jumps, above, is_jump=True)
         return (*before, hop)
 
     def _options(self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
@@ -161,7 +161,7 @@ class Route:
         known: list[str | Path] = [profile.known_hosts] if profile.known_hosts else [
             # New host keys are added to the first file.
             *((options.paths("userknownhostsfile") or [""]) if "userknownhostsfile" in options else _KNOWN),
-            *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL),
+            *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL_KNOWN_HOSTS),
         ]  # fmt: skip
         strict, accept_new = profile.strict_host_keys, False
         if strict is None:

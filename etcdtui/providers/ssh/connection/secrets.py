@@ -46,9 +46,9 @@ class Secrets:
         """
         with self._one_at_a_time(purpose):
             with self._lock:
-                known = self._known.get(purpose)
-                if known is not None and known != wrong:
-                    return known
+                cached = self._known.get(purpose)
+                if cached is not None and cached != wrong:
+                    return cached
                 self._known.pop(purpose, None)
                 if purpose in self._declined:
                     return None

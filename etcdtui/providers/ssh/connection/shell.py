@@ -158,25 +158,25 @@ class Shell:
     ) -> Done:
         from paramiko.ssh_exception import SSHException
 
-        what = f"{self.name}: `{shown(argv)}`"
+        label = f"{self.name}: `{shown(argv)}`"
         try:
             channel.settimeout(max(0.1, deadline - time.monotonic()))
             channel.exec_command(_in_english(argv))
             early = send_input(channel, secret, stdin, deadline)
-            out = _read_all(channel.recv, channel, deadline, what)
-            err = early + _read_all(channel.recv_stderr, channel, deadline, what)
+            out = _read_all(channel.recv, channel, deadline, label)
+            err = early + _read_all(channel.recv_stderr, channel, deadline, label)
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
         except TimeoutError:
             raise OutcomeUnknown(
-                f"{what} was sent and did not end in time", "check the host before trying again"
+                f"{label} was sent and did not end in time", "check the host before trying again"
             ) from None
         except (SSHException, EOFError, OSError) as error:
-            raise OutcomeUnknown(f"{what}: the connection broke: {sanitize(str(error), 80)}") from None
+            raise OutcomeUnknown(f"{label}: the connection broke: {sanitize(str(error), 80)}") from None
         code = channel.recv_exit_status()
         if code == -1:
             raise OutcomeUnknown(
-                f"{what}: the connection was lost before it ended", "check the host before trying again"
+                f"{label}: the connection was lost before it ended", "check the host before trying again"
             )
         return Done(code, out, err.decode("utf-8", "replace"))
 
@@ -267,9 +267,9 @@ class Shell:
 
         Raises NodeError if sudo is not allowed, or if the password is wrong or missing.
         """
-        whole, secret = self._sudo.command(argv, ask=ask)
-        done = self.run(whole, stdin=stdin, timeout=timeout, secret=secret)
-        return self._sudo.check(done) if secret else done
+        sudo_argv, secret = self._sudo.command(argv, ask=ask)
+        result = self.run(sudo_argv, stdin=stdin, timeout=timeout, secret=secret)
+        return self._sudo.check(result) if secret else result
 
     def run_privileged(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT) -> Done:
         """Run a command as root if that is possible without a prompt, otherwise as the login user."""
@@ -301,10 +301,10 @@ class Shell:
 
     def read(self, path: str) -> bytes:
         """Read a file on the host, as root if that is possible without a prompt. Raises NodeError."""
-        done = self.run_privileged(["cat", "--", path])
-        if done.code:
-            raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(done.last_error, 120)}")
-        return done.out
+        result = self.run_privileged(["cat", "--", path])
+        if result.code:
+            raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(result.last_error, 120)}")
+        return result.out
 
 
 def _read_all(

@@ -140,10 +140,12 @@ class SshConfig:
             pwd.getpwuid(os.getuid())
             answer.set_result(self._options(given))
         except KeyError:
-            self.note = f"user ID {os.getuid()} has no passwd entry, so that ssh does not run{_ALONE}"
+            self.note = (
+                f"user ID {os.getuid()} has no passwd entry, so that ssh does not run{_PROFILE_ONLY_NOTE}"
+            )
             answer.set_result(Options())
         except FileNotFoundError:
-            self.note = f"ssh is not installed{_ALONE}"
+            self.note = f"ssh is not installed{_PROFILE_ONLY_NOTE}"
             answer.set_result(Options())
         except EtcdtuiError as error:
             answer.set_exception(error)
@@ -154,8 +156,8 @@ class SshConfig:
         code, out, err = _run(["ssh", "-G", *given])
         if code:
             # A `Match exec` command may also write to stderr. Prefer the error that has a line number.
-            said = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
-            why = next((line for line in said if " line " in line), said[-1])
+            errors = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
+            why = next((line for line in errors if " line " in line), errors[-1])
             raise ConfigError(f"ssh -G {given[-1]}", None, "", sanitize(why.strip(), 200))
         if "addkeystoagent" not in Options(out):
             # Before 7.8, `ssh -G` omits certificates. `ssh -v` lists them just before it logs in.
@@ -166,7 +168,7 @@ class SshConfig:
         return Options(out)
 
 
-_ALONE = ": hosts are reached as the profile alone says, without ssh's configuration"
+_PROFILE_ONLY_NOTE = ": hosts are reached as the profile alone says, without ssh's configuration"
 _CERTIFICATE = r"^debug1: certificate file (.+) type -?\d+\r?$"
 
 

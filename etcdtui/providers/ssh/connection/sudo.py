@@ -36,7 +36,7 @@ class Root(StrEnum):
 
 _PROMPT = "etcdtui-asks-for-the-password"
 """Our custom sudo password prompt, which is recognizable in any locale."""
-_ASKED = re.compile(rf"(\[sudo: )?{_PROMPT}(\] Password: \n?)?")
+_PROMPT_PATTERN = re.compile(rf"(\[sudo: )?{_PROMPT}(\] Password: \n?)?")
 """Matches the prompt, including the text that sudo-rs adds around it."""
 _STARTED = "etcdtui-has-become-root"
 """Marker that is printed on stderr after sudo succeeds and before the command runs.
@@ -47,7 +47,7 @@ sudo treats it as more password attempts if the first one is wrong.
 _ANNOUNCE = f'printf %s {_STARTED} >&2; exec "$@"'
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
 """Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
-_NO_PROGRAM = 127
+_COMMAND_NOT_FOUND = 127
 """Shell exit code for "command not found"."""
 
 
@@ -147,42 +147,42 @@ class Sudo:
         with self._lock:
             if self.root is not Root.UNKNOWN:
                 return self.root
-            done = self._run(["sh", "-c", "id -u; sudo -k -n true"])
-            number = done.text.strip()
+            result = self._run(["sh", "-c", "id -u; sudo -k -n true"])
+            number = result.text.strip()
             self.uid = int(number) if number.isdecimal() else -1
             if self.uid == 0:
-                found = Root.IS
-            elif not self.allowed or done.code == _NO_PROGRAM:
-                found = Root.NEVER
-            elif done.code == 0:
-                found = Root.SUDO
-            elif "must have a tty" in done.err:
-                found = Root.TERMINAL
+                method = Root.IS
+            elif not self.allowed or result.code == _COMMAND_NOT_FOUND:
+                method = Root.NEVER
+            elif result.code == 0:
+                method = Root.SUDO
+            elif "must have a tty" in result.err:
+                method = Root.TERMINAL
             else:
-                found = Root.NEVER if any(text in done.err for text in _FORBIDDEN) else Root.PASSWORD
-            self.root = found
-            return found
+                method = Root.NEVER if any(text in result.err for text in _FORBIDDEN) else Root.PASSWORD
+            self.root = method
+            return method
 
     def _password(self) -> str:
         """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""
         label, purpose = self._hop.label, self._purpose
-        if self._opened and (known := self._secrets.known(purpose)) is not None:
-            return known
+        if self._opened and (cached := self._secrets.known(purpose)) is not None:
+            return cached
         wrong: str | None = None
         for _ in range(3):
             again = "sudo refuses it; " if wrong is not None else ""
             password = self._secrets.get(purpose, f"{again}sudo password of {label}: ", wrong)
             if password is None:
                 raise NodeError(f"{self._name}: root is needed, and the sudo password was not given")
-            done = self._run(["sudo", "-k", "-S", "-p", _PROMPT, "true"], stdin=f"{password}\n".encode())
-            if done.code == 0:
+            result = self._run(["sudo", "-k", "-S", "-p", _PROMPT, "true"], stdin=f"{password}\n".encode())
+            if result.code == 0:
                 self._opened = True
                 return password
             self._secrets.refused(purpose, password)
-            if any(text in done.err for text in _FORBIDDEN):
+            if any(text in result.err for text in _FORBIDDEN):
                 raise NodeError(f"{self._name}: {self._hop.user} may not use sudo there")
-            if _PROMPT not in done.err:
-                raise NodeError(f"{self._name}: {sanitize(done.last_error or 'sudo failed', 160)}")
+            if _PROMPT not in result.err:
+                raise NodeError(f"{self._name}: {sanitize(result.last_error or 'sudo failed', 160)}")
             wrong = password
         self._secrets.refused(purpose, "", often=True)
         raise NodeError(f"{self._name}: sudo refused the password of {label}")
@@ -209,4 +209,4 @@ def send_input(channel: paramiko.Channel, secret: bytes, stdin: bytes, deadline:
 
 def without_prompts(err: str) -> str:
     """Remove sudo's prompts and our start marker from stderr."""
-    return _ASKED.sub("", err).replace(_STARTED, "")
+    return _PROMPT_PATTERN.sub("", err).replace(_STARTED, "")

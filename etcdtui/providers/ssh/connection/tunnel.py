@@ -50,7 +50,7 @@ class Tunnel:
         with self._lock:
             ends, self._open = self._open, set()
         for end in ends:
-            _end(end)
+            _close_quietly(end)
 
     def _serve(self, near: socket.socket) -> None:
         try:
@@ -63,15 +63,17 @@ class Tunnel:
         far.settimeout(None)
         with self._lock:
             self._open |= {near, far}
-        back = threading.Thread(target=_pump, args=(far.recv, near.sendall, lambda: _end(near)), daemon=True)
+        back = threading.Thread(
+            target=_pump, args=(far.recv, near.sendall, lambda: _close_quietly(near)), daemon=True
+        )
         back.start()
-        _pump(near.recv, far.sendall, lambda: _end(far))
+        _pump(near.recv, far.sendall, lambda: _close_quietly(far))
         # The reverse copy thread exits when the channel closes.
         back.join(1.0)
         with self._lock:
             self._open -= {near, far}
-        _end(near)
-        _end(far)
+        _close_quietly(near)
+        _close_quietly(far)
 
 
 def _pump(
@@ -85,14 +87,14 @@ def _pump(
     ended()
 
 
-def _end(end: Any) -> None:
+def _close_quietly(end: Any) -> None:
     with contextlib.suppress(OSError, EOFError):
         if isinstance(end, socket.socket):
             end.shutdown(socket.SHUT_RDWR)
         end.close()
 
 
-_ENDED = 0.5
+_EXIT_TIMEOUT = 0.5
 """Timeout in seconds for a ProxyCommand to exit after it has closed its output."""
 
 
@@ -110,7 +112,7 @@ class ProxyCommandSocket:
 
     def __init__(self, command: str, passing: float = 0) -> None:
         self._said = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
-        self._closed = self._by_us = False
+        self._closed = self._stopped_by_us = False
         self._closing = threading.Lock()
         self._sock, theirs = socket.socketpair()
         with theirs:
@@ -147,7 +149,7 @@ class ProxyCommandSocket:
         """Terminate the command and its child processes without waiting."""
         with self._closing:
             if not self._closed:
-                self._by_us = self._process.returncode is None and not self._hung_up()
+                self._stopped_by_us = self._process.returncode is None and not self._hung_up()
             self._closed = True
             if self._process.returncode is None:
                 with contextlib.suppress(ProcessLookupError, PermissionError):
@@ -171,10 +173,10 @@ class ProxyCommandSocket:
         The text is untrusted and already sanitized.
         """
         try:
-            code = self._process.wait(_ENDED)
+            code = self._process.wait(_EXIT_TIMEOUT)
         except subprocess.TimeoutExpired:
             return ""
-        if self._by_us or self._passed:
+        if self._stopped_by_us or self._passed:
             return ""
         size = self._said.seek(0, os.SEEK_END)
         self._said.seek(max(0, size - 2000))
@@ -184,7 +186,7 @@ class ProxyCommandSocket:
         return f"its ProxyCommand ended ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")
 
 
-HANDSHAKE = 5.0
+HANDSHAKE_TIMEOUT = 5.0
 """Timeout in seconds for the TLS handshake."""
 
 
@@ -208,9 +210,9 @@ class AutoTlsConnection:
         self._tls = context.wrap_bio(self._incoming, self._outgoing)
         self._state = threading.Lock()
         self._sending = threading.Lock()
-        inner.settimeout(HANDSHAKE)
+        inner.settimeout(HANDSHAKE_TIMEOUT)
         try:
-            self._shake_hands()
+            self._handshake()
         except (OSError, EOFError) as error:
             inner.close()
             why = getattr(error, "reason", None) or str(error) or "no answer in time"
@@ -249,7 +251,7 @@ class AutoTlsConnection:
         """Close the underlying connection."""
         self._inner.close()
 
-    def _shake_hands(self) -> None:
+    def _handshake(self) -> None:
         while True:
             try:
                 self._tls.do_handshake()

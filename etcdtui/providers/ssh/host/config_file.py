@@ -13,7 +13,7 @@ from typing import Any
 from etcdtui.model.etcd_config import as_yaml
 from etcdtui.model.untrusted import MOST_YAML
 
-MOST_NODES = 100_000
+MAX_YAML_NODES = 100_000
 """Maximum number of values after expanding YAML aliases. Protects against "billion laughs" files."""
 
 
@@ -33,35 +33,35 @@ def _read(text: str) -> tuple[dict[str, Any], Any]:
         node = loader.get_node() if loader.check_node() else None
         if node is None:
             return {}, None
-        _weigh(node, {})
-        found = loader.construct_document(node)
+        _count_nodes(node, {})
+        values = loader.construct_document(node)
     except RecursionError:
         raise ValueError("nested too deeply") from None
     except yaml.YAMLError as error:
         raise ValueError(f"not YAML: {error}") from None
-    if found is None:
+    if values is None:
         return {}, None
-    if not isinstance(found, dict):
+    if not isinstance(values, dict):
         raise ValueError("not a mapping")
-    return found, node
+    return values, node
 
 
-def _weigh(node: Any, known: dict[int, int]) -> int:
+def _count_nodes(node: Any, counts: dict[int, int]) -> int:
     """Count the values under a node, with aliases expanded. Raises ValueError if there are too many."""
     import yaml
 
-    if id(node) not in known:
+    if id(node) not in counts:
         # Start at the limit, so that a node that contains itself exceeds it.
-        known[id(node)] = MOST_NODES
+        counts[id(node)] = MAX_YAML_NODES
         children: list[Any] = []
         if isinstance(node, yaml.MappingNode):
             children = list(itertools.chain.from_iterable(node.value))
         elif isinstance(node, yaml.SequenceNode):
             children = node.value
-        known[id(node)] = 1 + sum(_weigh(child, known) for child in children)
-    if known[id(node)] > MOST_NODES:
+        counts[id(node)] = 1 + sum(_count_nodes(child, counts) for child in children)
+    if counts[id(node)] > MAX_YAML_NODES:
         raise ValueError("too many aliases")
-    return known[id(node)]
+    return counts[id(node)]
 
 
 @cache
@@ -104,11 +104,11 @@ def _loader() -> Any:
 def settings_of(text: str) -> dict[str, str]:
     """Return a config file's settings by etcd flag name. Empty if the file is invalid."""
     try:
-        found = load(text)
+        content = load(text)
     except ValueError:
         return {}
     # Keys are case-insensitive. If both spellings are present, the lower-case key wins.
-    named = {str(key).lower(): found[key] for key in sorted(found, key=str)}
+    named = {str(key).lower(): content[key] for key in sorted(content, key=str)}
     security = named.get("client-transport-security")
     values = {**named, **(security if isinstance(security, dict) else {})}
     return {str(key): _text(value) for key, value in values.items() if value is not None and _is_plain(value)}
@@ -116,7 +116,7 @@ def settings_of(text: str) -> dict[str, str]:
 
 def _is_plain(value: object) -> bool:
     return isinstance(value, str | int | float) or (
-        isinstance(value, list) and all(isinstance(each, str) for each in value)
+        isinstance(value, list) and all(isinstance(item, str) for item in value)
     )
 
 
@@ -148,10 +148,10 @@ def changed_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
 
     Comments and formatting are preserved if the file is simple enough to edit in place.
     """
-    wanted, node = _with(text, changes), _read(text)[1]
+    expected, node = _apply_changes(text, changes), _read(text)[1]
     with contextlib.suppress(ValueError):
         edited = _edited(text, node, changes)
-        if load(edited) == wanted:
+        if load(edited) == expected:
             return edited
     return remade_file(text, changes)
 
@@ -161,13 +161,13 @@ def remade_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
 
     Raises ValueError if it is invalid.
     """
-    wanted = _with(text, changes)
+    settings = _apply_changes(text, changes)
     if text.lstrip().startswith("{"):
-        return json.dumps(wanted, indent=2) + "\n"
-    return as_yaml(wanted)
+        return json.dumps(settings, indent=2) + "\n"
+    return as_yaml(settings)
 
 
-def _with(text: str, changes: Mapping[str, str | bool | None]) -> dict[str, Any]:
+def _apply_changes(text: str, changes: Mapping[str, str | bool | None]) -> dict[str, Any]:
     held = {name: value for name, value in load(text).items() if str(name).lower() not in changes}
     return held | {name: value for name, value in changes.items() if value is not None}
 
@@ -191,9 +191,9 @@ def _edited(text: str, node: Any, changes: Mapping[str, str | bool | None]) -> s
         begin, end = value.start_mark.index, value.end_mark.index
         if name not in changes:
             continue
-        if (wanted := changes[name]) is not None:
+        if (new_value := changes[name]) is not None:
             gap = " " if text[begin - 1] == ":" else ""
-            text = text[:begin] + gap + json.dumps(wanted) + text[end:]
+            text = text[:begin] + gap + json.dumps(new_value) + text[end:]
         else:
             text = text[: text.rfind("\n", 0, begin) + 1] + text[end:].partition("\n")[2]
     return text
