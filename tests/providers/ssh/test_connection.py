@@ -196,7 +196,7 @@ def test_a_command_that_never_falls_silent_or_prints_without_end_is_given_up(
     try:
         link.transport(WAIT)
         shell = Shell("n1", link, Secrets(NoPrompter()))
-        with pytest.raises(OutcomeUnknown, match="did not end in time"):
+        with pytest.raises(OutcomeUnknown, match="did not finish in time"):
             shell.run(["sh", "-c", "while :; do echo x; sleep 0.02; done"], timeout=1)
         with pytest.raises(OutcomeUnknown, match="printed more than 16 MiB"):
             shell.run(["sh", "-c", "yes x"], timeout=WAIT)
@@ -350,7 +350,7 @@ def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
         (process,) = proxies()
         process.kill()
         until(lambda: link.status is Status.LOST)
-        assert "its ProxyCommand ended (signal 9)" in link.reason or "(exit code" in link.reason
+        assert "its ProxyCommand exited (signal 9)" in link.reason or "(exit code" in link.reason
         until(lambda: link.reconnects >= 1 and link.status is Status.UP)
     finally:
         close(link)
@@ -358,7 +358,7 @@ def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
     # ssh itself does this: an end that the console asked for is nobody's reason.
     killed = """sh -c 'trap "echo Killed by signal 15. >&2; exit 255" TERM; sleep 60 & wait'"""
     for command, timeout, words in (
-        ("no-such-program", 5, r"ProxyCommand ended \(exit code 127\).*not found"),
+        ("no-such-program", 5, r"ProxyCommand exited \(exit code 127\).*not found"),
         ("sh -c 'echo it is forbidden >&2; exit 3'", 5, r"ended \(exit code 3\): it is forbidden"),
         ("sleep 60", 1, "no SSH greeting"),
         (killed, 1, "no SSH greeting"),
@@ -370,7 +370,7 @@ def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
 
 
 def test_the_end_of_a_proxy_command_that_was_closed_is_no_reason() -> None:
-    for command, words in (("sleep 60", ""), ("exit 3", "its ProxyCommand ended (exit code 3)")):
+    for command, words in (("sleep 60", ""), ("exit 3", "its ProxyCommand exited (exit code 3)")):
         piped = ProxyCommandSocket(f"sh -c '{command}'")
         if words:
             assert piped.recv(1) == b""

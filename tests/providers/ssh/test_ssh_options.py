@@ -103,10 +103,10 @@ def test_a_proxy_command_may_pass_its_connection(server: Sshd, tmp_path: Path) -
     program = tmp_path / "pass.py"
     program.write_text(PASSING)
     option = f"ProxyCommand {sys.executable} {program} %h %p"
-    assert "ProxyCommand ended" in connect(server, tmp_path, option)
+    assert "ProxyCommand exited" in connect(server, tmp_path, option)
     assert connect(server, tmp_path, option, "ProxyUseFdpass yes") == ""
     broken = connect(server, tmp_path, "ProxyCommand echo no way >&2; exit 3", "ProxyUseFdpass yes")
-    assert "ProxyCommand ended" in broken
+    assert "ProxyCommand exited" in broken
 
 
 def test_the_own_address_can_be_chosen(server: Sshd, tmp_path: Path) -> None:

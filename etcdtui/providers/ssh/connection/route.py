@@ -32,7 +32,7 @@ from etcdtui.providers.ssh.connection.ssh_config import (
 
 DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 _KNOWN = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
-_GLOBAL_KNOWN_HOSTS = ("/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2")
+_GLOBAL_FILES = ("/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2")
 MAX_HOPS = 8
 
 
@@ -161,7 +161,7 @@ class Route:
         known: list[str | Path] = [profile.known_hosts] if profile.known_hosts else [
             # New host keys are added to the first file.
             *((options.paths("userknownhostsfile") or [""]) if "userknownhostsfile" in options else _KNOWN),
-            *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL_KNOWN_HOSTS),
+            *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL_FILES),
         ]  # fmt: skip
         strict, accept_new = profile.strict_host_keys, False
         if strict is None:

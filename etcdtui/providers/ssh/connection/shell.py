@@ -169,14 +169,14 @@ class Shell:
                 raise TimeoutError
         except TimeoutError:
             raise OutcomeUnknown(
-                f"{label} was sent and did not end in time", "check the host before trying again"
+                f"{label} was sent and did not finish in time", "check the host before trying again"
             ) from None
         except (SSHException, EOFError, OSError) as error:
             raise OutcomeUnknown(f"{label}: the connection broke: {sanitize(str(error), 80)}") from None
         code = channel.recv_exit_status()
         if code == -1:
             raise OutcomeUnknown(
-                f"{label}: the connection was lost before it ended", "check the host before trying again"
+                f"{label}: the connection was lost before it finished", "check the host before trying again"
             )
         return Done(code, out, err.decode("utf-8", "replace"))
 
@@ -232,7 +232,8 @@ class Shell:
             return Done(channel.recv_exit_status(), b"", without_prompts(err.decode("utf-8", "replace")))
         except (TimeoutError, EOFError, OSError) as error:
             raise ProviderError(
-                f"{self.name}: `{shown(argv)}` broke off: {sanitize(str(error), 80) or 'no answer in time'}"
+                f"{self.name}: `{shown(argv)}` was interrupted: "
+                f"{sanitize(str(error), 80) or 'no answer in time'}"
             ) from None
         finally:
             channel.close()
@@ -310,7 +311,9 @@ class Shell:
 def _read_all(
     receive: Callable[[int], bytes], channel: paramiko.Channel, deadline: float, command: str
 ) -> bytes:
-    """Read a command's output until EOF. Raises TimeoutError at the deadline, even if output keeps arriving."""
+    """Read a command's output until EOF. Raises TimeoutError at the deadline, even if
+    output keeps arriving.
+    """
     parts: list[bytes] = []
     size = 0
     while (left := deadline - time.monotonic()) > 0:
@@ -320,7 +323,7 @@ def _read_all(
             return b"".join(parts)
         size += len(data)
         if size > MAX_OUTPUT:
-            raise OutcomeUnknown(f"{command} printed more than {MAX_OUTPUT >> 20} MiB", "look at the host")
+            raise OutcomeUnknown(f"{command} printed more than {MAX_OUTPUT >> 20} MiB", "check the host")
         parts.append(data)
     raise TimeoutError
 

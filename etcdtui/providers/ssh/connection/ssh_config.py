@@ -75,14 +75,14 @@ class Options:
 
         ssh prints them unquoted, so a space can either separate two paths or be part of one.
         """
-        found: list[str] = []
+        files: list[str] = []
         for word in self.text(key).split(" "):
-            whole = f"{found[-1]} {word}" if found else ""
-            if not found or word[:1] in ("/", "~") or (_exists(found[-1]) and not _exists(whole)):
-                found.append(word)
+            whole = f"{files[-1]} {word}" if files else ""
+            if not files or word[:1] in ("/", "~") or (_exists(files[-1]) and not _exists(whole)):
+                files.append(word)
             else:
-                found[-1] = whole
-        return [path for path in found if path and path.lower() != "none"]
+                files[-1] = whole
+        return [path for path in files if path and path.lower() != "none"]
 
 
 def _exists(path: str) -> bool:
@@ -140,9 +140,7 @@ class SshConfig:
             pwd.getpwuid(os.getuid())
             answer.set_result(self._options(given))
         except KeyError:
-            self.note = (
-                f"user ID {os.getuid()} has no passwd entry, so that ssh does not run{_PROFILE_ONLY_NOTE}"
-            )
+            self.note = f"user ID {os.getuid()} has no passwd entry, so ssh cannot run{_PROFILE_ONLY_NOTE}"
             answer.set_result(Options())
         except FileNotFoundError:
             self.note = f"ssh is not installed{_PROFILE_ONLY_NOTE}"
@@ -168,7 +166,7 @@ class SshConfig:
         return Options(out)
 
 
-_PROFILE_ONLY_NOTE = ": hosts are reached as the profile alone says, without ssh's configuration"
+_PROFILE_ONLY_NOTE = ": connecting with the profile's settings only, without ssh's configuration"
 _CERTIFICATE = r"^debug1: certificate file (.+) type -?\d+\r?$"
 
 
@@ -183,7 +181,7 @@ def _run(argv: list[str]) -> tuple[int, str, str]:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
         process.communicate()
-        why = f"no answer within {DEADLINE:g} s: a Match exec, or the names of hosts"
+        why = f"no answer within {DEADLINE:g} s: check Match exec commands and DNS"
         raise ConfigError(f"ssh -G {argv[-1]}", None, "", why) from None
     return process.returncode, os.fsdecode(out), err.decode("utf-8", "replace")
 
@@ -205,7 +203,7 @@ def tokens_for(name: str, host: str, port: int, user: str) -> dict[str, str]:
 
 def replace_tokens(text: str, tokens: Mapping[str, str]) -> str:
     """Expand %-tokens in a command, as ssh does. Everything else is left to the shell."""
-    return re.sub(r"%(.)", lambda found: tokens.get(found[1], found[0]), text)
+    return re.sub(r"%(.)", lambda match: tokens.get(match[1], match[0]), text)
 
 
 def expand(path: str, tokens: Mapping[str, str]) -> str:
@@ -215,4 +213,4 @@ def expand(path: str, tokens: Mapping[str, str]) -> str:
     path = os.path.expanduser(path)  # noqa: PTH111  # Path would normalize strings that are not paths
     known = {f"%{token}": value for token, value in tokens.items()}
     known |= {f"${{{name}}}": value for name, value in os.environ.items()}
-    return re.sub(r"%.|\$\{\w+\}", lambda found: known.get(found[0], found[0]), path)
+    return re.sub(r"%.|\$\{\w+\}", lambda match: known.get(match[0], match[0]), path)

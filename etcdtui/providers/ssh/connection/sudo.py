@@ -114,7 +114,7 @@ class Sudo:
             whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", "sh", "-c", _ANNOUNCE, "sh", *argv]
             return whole, f"{self._password()}\n".encode()
         account = self._hop.user
-        hint = "log in as another user, or allow it in sudoers"
+        hint = "log in as another user, or allow this user in sudoers"
         why = f"{account} may not use sudo there"
         if root is Root.PASSWORD:
             why = "sudo requires a password"
@@ -170,7 +170,7 @@ class Sudo:
             return cached
         wrong: str | None = None
         for _ in range(3):
-            again = "sudo refuses it; " if wrong is not None else ""
+            again = "wrong password; " if wrong is not None else ""
             password = self._secrets.get(purpose, f"{again}sudo password of {label}: ", wrong)
             if password is None:
                 raise NodeError(f"{self._name}: root is needed, and the sudo password was not given")

@@ -183,7 +183,7 @@ class ProxyCommandSocket:
         lines = self._said.read().decode("utf-8", "replace").split("\n")
         last = next((line for line in reversed(lines) if line.strip()), "")
         how = f"exit code {code}" if code >= 0 else f"signal {-code}"
-        return f"its ProxyCommand ended ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")
+        return f"its ProxyCommand exited ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")
 
 
 HANDSHAKE_TIMEOUT = 5.0

@@ -113,11 +113,13 @@ class DataDir:
         return inspect(host.name, ShellFiles(path, lambda argv: self.files.run(argv).out, wal))
 
     def require(self) -> str:
-        """Make an added member list only itself in initial-cluster, so that it cannot start without its data."""
+        """Make an added member list only itself in initial-cluster, so that it cannot start
+        without its data.
+        """
         name = self.host.name
         if self.host.etcd.manager is ServiceManager.STATIC_POD:
             # Changing the manifest would make the kubelet restart etcd immediately.
-            return f"{name}: its manifest names the other members until its next start by etcdtui"
+            return f"{name}: its manifest still lists the other members until etcdtui next starts it"
         self.mark_existing()
         return f"{name}: does not start without its data"
 
@@ -192,7 +194,7 @@ class DataDir:
                 raise NodeError(f"{host.name}: {shelf}/{NOTE}: {why}", "upgrade etcdtui")
             changes = {key: note[key] for key in MEMBERSHIP_SETTINGS}
         except (ValueError, KeyError, TypeError):
-            raise NodeError(f"{host.name}: {shelf}/{NOTE}: damaged", "move the data back by hand") from None
+            raise NodeError(f"{host.name}: {shelf}/{NOTE}: damaged", "move the data back manually") from None
         self._run(_BACK, self.path(), name)
         before = read(host)
         if any(before.settings.get(key) != value for key, value in changes.items()):
@@ -234,7 +236,7 @@ class DataDir:
         before, data = read(host), self.path()
         if self.holds_member():
             if before.settings.get("initial-cluster-token") == token:
-                return f"{host.name}: was restored before"
+                return f"{host.name}: was already restored"
             raise NodeError(f"{host.name}: {data} holds the data of a member", "archive it first")
         self.create(data, owner(self.files, before))
         changes = {
@@ -263,7 +265,8 @@ class DataDir:
         path = self._full_path()
         if self.host.etcd.settings.get("wal-dir"):
             raise NodeError(
-                f"{self.host.name}: its WAL is outside of its data directory (--wal-dir)", "move both by hand"
+                f"{self.host.name}: its WAL is outside of its data directory (--wal-dir)",
+                "move both manually",
             )
         return path
 
