@@ -25,7 +25,7 @@ from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
-from etcdtui.providers.kube.siblings import PartCall, Siblings, add_up, join_texts, leave_out
+from etcdtui.providers.kube.siblings import Merge, Method, PartCall, Siblings, add_up, join_texts, leave_out
 from etcdtui.providers.kube.statefulset.logs import PodLogs
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
@@ -239,81 +239,88 @@ class KubePods(PodLogs):
         return self._state.note() if self._state is not None else ""
 
 
+def _delegate(
+    select: Callable[[KubeProvider], Method], merge: Merge | None = None
+) -> PartCall[KubeProvider, Method]:
+    """Create a `PartCall`. The annotations let mypy infer the signature of the selected method."""
+    return PartCall(select, merge)
+
+
 class KubeProvider(KubePods):
     """Provider for etcd in a StatefulSet. Implements `Orchestrated` and nearly all other capabilities.
 
     If pods of other StatefulSets are members of the cluster, they are included as nodes.
     """
 
-    describe_start = PartCall("lifecycle")
-    start_node = PartCall("lifecycle")
-    stop_blocked_reason = PartCall("lifecycle")
-    describe_stop = PartCall("lifecycle")
-    stop_node = PartCall("lifecycle")
-    describe_restart = PartCall("lifecycle")
-    restart_node = PartCall("lifecycle")
-    describe_kill = PartCall("lifecycle")
-    kill_node = PartCall("lifecycle")
-    describe_stop_all = PartCall("lifecycle", join_texts)
-    stop_all = PartCall("lifecycle", join_texts)
-    start_blocked_reason = PartCall("lifecycle", join_texts)
-    describe_start_all = PartCall("lifecycle", join_texts)
-    start_all = PartCall("lifecycle", join_texts)
-    releases = PartCall("lifecycle")
-    can_fetch = PartCall("lifecycle")
-    node_release = PartCall("lifecycle")
-    node_settings = PartCall("lifecycle")
-    describe_switch = PartCall("lifecycle")
-    switch_release = PartCall("lifecycle")
-    describe_start_with = PartCall("lifecycle")
-    describe_upgrade = PartCall("lifecycle")
-    upgrade_node = PartCall("lifecycle")
-    loss_reason = PartCall("lifecycle")
-    return_blocked_reason = PartCall("lifecycle")
-    owner_remarks = PartCall("lifecycle", add_up)
-    removal_remark = PartCall("lifecycle", join_texts)
+    describe_start = _delegate(lambda kube: kube.lifecycle.describe_start)
+    start_node = _delegate(lambda kube: kube.lifecycle.start_node)
+    stop_blocked_reason = _delegate(lambda kube: kube.lifecycle.stop_blocked_reason)
+    describe_stop = _delegate(lambda kube: kube.lifecycle.describe_stop)
+    stop_node = _delegate(lambda kube: kube.lifecycle.stop_node)
+    describe_restart = _delegate(lambda kube: kube.lifecycle.describe_restart)
+    restart_node = _delegate(lambda kube: kube.lifecycle.restart_node)
+    describe_kill = _delegate(lambda kube: kube.lifecycle.describe_kill)
+    kill_node = _delegate(lambda kube: kube.lifecycle.kill_node)
+    describe_stop_all = _delegate(lambda kube: kube.lifecycle.describe_stop_all, join_texts)
+    stop_all = _delegate(lambda kube: kube.lifecycle.stop_all, join_texts)
+    start_blocked_reason = _delegate(lambda kube: kube.lifecycle.start_blocked_reason, join_texts)
+    describe_start_all = _delegate(lambda kube: kube.lifecycle.describe_start_all, join_texts)
+    start_all = _delegate(lambda kube: kube.lifecycle.start_all, join_texts)
+    releases = _delegate(lambda kube: kube.lifecycle.releases)
+    can_fetch = _delegate(lambda kube: kube.lifecycle.can_fetch)
+    node_release = _delegate(lambda kube: kube.lifecycle.node_release)
+    node_settings = _delegate(lambda kube: kube.lifecycle.node_settings)
+    describe_switch = _delegate(lambda kube: kube.lifecycle.describe_switch)
+    switch_release = _delegate(lambda kube: kube.lifecycle.switch_release)
+    describe_start_with = _delegate(lambda kube: kube.lifecycle.describe_start_with)
+    describe_upgrade = _delegate(lambda kube: kube.lifecycle.describe_upgrade)
+    upgrade_node = _delegate(lambda kube: kube.lifecycle.upgrade_node)
+    loss_reason = _delegate(lambda kube: kube.lifecycle.loss_reason)
+    return_blocked_reason = _delegate(lambda kube: kube.lifecycle.return_blocked_reason)
+    owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, add_up)
+    removal_remark = _delegate(lambda kube: kube.lifecycle.removal_remark, join_texts)
 
-    budget_remarks = PartCall("budgets", lambda _: ())
-    min_available = PartCall("budgets", leave_out)
-    describe_min_available = PartCall("budgets")
-    set_min_available = PartCall("budgets")
+    budget_remarks = _delegate(lambda kube: kube.budgets.budget_remarks, lambda _: ())
+    min_available = _delegate(lambda kube: kube.budgets.min_available, leave_out)
+    describe_min_available = _delegate(lambda kube: kube.budgets.describe_min_available)
+    set_min_available = _delegate(lambda kube: kube.budgets.set_min_available)
 
-    removal_order = PartCall("scaling", add_up)
-    propose_nodes = PartCall("scaling")
-    next_nodes = PartCall("scaling")
-    describe_prepare = PartCall("scaling")
-    prepare_node = PartCall("scaling")
-    describe_require_data = PartCall("scaling")
-    require_data = PartCall("scaling")
-    describe_decommission = PartCall("scaling")
-    decommission_node = PartCall("scaling")
-    describe_archive_old_data = PartCall("scaling")
-    archive_old_data = PartCall("scaling")
-    manages_members = PartCall("scaling")
-    registers_itself = PartCall("scaling")
-    describe_size = PartCall("scaling")
-    set_size = PartCall("scaling")
-    describe_discard = PartCall("scaling")
-    discard_data = PartCall("scaling")
-    volume_uids = PartCall("scaling")
-    describe_replace_volume = PartCall("scaling")
-    replace_volume = PartCall("scaling")
+    removal_order = _delegate(lambda kube: kube.scaling.removal_order, add_up)
+    propose_nodes = _delegate(lambda kube: kube.scaling.propose_nodes)
+    next_nodes = _delegate(lambda kube: kube.scaling.next_nodes)
+    describe_prepare = _delegate(lambda kube: kube.scaling.describe_prepare)
+    prepare_node = _delegate(lambda kube: kube.scaling.prepare_node)
+    describe_require_data = _delegate(lambda kube: kube.scaling.describe_require_data)
+    require_data = _delegate(lambda kube: kube.scaling.require_data)
+    describe_decommission = _delegate(lambda kube: kube.scaling.describe_decommission)
+    decommission_node = _delegate(lambda kube: kube.scaling.decommission_node)
+    describe_archive_old_data = _delegate(lambda kube: kube.scaling.describe_archive_old_data)
+    archive_old_data = _delegate(lambda kube: kube.scaling.archive_old_data)
+    manages_members = _delegate(lambda kube: kube.scaling.manages_members)
+    registers_itself = _delegate(lambda kube: kube.scaling.registers_itself)
+    describe_size = _delegate(lambda kube: kube.scaling.describe_size)
+    set_size = _delegate(lambda kube: kube.scaling.set_size)
+    describe_discard = _delegate(lambda kube: kube.scaling.describe_discard)
+    discard_data = _delegate(lambda kube: kube.scaling.discard_data)
+    volume_uids = _delegate(lambda kube: kube.scaling.volume_uids)
+    describe_replace_volume = _delegate(lambda kube: kube.scaling.describe_replace_volume)
+    replace_volume = _delegate(lambda kube: kube.scaling.replace_volume)
 
-    nodes_locked = PartCall("lease")
-    lock_nodes = PartCall("lease")
+    nodes_locked = _delegate(lambda kube: kube.lease.nodes_locked)
+    lock_nodes = _delegate(lambda kube: kube.lease.lock_nodes)
 
-    describe_archive = PartCall("data_dir")
-    archive = PartCall("data_dir")
-    inspect_data = PartCall("data_dir")
-    describe_unarchive = PartCall("data_dir")
-    unarchive = PartCall("data_dir")
-    restore_disks = PartCall("data_dir")
-    describe_dry_run = PartCall("data_dir", join_texts)
-    dry_run = PartCall("data_dir", join_texts)
-    describe_restore = PartCall("data_dir")
-    restore_node = PartCall("data_dir")
-    describe_read_database = PartCall("data_dir")
-    read_database = PartCall("data_dir")
+    describe_archive = _delegate(lambda kube: kube.data_dir.describe_archive)
+    archive = _delegate(lambda kube: kube.data_dir.archive)
+    inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
+    describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)
+    unarchive = _delegate(lambda kube: kube.data_dir.unarchive)
+    restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)
+    describe_dry_run = _delegate(lambda kube: kube.data_dir.describe_dry_run, join_texts)
+    dry_run = _delegate(lambda kube: kube.data_dir.dry_run, join_texts)
+    describe_restore = _delegate(lambda kube: kube.data_dir.describe_restore)
+    restore_node = _delegate(lambda kube: kube.data_dir.restore_node)
+    describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)
+    read_database = _delegate(lambda kube: kube.data_dir.read_database)
 
     @cached_property
     def siblings(self) -> Siblings[KubeProvider]:

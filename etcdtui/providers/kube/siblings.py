@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection.api import ApiError
@@ -14,14 +14,7 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 Merge = Callable[[Sequence[Any]], Any]
 OfSet = TypeVar("OfSet", bound=KubeProviderBase)
 """Type of the provider for one StatefulSet."""
-
-
-class HasSiblings(Protocol):
-    """A provider whose cluster may span several StatefulSets."""
-
-    @property
-    def siblings(self) -> Siblings[Any]:
-        """The cluster's other StatefulSets."""
+Method = TypeVar("Method", bound=Callable[..., Any])
 
 
 def join_texts(results: Sequence[str]) -> str:
@@ -39,35 +32,31 @@ def leave_out(results: Sequence[Any]) -> None:
     del results
 
 
-class PartCall:
+class PartCall(Generic[OfSet, Method]):
     """Descriptor that delegates a provider method to one of its lazily imported components.
 
     Args:
-        part: name of the provider attribute that holds the component.
+        select: returns the component's bound method for a provider. Its signature is the type of the result.
         merge: combines the results of all StatefulSets. If None, only the StatefulSet that owns the node in
             the first argument is called.
     """
 
-    def __init__(self, part: str, merge: Merge | None = None) -> None:
-        self._part = part
+    def __init__(self, select: Callable[[OfSet], Method], merge: Merge | None = None) -> None:
+        self._select = select
         self._merge = merge
 
-    def __set_name__(self, owner: type, name: str) -> None:
-        self._name = name
-
-    def __get__(self, provider: HasSiblings | None, owner: type) -> Any:
+    def __get__(self, provider: Any, owner: type | None = None) -> Method:
         if provider is None:
-            return self
-        return partial(self._call, provider) if provider.siblings.found else self._of(provider)
+            return cast(Method, self)
+        if not provider.siblings.found:
+            return self._select(provider)
+        return cast(Method, partial(self._call, provider.siblings))
 
-    def _of(self, provider: HasSiblings) -> Any:
-        return getattr(getattr(provider, self._part), self._name)
-
-    def _call(self, provider: HasSiblings, *args: Any, **options: Any) -> Any:
+    def _call(self, siblings: Siblings[OfSet], *args: Any, **options: Any) -> Any:
         if self._merge is not None:
-            return self._merge([self._of(sibling)(*args, **options) for sibling in provider.siblings.all()])
+            return self._merge([self._select(sibling)(*args, **options) for sibling in siblings.all()])
         node = args[0].name if args and isinstance(args[0], NewNode) else args[0] if args else ""
-        return self._of(provider.siblings.of(str(node)))(*args, **options)
+        return self._select(siblings.of(str(node)))(*args, **options)
 
 
 class Siblings(Generic[OfSet]):
