@@ -25,3 +25,37 @@ jobs:
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - run: .ci/run
+
+  # The job above uses Debian's Python 3.11. The single file ships 3.12, and the image 3.13.
+  python:
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.12", "3.13"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: ${{ matrix.python }}
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - run: make test PYTHON=python
+
+  # The client side only: the tests of providers need Linux.
+  macos:
+    runs-on: macos-14
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.13"
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - run: make test PYTHON=python JOBS=3 TESTS="tests/model tests/config tests/etcd tests/ui"
