@@ -272,7 +272,7 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Record what a release offers.")
     parser.add_argument("checkout", type=Path, help="clean checkout of the release")
     checkout = parser.parse_args().checkout.resolve()
-    commit = subprocess.check_output(["git", "-C", checkout, "rev-parse", "--short=7", "HEAD"], text=True)
+    commit = subprocess.check_output(["git", "-C", checkout, "rev-parse", "--short=8", "HEAD"], text=True)
     folder = HERE / commit.strip()
     folder.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:

@@ -74,6 +74,8 @@ def parser() -> Parser:
 def valid(parser: Parser, command: str, places: int, flag: str = "", rest: Sequence[str] = ()) -> list[str]:
     """Return a valid command line with that flag; empty if there is none."""
     name, equals, choices = flag.partition("=")
+    if (command, name) == (LINES["ctl"], "--allow-stale"):
+        command = "ctl snapshot save file.db"
     values = (
         [f"{name}={value}" for value in (choices.split("|") if choices else VALUES)] if equals else [name]
     )
@@ -162,6 +164,8 @@ def test_columns_of_the_status_table(release: Path) -> None:
     today = [f"[].{column.key}" for column in printed_columns(newer())]
     released = [path for path in read(release / "json.json")["status"] if path in today]
     assert len(released) > 15
+    # The recorded order is that of the JSON output. The table prints this newer column last.
+    released.sort(key=lambda path: path == "[].percentage_of_quota")
     assert today[: len(released)] == released
 
 
