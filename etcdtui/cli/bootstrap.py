@@ -125,7 +125,9 @@ def wizard(args: argparse.Namespace) -> int:
     with console_signals.handle_signals():
         backend = CliWizardBackend(file, config, prompter)
         try:
-            draft = WizardApp(first_draft(args), backend, theme=config.ui.theme, prompter=prompter).run()
+            draft = WizardApp(
+                first_draft(args), backend, theme=config.ui.theme, prompter=prompter
+            ).run_or_raise()
         finally:
             backend.close()
     if draft is None:

@@ -221,10 +221,6 @@ class EtcdtuiApp(AppActions):
             session.attend()
         session.start()
 
-    def _fatal_error(self) -> None:
-        """Exit without Textual's traceback, which prints all local variables, including passwords."""
-        self._close_messages_no_wait()
-
     def on_unmount(self) -> None:
         """Unsubscribe from the session and stop everything that the console started."""
         for cleanup in (*self._unsubscribe, *self._cleanups):
@@ -350,7 +346,4 @@ def run_console(app: EtcdtuiApp) -> int:
 
     Re-raises the error after a crash.
     """
-    code = app.run()
-    if app._exception is not None:
-        raise app._exception
-    return code or app.return_code or 0
+    return app.run_or_raise() or app.return_code or 0

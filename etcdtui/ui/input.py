@@ -95,6 +95,17 @@ class InputApp(App[ReturnType]):
         """Run a callback from another thread."""
         message.callback()
 
+    def run_or_raise(self) -> ReturnType | None:
+        """Run the app. After a crash, re-raise the error so that the entry point writes a crash report."""
+        result = self.run()
+        if self._exception is not None:
+            raise self._exception
+        return result
+
+    def _fatal_error(self) -> None:
+        """Exit without Textual's traceback, which prints all local variables, including passwords."""
+        self._close_messages_no_wait()
+
     def _handle_exception(self, error: Exception) -> None:
         """Exit with the error. NoMatches is ignored during shutdown, when a new screen has no widgets."""
         if not (self._exit and isinstance(error, NoMatches)):

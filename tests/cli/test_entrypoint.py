@@ -56,6 +56,23 @@ def test_an_internal_error_is_one_line_and_a_file(cli: Cli) -> None:
     assert file.stat().st_mode & 0o077 == 0
 
 
+def test_crash_report_contains_no_local_variables(cli: Cli) -> None:
+    script = """
+import etcdtui.cli.entrypoint as entrypoint
+def crash(argv):
+    password = "s3" + "cret"
+    raise ValueError(len(password))
+entrypoint._run = crash
+exit(entrypoint.main(["themes"]))
+"""
+    result = subprocess.run(
+        [sys.executable, "-c", script], capture_output=True, text=True, env=cli.environ(), timeout=60
+    )
+    (report,) = (cli.root / "state").rglob("crash-*.log")
+    assert (result.returncode, "in crash" in report.read_text()) == (70, True)
+    assert "s3cret" not in result.stdout + result.stderr + report.read_text()
+
+
 def test_a_full_disk_behind_stdout_is_one_line(cli: Cli) -> None:
     with Path("/dev/full").open("w") as full:
         done = subprocess.run(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
+from functools import partialmethod
 from typing import Any
 
 import pytest
@@ -150,3 +151,15 @@ async def test_kubernetes_and_a_name_that_is_taken() -> None:
         await until(pilot, lambda: "expected an integer" in text(app))
         await pilot.press("escape", "escape")
     assert app.return_value is None
+
+
+def test_wizard_crash_prints_no_local_variables(monkeypatch, capfd):
+    def crash(_app):
+        password = "s3" + "cret"
+        raise ValueError(len(password))
+
+    monkeypatch.setattr(WizardApp, "on_ready", crash, raising=False)
+    monkeypatch.setattr(WizardApp, "run", partialmethod(WizardApp.run, headless=True))
+    with pytest.raises(ValueError, match="6"):
+        WizardApp(Draft(), Script()).run_or_raise()
+    assert "s3cret" not in "".join(capfd.readouterr())
