@@ -1,4 +1,4 @@
-"""How etcd is run on a host: what runs it, with which settings, and what may be done with it."""
+"""Detects what runs etcd on a host, with which settings, and which actions are possible there."""
 
 from __future__ import annotations
 
@@ -38,22 +38,22 @@ from etcdtui.providers.ssh.host.unit import start_of, working_directory
 
 
 class ServiceManager(StrEnum):
-    """How a node runs its etcd."""
+    """The mechanism that runs etcd on a node."""
 
     UNKNOWN = "unknown"
     SYSTEMD = "systemd unit"
     STATIC_POD = "static pod"
     PROCESS = "process"
     SUPERVISED = "supervised process"
-    """By a supervisor or a container runtime, with commands of its own."""
+    """Run by a process supervisor or container runtime that has its own start and stop commands."""
 
 
 ServiceSettings = SshHost | SshProfile
-"""What a profile says about how etcd is run: `unit`, `manifest`, `pid_file`, `command`, `log_file`."""
+"""Profile settings that describe the etcd service: `unit`, `manifest`, `pid_file`, `command`, `log_file`."""
 
 
 def is_configured(configured: ServiceSettings) -> bool:
-    """Return whether the profile says how etcd is run there."""
+    """Return whether the profile specifies how etcd is run on the host."""
     return bool(configured.unit or configured.manifest or configured.pid_file or configured.command)
 
 
@@ -62,9 +62,9 @@ _IN_IMAGE = (Action.UPGRADE, Action.CONFIGURE)
 
 @dataclass(frozen=True, slots=True)
 class DetectedService:
-    """How a host runs its etcd, as far as detected.
+    """The detected etcd service of a host.
 
-    What is shown, offered and done there follows from this value alone.
+    This value alone determines the status shown for the host, the available actions and how they are run.
     """
 
     manager: ServiceManager = ServiceManager.UNKNOWN
@@ -72,34 +72,34 @@ class DetectedService:
     manifest: str = ""
     pid_file: str = ""
     argv: tuple[str, ...] = ()
-    """etcd's command line, as seen last; a shell that starts it is looked through."""
+    """The last seen command line of etcd. If a shell wraps etcd, this is the inner command."""
     log_file: str = ""
     binary: str = ""
     settings: Mapping[str, str] = field(default_factory=dict)
-    """etcd's settings by the names of its flags."""
+    """etcd's settings, keyed by flag name."""
     uid: int = -1
-    """The user ID of a process, -1 if unknown."""
+    """The user ID of the process, or -1 if unknown."""
     why: str = ""
-    """Why it is unknown how etcd is run."""
+    """The reason why detection failed, if it did."""
     cwd: str = ""
-    """The working directory of a process."""
+    """The working directory of the process."""
     env: Mapping[str, str] = field(default_factory=dict)
-    """The variables of a process that etcd and Go read."""
+    """The environment variables of the process that etcd and the Go runtime read."""
     supervisor: Supervisor | None = None
-    """What runs it, unless that is a unit of its own, kubeadm's kubelet or a hand."""
+    """The supervisor that runs etcd. None for a dedicated unit, a kubeadm static pod or a manual start."""
     service: str = ""
-    """What the supervisor's commands call it."""
+    """The service name or container ID that the supervisor's commands take."""
     label: str = ""
-    """What people call it, such as the name of its container."""
+    """Display name, such as the container name."""
     others: tuple[str, ...] = ()
-    """Other programs that would stop with it."""
+    """Other processes that would also stop if the service is stopped."""
     tied: str = ""
-    """Why its supervisor's commands would do more than they say."""
+    """The reason why stopping or starting the service would have side effects, if any."""
     contained: bool = False
-    """Whether its paths are those of an image, and mean nothing on the host."""
+    """Whether etcd runs in a container, so that its paths are not valid on the host."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
-        """Return why an action is not offered, and what to do instead; both are empty if it is offered."""
+        """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
         row = self.supervisor
         instead = row.instead.get(action, "") if row is not None else ""
         if self.others and action is not Action.UPGRADE:
@@ -121,12 +121,10 @@ class DetectedService:
 
     @property
     def member_name(self) -> str:
-        """``--name``."""
         return self.settings.get("name", "")
 
     @property
     def data_dir(self) -> str:
-        """``--data-dir``."""
         return self.settings.get("data-dir", "")
 
     @property
@@ -143,14 +141,14 @@ class DetectedService:
 def exclude_strangers(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, login: int
 ) -> ProbeResult:
-    """Keep only the processes that may be the host's member: anybody can run a program called etcd.
+    """Drop processes that are unlikely to be the host's member. Any user can run a binary named etcd.
 
-    Those are processes that root, a system unit or a static pod started, and those of the account that owns
-    the data or that we log in as. A process of another account counts only where nothing else is known to run
-    etcd, and where it is the only such account.
+    A process is kept if root, a system unit or a static pod started it, or if it belongs to the owner of the
+    data or to our login account. A process of another account is kept only if nothing else is known to run
+    etcd and no other account has such a process.
 
     Args:
-        login: the account's user ID, -1 if unknown.
+        login: user ID of the login account, or -1 if unknown.
     """
     accounts = {0, login, probe.owner} - {-1}
     units = {known.unit, *probe.candidates}
@@ -158,7 +156,7 @@ def exclude_strangers(
     ours = [
         p for p in members
         if p.in_pod or p.pid == probe.pidfile or {p.unit, p.runner} & units - {""}
-        # Root in a pod is not root of the host.
+        # Being root inside a pod does not make a process root on the host.
         or (p.uid in accounts and "kubepods" not in p.cgroup)
     ]  # fmt: skip
     strangers = [p for p in members if p not in ours]
@@ -170,7 +168,8 @@ def exclude_strangers(
         expected = expected or known.uid not in {p.uid for p in strangers}
         ours += [p for p in strangers if not expected and p.uid == known.uid]
     elif not expected:
-        # A unit may start it by a script, but any service can run a program called etcd.
+        # Prefer a unit's main process or its child, since a unit may use a wrapper script. Other processes in
+        # a unit prove nothing, because any service can run a binary named etcd.
         likely = [p for p in strangers if p.unit and p.main in (p.pid, p.ppid)] or strangers
         ours = likely if len({p.uid for p in likely}) == 1 else []
     probe.processes, probe.strangers = ours, [p for p in strangers if p not in ours]
@@ -180,10 +179,10 @@ def exclude_strangers(
 def detect(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
 ) -> DetectedService:
-    """Detect how a host runs etcd, from a full probe.
+    """Detect the etcd service of a host from a full probe.
 
     Args:
-        known: what was detected before.
+        known: the previous detection result.
     """
     process = member_process(probe, configured, known, read)
     elsewhere = configured.unit or configured.pid_file
@@ -201,7 +200,8 @@ def detect(
     if process is not None:
         unknown = known.manager is ServiceManager.UNKNOWN
         if unknown and process.unit in at_boot and USUAL_PORT not in (served_by(process, read) or USUAL_PORT):
-            # Another one is perhaps only stopped.
+            # This process does not use the default port, so the member's unit may be another one that is
+            # stopped.
             return _one_of(at_boot)
         return _running(process, configured, known, probe, read)
     if known.manager is not ServiceManager.UNKNOWN:
@@ -227,19 +227,19 @@ def _one_of(units: Sequence[str]) -> DetectedService:
 
 
 def _starts_etcd(argv: Sequence[str]) -> bool:
-    """Return whether a container starts etcd, maybe by a script of its image, such as Bitnami's."""
+    """Return whether a container starts etcd, directly or through an entrypoint script like Bitnami's."""
     return bool(argv) and (is_server(argv[0]) or "/etcd/" in argv[0])
 
 
 def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
-    """Return how a stopped container is started again."""
+    """Return the service for a stopped etcd container, so that it can be started again."""
     if len(containers) > 1:
         names = ", ".join(f"{each.tool} {each.name}" for each in containers)
         return DetectedService(why=f"several stopped containers run etcd: {names}; start the member's there")
     (found,) = containers
     settings = parse_flags(found.argv)
     for path in ("data-dir", "wal-dir"):
-        # That of its image.
+        # These paths are inside the container and are not valid on the host.
         settings.pop(path, None)
     return DetectedService(
         manager=ServiceManager.SUPERVISED, supervisor=supervisor_of_tool(found.tool), service=found.id[:12],
@@ -250,7 +250,7 @@ def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
 def _running(
     process: Process, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, read: ReadFile
 ) -> DetectedService:
-    """Return how a process is run: by a supervisor, in a unit, or by hand."""
+    """Return the service for a running process: supervised, in a systemd unit, or started manually."""
     row, service = supervisor_of(process)
     found = replace(_process(configured, process, known, read), supervisor=row)
     if row is not None and row.commands and service:
@@ -259,25 +259,25 @@ def _running(
         tied = (
             f"its container belongs to the service {swarm} of a swarm, which replaces it" if swarm else tied
         )
-        # What a unit started by `docker run` it starts again.
+        # A unit that wraps `docker run` would restart the container after we stop it.
         if row.container and (units := [name for name in probe.candidates if name in probe.active]):
             tied = f"its container is run by {units[0]}"
         return replace(
             found, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied
         )
     if unit := process.unit or process.runner:
-        # It may be that of the login which started it: `is_etcd_unit` checks that.
+        # The unit may only be the login session that started etcd. `is_etcd_unit` checks for that.
         return _unit(unit)
     return found
 
 
 def _runs_outside(process: Process, known: DetectedService) -> bool:
-    """Return whether the process runs outside of a known unit but on its data."""
+    """Return whether the process uses the data of the known unit but runs outside that unit."""
     return known.manager is ServiceManager.SYSTEMD and process.data_dir in ("", known.data_dir)
 
 
 def _is_other_cluster(process: Process, known: DetectedService, probe: ProbeResult, read: ReadFile) -> bool:
-    """Return whether a process of another unit is not the known unit's member, which may be stopped."""
+    """Return whether the process runs in another unit with different data, so it is a different member."""
     if not known.unit or known.unit == process.unit or probe.unit.get("LoadState") == "not-found":
         return False
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
@@ -289,7 +289,7 @@ def _unit(name: str) -> DetectedService:
 
 
 def is_etcd_unit(probe: ProbeResult, detected: DetectedService, configured: ServiceSettings) -> bool:
-    """Return whether the unit is meant to run etcd, and is not that of the login or job that started it."""
+    """Return whether the unit is an etcd service rather than the login session or job that started etcd."""
     if configured.unit or detected.unit in probe.candidates:
         return True
     pid = probe.unit.get("MainPID", "0")
@@ -301,21 +301,21 @@ def is_etcd_unit(probe: ProbeResult, detected: DetectedService, configured: Serv
 def as_process(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
 ) -> DetectedService:
-    """Return the running etcd as a process that was started by hand."""
+    """Treat the running etcd as a manually started process."""
     return _process(configured, member_process(probe, configured), known, read)
 
 
 def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> DetectedService:
-    """Return the settings of a systemd unit, from a full probe of it."""
+    """Return the service with the settings of its systemd unit, based on a full probe of the unit."""
     process, row = unit_process(probe), supervisor_of_unit(detected.unit)
     start = start_of(probe.unit, read)
     argv, env, cwd = start.argv, dict(start.env), ""
     if process is not None:
         argv, env, cwd = without_force_new(process.argv), env | process.env, process.cwd
     elif not start.contained and read_settings(argv, env, read):
-        # A fresh unit of a package has no data.
+        # Only resolve paths if etcd is configured. A freshly installed package unit has no data directory.
         cwd = working_directory(probe.unit)
-    # Flags of a program that is not etcd say nothing.
+    # If the unit starts something other than etcd, its flags are not etcd settings.
     settings = read_settings(argv, env, read, cwd) if process or is_server(start.program) else {}
     if row is not None and row.config:
         settings = read_settings(("etcd", f"--config-file={row.config}"), {}, read)
@@ -323,7 +323,7 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
     if process is not None:
         settings = process.on_host(settings)
     elif contained:
-        # Paths in its command line are those of its image.
+        # The paths in the command line are inside the container and are not valid on the host.
         settings = {**settings, "data-dir": "", "wal-dir": "", **detected.settings}
     if row is not None:
         settings.setdefault("data-dir", row.data)
@@ -342,12 +342,12 @@ def member_process(
     known: DetectedService | None = None,
     read: ReadFile = lambda _: "",
 ) -> Process | None:
-    """Return the process of the configured unit or pid file, else the only one, else the most likely one.
+    """Return the process of the configured unit or pid file, or else the most likely member process.
 
-    Several clusters may run on a host, as with Kubernetes' etcd for events.
+    A host can run members of several clusters, such as a separate etcd for Kubernetes events.
 
     Args:
-        known: what was detected before.
+        known: the previous detection result.
     """
     if configured.unit:
         return unit_process(probe) or next(
@@ -361,7 +361,7 @@ def member_process(
 
 
 def _likeness(process: Process, known: DetectedService, read: ReadFile) -> tuple[bool, bool, bool, bool]:
-    """Return the evidence that a process is the host's member, the strongest first."""
+    """Return a sort key for how likely a process is the host's member, strongest evidence first."""
     return (
         bool(process.argv) and process.argv == known.argv,
         bool(process.data_dir) and process.data_dir == known.data_dir,
@@ -371,12 +371,12 @@ def _likeness(process: Process, known: DetectedService, read: ReadFile) -> tuple
 
 
 def served_by(process: Process, read: ReadFile) -> str:
-    """Return the client URLs of a process, as far as they are set."""
+    """Return the client URLs configured for a process, concatenated."""
     return client_urls(read_settings(process.argv, process.env, read, process.cwd))
 
 
 def unit_process(probe: ProbeResult) -> Process | None:
-    """Return the main process of the probed unit, or an etcd below it."""
+    """Return the main process of the probed unit, or another etcd process that belongs to the unit."""
     pid = probe.unit.get("MainPID", "0")
     name = probe.unit.get("Id", "")
     return next(

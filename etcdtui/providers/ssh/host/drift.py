@@ -1,4 +1,4 @@
-"""What the health check says of hosts: members, units, processes and data that do not go together."""
+"""Health check for drift between the members and the units, processes and data on their hosts."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CHECK = "drift"
 
 
 def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-    """Return the mismatches, or one finding that there are none."""
+    """Return a finding for each mismatch, or a single OK finding if there are none."""
     reported = [
         (f"{sanitize(host.name)}: {text}", "")
         for host in hosts.values()
@@ -33,7 +33,7 @@ def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Fin
 
 
 def _bootstrapping(hosts: Mapping[str, EtcdHost]) -> Iterator[Finding]:
-    """Yield a finding about hosts where etcd would start anew, or vote again, if its data were lost."""
+    """Yield a finding about hosts where etcd would bootstrap or vote again if it lost its data."""
     if names := [sanitize(host.name) for host in hosts.values() if _starts_empty(host)]:
         text = f"{', '.join(names)}: would start without the data if that were lost"
         remedy = "a restart from here changes initial-cluster-state and initial-cluster"
@@ -46,15 +46,15 @@ def _starts_empty(host: EtcdHost) -> bool:
         return False
     state = host.etcd.settings.get("initial-cluster-state", "")
     if state == "existing":
-        # The next start of a process is written down, whatever the running one was told.
+        # For a manually started process, the next start uses the saved command line, not the current flags.
         by_hand = host.etcd.manager is ServiceManager.PROCESS
         return not by_hand and "initial-cluster" in for_data_only(host.etcd.settings)
-    # Without root a setting may only be hidden.
+    # Without root, a missing setting may just be in a file that we cannot read.
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
 
 def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> Iterator[tuple[str, str]]:
-    """Find members whose host is not set up to run them."""
+    """Yield the members that are down and whose host has no etcd service."""
     for row in snapshot.rows:
         if row.member is None or row.reading.answered:
             continue
@@ -69,6 +69,6 @@ def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> I
 
 
 def host_of(hosts: Mapping[str, EtcdHost], member: Member) -> EtcdHost | None:
-    """Return the host that a member's URLs lead to, by its address or name."""
+    """Return the host whose address or name appears in the member's URLs."""
     names = {urlsplit(url).hostname for url in (*member.peer_urls, *member.client_urls)}
     return next((h for h in hosts.values() if {h.connection.hop.host.lower(), h.name.lower()} & names), None)

@@ -1,4 +1,4 @@
-"""Atomic writes and uploads to a host, and the record that makes a bootstrap reversible."""
+"""Atomic file writes and uploads to a host, and the install record that makes a bootstrap reversible."""
 
 from __future__ import annotations
 
@@ -19,16 +19,16 @@ _RENAME = 'for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$0" || exit 1; done'
 MOVE_TIMEOUT = 60.0
 HASH_TIMEOUT = 120.0
 PROGRESS_STEP = 16 * 1024 * 1024
-"""Size in bytes from which the progress of an upload is reported."""
+"""Minimum file size in bytes for reporting upload progress."""
 
 
 def stamp() -> str:
-    """Return the time as the end of a file name."""
+    """Return the current UTC time formatted as a file name suffix."""
     return datetime.now(UTC).strftime("%Y%m%dT%H%M%SZ")
 
 
 def sha256(path: Path) -> str:
-    """Return the checksum of a file of this machine. Raises ProviderError."""
+    """Return the SHA-256 of a local file. Raises ProviderError if it cannot be read."""
     try:
         with path.open("rb") as file:
             return hashlib.file_digest(file, "sha256").hexdigest()
@@ -37,51 +37,52 @@ def sha256(path: Path) -> str:
 
 
 class Files:
-    """The files of one host, read and written as root where its etcd's files need that."""
+    """Reads and writes files on one host, using root if the etcd files require it."""
 
     def __init__(self, host: Host) -> None:
         self.host = host
 
     @property
     def need_root(self) -> bool:
-        """Whether the files of its etcd belong to another account."""
+        """Whether the etcd files belong to an account other than the login account."""
         detected = self.host.etcd
         return detected.manager is not ServiceManager.PROCESS or detected.uid not in (-1, self.host.shell.uid)
 
     def run(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> Done:
-        """Run a command, as root if `need_root`. Raises NodeError with its error message."""
+        """Run a command, as root if `need_root`. Raises NodeError if the command fails."""
         return checked(self.call(argv, stdin=stdin, timeout=timeout), self.host.name)
 
     def call(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> Done:
-        """Run a command, as root if `need_root`, whatever its exit code."""
+        """Run a command, as root if `need_root`, without checking its exit code."""
         shell = self.host.shell
-        shell.has_passwordless_root()  # `need_root` compares with the account's user ID, known from then on
+        shell.has_passwordless_root()  # Also determines the login account's user ID, which `need_root` uses.
         call: Callable[..., Done] = shell.sudo if self.need_root else shell.run
         return call(argv, stdin=stdin, timeout=timeout)
 
     def write(self, path: str, text: str, mode: int = 0o644, owner: str = "") -> bool:
-        """Write a file and keep a copy of the one it replaces; return whether it changed.
+        """Write a file, keeping a backup of the previous version. Returns whether the file changed.
 
         Args:
-            mode, owner: of a new file; a replaced one keeps its own, unless an owner is given.
+            mode, owner: applied to a new file. An existing file keeps its mode and owner unless `owner` is
+                set.
         """
         record = InstallRecord(self.host, "", self.run)
         return record.write(path, text, mode, owner, backup=f"before-{stamp()}", timeout=MOVE_TIMEOUT)
 
     def rename(self, paths: Sequence[str], ending: str) -> None:
-        """Append an ending to the names of files that exist, so that nothing reads them."""
+        """Append a suffix to the names of the files that exist, so that they are no longer used."""
         self.run(["sh", "-c", _RENAME, ending, *paths])
 
     def upload(self, local: Path, path: str, digest: str, report: Callable[[str], None]) -> str:
-        """Copy a file into the account's home, unless it is there already; return its full path.
+        """Upload a file to the login account's home unless it is already there. Returns its absolute path.
 
         Args:
-            path: relative to the home directory.
+            path: destination, relative to the home directory.
             digest: the file's SHA-256.
 
         Raises:
-            NodeError: it cannot be written there.
-            ProviderError: the connection was lost.
+            NodeError: if the file cannot be written.
+            ProviderError: if the connection is lost.
         """
         host, there = self.host, self.in_home(path)
         if self.sha256(there) == digest:
@@ -102,13 +103,13 @@ class Files:
         return there
 
     def in_home(self, path: str) -> str:
-        """Create the directory of a file below the account's home; return the file's full path."""
+        """Create the parent directory of a path under the account's home, and return the absolute path."""
         folder, _, name = path.rpartition("/")
         script = ["sh", "-c", 'cd && mkdir -p -m 700 "$1" && cd "$1" && pwd', "sh", folder]
         return f"{checked(self.host.shell.run(script), self.host.name).text.strip()}/{name}"
 
     def sha256(self, path: str) -> str:
-        """Return the checksum of a file of the host; empty if it does not exist."""
+        """Return the SHA-256 of a file on the host, or an empty string if it does not exist."""
         try:
             done = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT)
         except OutcomeUnknown as error:
@@ -139,9 +140,13 @@ folders() {
     mkdir -p "$1"
 }
 """
-"""Begins a script whose first argument is the install record, empty for none. Paths contain no spaces."""
+"""Shell prelude for scripts whose first argument is the install record's path (empty to record nothing).
 
-# The text comes on standard input, so that no key is ever in a command line. A file appears as a whole.
+Paths must not contain spaces.
+"""
+
+# The content is passed on stdin so that private keys never appear in a command line. The file is replaced
+# atomically.
 _WRITE = r"""
 set -e
 path=$1 size=$2 mode=$3 owner=$4 backup=$5 part=$1.etcdtui-part
@@ -234,15 +239,16 @@ finish
 
 
 class InstallRecord:
-    """What a bootstrap has created on a host, so that it can be undone; all methods raise ProviderError.
+    """Records the files that a bootstrap creates on a host, so that the bootstrap can be undone.
 
-    It is a file beside the member's configuration until the cluster is up. Its lines: ``dir``, ``file`` and
-    ``data`` for what did not exist, ``held`` for an empty data directory, ``was`` for a file that was
-    replaced and is kept as ``FILE.before``, ``link`` with its former target, ``announced``.
+    The record is a file next to the member's configuration and is deleted once the cluster is up. Each line
+    starts with a keyword: ``dir``, ``file`` or ``data`` for a newly created path, ``held`` for a data
+    directory that existed but was empty, ``was`` for a replaced file that is saved as ``FILE.before``,
+    ``link`` for a symlink with its previous target, or ``announced``. All methods can raise ProviderError.
 
     Args:
-        path: the record's file; empty to record nothing.
-        run: runs a command with the rights that the recorded files need.
+        path: path of the record, or empty to record nothing.
+        run: runs a command with the privileges that the recorded files require.
     """
 
     def __init__(self, host: Host, path: str, run: Run) -> None:
@@ -250,56 +256,56 @@ class InstallRecord:
         self._name = host.name
 
     def script(self, text: str, *args: str, **options: Any) -> str:
-        """Run a script that may `note` what it creates, and return its output.
+        """Run a script that can call `note` to record the files it creates, and return its output.
 
         Args:
-            options: those of `run`, and `about`: what an error is about.
+            options: passed to `run`, except for `about`, which is the subject of error messages.
         """
         return self._checked(["sh", "-c", f"{NOTE}{text}", "sh", self.path, *args], **options)
 
     def write(
         self, path: str, text: str, mode: int, owner: str = "", *, backup: str = "", timeout: float = 30
     ) -> bool:
-        """Write a file as a whole; return whether it changed.
+        """Write a file atomically and return whether it changed.
 
         Args:
-            backup: the ending under which a file that exists is kept; without `owner` the new one gets its
-                owner and mode.
+            backup: suffix for a backup of the existing file. If `owner` is empty, the new file gets the owner
+                and mode of the existing one.
         """
         data = text.encode()
         args = [path, str(len(data)), f"{mode:o}", owner, backup]
         return self.script(TAKE + _WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
 
     def has(self, line: str) -> bool:
-        """Return whether something is recorded."""
+        """Return whether the record contains a line."""
         return self.script('! noted "$1" || echo yes', line) == "yes"
 
     def add(self, line: str) -> None:
-        """Record something that is created elsewhere."""
+        """Add a line for something that was created outside of `script`."""
         self.script('set -e; note "$1"', line)
 
     def drop(self, line: str) -> None:
-        """Remove a line of which nothing is left on the host."""
+        """Remove a line from the record after its change has been undone."""
         self._undo('drop "$1"; finish', line)
 
     def close(self) -> None:
-        """Delete the record: from then on nothing can be undone."""
+        """Delete the record. The bootstrap can no longer be undone afterwards."""
         self._checked(["rm", "-f", "--", self.path])
 
     def undo_files(self, unit: str, files: Sequence[str]) -> str:
-        """Delete the files that were created, and bring back those that were replaced.
+        """Delete the files that were created and restore the files that were replaced.
 
         Args:
-            unit: the systemd unit among them, which is disabled first; empty for none.
+            unit: the systemd unit file among them, which is disabled first. Empty if there is none.
         """
         return self._undo(_FILES, unit, *files, timeout=120)
 
     def undo_data(self, data: str) -> str:
-        """Move the data directory aside, or delete an empty one; nothing may run on it."""
+        """Move the data directory aside, or delete it if it is empty. etcd must be stopped."""
         return self._undo(_DATA, data, timeout=60)
 
     def undo_link(self, link: str, target: str) -> str:
-        """Point the link to its previous target, unless somebody has changed it since."""
+        """Restore the symlink's previous target, unless the link has been changed since the bootstrap."""
         return self._undo(_LINK, link, target)
 
     def _undo(self, text: str, *args: str, **options: Any) -> str:

@@ -1,4 +1,4 @@
-"""How etcd is configured on a host: flags, variables and configuration file, read as etcd reads them."""
+"""Parses etcd's flags, environment variables and configuration file with etcd's precedence rules."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from etcdtui.providers.ssh.host.config_file import settings_of
 
 FORCE_NEW_CLUSTER = "force-new-cluster"
-"""The flag for a single start, which is never part of a node's settings."""
+"""This flag applies to a single start and is never treated as part of a node's settings."""
 ONCE = f".{FORCE_NEW_CLUSTER}"
-"""Ending of the configuration file for such a start."""
+"""Suffix of the temporary configuration file for a start with ``--force-new-cluster``."""
 ReadFile = Callable[[str], str]
-"""Returns a file of the host as text, empty if it cannot be read."""
+"""Returns the text of a file on the host, or an empty string if it cannot be read."""
 
 
 def parse_flags(argv: Sequence[str]) -> dict[str, str]:
@@ -32,7 +32,7 @@ def parse_flags(argv: Sequence[str]) -> dict[str, str]:
 
 
 def parse_variables(env: Mapping[str, str]) -> dict[str, str]:
-    """Return etcd's settings in environment variables: ``ETCD_DATA_DIR`` is ``data-dir``."""
+    """Convert environment variables to etcd settings, e.g. ``ETCD_DATA_DIR`` to ``data-dir``."""
     return {
         key.removeprefix("ETCD_").lower().replace("_", "-"): value
         for key, value in env.items()
@@ -41,9 +41,9 @@ def parse_variables(env: Mapping[str, str]) -> dict[str, str]:
 
 
 def environment_lines(text: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the lines of an environment file, continued ones as one, each with its variable and value.
+    """Yield (text, variable, value) for each line of an environment file, joining continued lines.
 
-    They are read as systemd reads them (``src/basic/env-file.c``); comments and the like have no variable.
+    Follows systemd's parser (``src/basic/env-file.c``). For comments and invalid lines the variable is empty.
     """
     state, key, value, kept, start = "key", "", "", 0, 0
     for at, ch in enumerate(f"{text}\n"):
@@ -84,7 +84,7 @@ def environment_lines(text: str) -> Iterator[tuple[str, str, str]]:
             yield text[start : at + 1], key.strip() if named else "", value[:kept] if named else ""
             state, key, start = "key", "", at + 1
     if start < len(text):
-        # A quote that is not closed lasts to the end.
+        # An unclosed quote extends to the end of the file.
         yield text[start:], key.strip(), value
 
 
@@ -106,10 +106,12 @@ def split_urls(text: str) -> tuple[str, ...]:
 def read_settings(
     argv: Sequence[str], env: Mapping[str, str], read: ReadFile, cwd: str = ""
 ) -> dict[str, str]:
-    """Return etcd's settings: a file alone, else flags over variables (``server/etcdmain/config.go``).
+    """Return etcd's effective settings, following ``server/etcdmain/config.go``.
+
+    A configuration file replaces all other settings. Without one, flags override environment variables.
 
     Args:
-        cwd: its working directory, which completes paths; empty if unknown.
+        cwd: etcd's working directory, used to resolve relative paths. Empty if unknown.
     """
     given = parse_flags(argv)
     values = parse_variables(env)
@@ -128,6 +130,6 @@ def read_settings(
 
 
 def without_force_new(argv: Sequence[str]) -> tuple[str, ...]:
-    """Return a command line without what was added for a start with ``--force-new-cluster``."""
+    """Remove ``--force-new-cluster`` and its temporary configuration file from a command line."""
     kept = (word for word in argv if word.lstrip("-").partition("=")[0] != FORCE_NEW_CLUSTER)
     return tuple(word.removesuffix(ONCE) for word in kept)

@@ -1,4 +1,4 @@
-"""One host: its connection, its shell, and the etcd that was detected there."""
+"""A host with its SSH connection, its shell and its detected etcd service."""
 
 from __future__ import annotations
 
@@ -32,24 +32,28 @@ from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, supervis
 from etcdtui.providers.ssh.host.survey import SURVEY
 
 FULL_PROBE_EVERY = 120.0
-"""Seconds between two full probes, which are made as root where possible: sudo logs each."""
+"""Interval in seconds between full probes. They run as root if possible, and sudo logs every call."""
 FULL_PROBE_SOON = 5.0
-"""The same after its process started or ended, as another console may be at work; doubled each time."""
+"""Initial interval between full probes after etcd starts or exits, in seconds.
+
+Another console may be changing the host at that time. The interval doubles after each probe.
+"""
 PROBE_TIMEOUT = 4.0
 FULL_PROBE_TIMEOUT = 15.0
-"""Seconds: an overloaded host is slow, and there the probe is needed most."""
+"""Timeout in seconds for a full probe. It is generous because the probe matters most on an overloaded host.
+"""
 RETIRED = "retired"
-"""Name of the record of how etcd was run on a host that was decommissioned: it may be set up again."""
+"""Name of the record that stores a decommissioned host's former service, for setting the host up again."""
 RECORDS = ".local/state/etcdtui"
-"""Directory in the account's home on the host for the command lines of processes that were stopped."""
+"""Directory under the login account's home that stores the command lines of stopped etcd processes."""
 
 
 class Host:
-    """A host whose etcd is looked for, by a connection and a shell; thread-safe.
+    """Probes one host for its etcd service over SSH. Thread-safe.
 
     Args:
-        name: the node's name in the console.
-        configured: what the profile says of its etcd.
+        name: the node name shown in the console.
+        configured: the profile's settings for the etcd service on this host.
     """
 
     def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
@@ -61,20 +65,20 @@ class Host:
         self.probed = False
         """Whether a full probe has succeeded."""
         self.available = False
-        """Whether it runs no member and is set up for none, as far as known."""
+        """Whether the host is free: as far as known, it runs no member and is not set up for one."""
         self._beside: frozenset[str] | None = None
-        """Units that ran the etcds of other clusters when it was decommissioned; None before that is read."""
+        """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
         self._last_probe: ProbeResult | None = None
         self._watch: Watch | None = None
         self._last_full_probe = float("-inf")
         self._last_change = float("-inf")
-        """When its process was last seen to start or end."""
+        """Monotonic time at which etcd was last seen to start or exit."""
         self._lock = threading.Lock()
 
     # -- probing -----------------------------------------------------------------------------------
 
     def probe(self, timeout: float = PROBE_TIMEOUT, *, full: bool = False) -> ProbeResult:
-        """Probe the host now. Raises ProviderError: it is not reached."""
+        """Probe the host now. Raises ProviderError if it is unreachable."""
         with self._lock:
             try:
                 now = time.monotonic()
@@ -96,13 +100,13 @@ class Host:
             return self._last_probe
 
     def _full_probe_interval(self) -> float:
-        """Return the seconds until the next full probe: short after a change, then doubled."""
+        """Return the interval until the next full probe. It is short after a change and then doubles."""
         return min(FULL_PROBE_EVERY, max(FULL_PROBE_SOON, self._last_full_probe - self._last_change))
 
     def _has_new_process(self, before: ProbeResult | None, probe: ProbeResult) -> bool:
-        """Return whether a process is running that was not there when the settings were read."""
+        """Return whether etcd has started or changed its command line since its settings were read."""
         if self.etcd.contained:
-            # Only a full probe tells what runs a container.
+            # Only a full probe can identify a container's runtime, so any new pid needs one.
             known = {process.pid for process in before.processes} if before is not None else set()
             return any(process.pid not in known for process in probe.processes)
         process = unit_process(probe) if self.etcd.unit else self._member_process(probe)
@@ -157,28 +161,28 @@ class Host:
             elif probe.processes:
                 detected = detect.as_process(probe, self.configured, self.etcd, self._read)
             else:
-                # It ended meanwhile, and the unit was that of the login that had started it.
+                # etcd exited between the probes, and the unit was only the login session that had started it.
                 detected = self.etcd
         configured = self.configured.unit or self.configured.manifest or self.configured.command
         if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
-            # A process that was stopped from here counts more than a unit that never ran.
+            # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
             detected = self._recorded(detected)
         if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
-            # It is elsewhere than was asked for.
+            # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)
         self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
         self.available = self._is_available(probe)
         return probe
 
     def _runs(self, probe: ProbeResult) -> bool:
-        """Return whether etcd is running there; with a configured pid file, whether it is that process."""
+        """Return whether etcd is running. If a pid file is configured, only that process is considered."""
         return bool(self._member_process(probe) if self.configured.pid_file else probe.processes)
 
     def _member_process(self, probe: ProbeResult) -> Process | None:
         return detect.member_process(probe, self.configured, self.etcd)
 
     def _is_available(self, probe: ProbeResult) -> bool:
-        """Return whether the host has never been set up for a member, as far as root can see."""
+        """Return whether the host has never been set up for a member, based on the files root can see."""
         detected = self.etcd
         if self._runs(probe) or (len(probe.candidates) > 1 and detected.manager is ServiceManager.UNKNOWN):
             return False
@@ -192,7 +196,7 @@ class Host:
         return not detected.data_dir or self._without_member(detected.data_dir)
 
     def _was_decommissioned(self, probe: ProbeResult, detected: DetectedService) -> bool:
-        """Return whether another console decommissioned it and nothing could start its etcd."""
+        """Return whether another console has decommissioned the host, leaving nothing that starts etcd."""
         if probe.processes or detect.is_configured(self.configured):
             return False
         if detected.manager is ServiceManager.STATIC_POD:
@@ -205,18 +209,18 @@ class Host:
         return self.shell.has_passwordless_root() and self._is_gone(f"{data_dir}/member", data_dir)
 
     def _is_gone(self, path: str, within: str = "") -> bool:
-        # What cannot be read may be there.
+        # A path in an unreadable directory may still exist, so do not report it as gone.
         test = ["sh", "-c", '[ -x "$(dirname "$1")" ] && [ ! -e "$2" ]', "sh", within or path, path]
         return self.shell.run_privileged(test).code == 0
 
     def require(self, action: Action) -> None:
-        """Raise GuardRefused if an action is not offered for the way in which its etcd is run."""
+        """Raise GuardRefused if the detected service does not support an action."""
         why, instead = self.etcd.refusal(action)
         if why:
             raise GuardRefused(f"{self.name}: {sanitize(why)}", sanitize(instead, 300))
 
     def require_stopped(self, what: str) -> ProbeResult:
-        """Return a full probe of a stopped etcd. Raises NodeError if it is running."""
+        """Run a full probe and return it. Raises NodeError if etcd is running."""
         probe = self.probe(full=True)
         state, detail, _ = describe(probe, self.etcd, self.configured, "")
         waits = probe.unit.get("SubState") == "auto-restart"
@@ -225,21 +229,21 @@ class Host:
         return probe
 
     def forget(self, detected: DetectedService | None = None) -> None:
-        """Probe fully next time: its files were changed.
+        """Force a full probe next time, because the host's files have changed.
 
         Args:
-            detected: what is known of its etcd from now on.
+            detected: the service to assume until then.
         """
         with self._lock:
             self.etcd, self.probed = detected or DetectedService(), False
 
     def refresh(self, detected: DetectedService | None = None) -> ProbeResult:
-        """Probe fully now: its files were changed."""
+        """Run a full probe now, because the host's files have changed."""
         self.forget(detected)
         return self.probe(full=True)
 
     def text(self, path: str) -> str:
-        """Return a file as text, empty if it does not exist; may prompt for sudo's password."""
+        """Return a file's text, or an empty string if it does not exist. May prompt for the sudo password."""
         if not path:
             return ""
         done = self.shell.run_privileged(["cat", "--", path])
@@ -253,16 +257,16 @@ class Host:
         except NodeError:
             return ""
 
-    # -- its settings --------------------------------------------------------------------------------
+    # -- settings ------------------------------------------------------------------------------------
 
     @property
     def configured_file(self) -> str:
-        """The configuration file that the profile's `command` names; empty for none."""
+        """The ``--config-file`` in the profile's `command`, or an empty string."""
         return parse_flags(self.configured.command).get("config-file", "")
 
     @property
     def member_name(self) -> str:
-        """The name with which its etcd is started."""
+        """The ``--name`` of the etcd on this host. Defaults to the node name."""
         return self.etcd.member_name or self.name
 
     def unit_property(self, name: str) -> str:
@@ -272,7 +276,7 @@ class Host:
     # -- records on the host ---------------------------------------------------------------------------
 
     def record(self) -> None:
-        """Save on the host how its process was started, so that it can be started again."""
+        """Save the command line of the etcd process on the host, so that it can be started again."""
         runs = self.etcd
         self.keep_command(
             runs.argv, runs.log_file, runs.uid, env=dict(runs.env), service=runs.service, label=runs.label,
@@ -281,15 +285,15 @@ class Host:
         )  # fmt: skip
 
     def keep_command(self, argv: Sequence[str], log_file: str, uid: int, **more: Any) -> None:
-        """Save on the host how its process is to be started. Raises NodeError.
+        """Save the command for starting etcd on the host. Raises NodeError on failure.
 
         Args:
-            more: fields of `DetectedService` for a process that has them.
+            more: additional `DetectedService` fields to save.
         """
         self.keep("", {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more})
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
-        """Save values on the host, in the account's home. Raises NodeError."""
+        """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
         script = 'cd && mkdir -p "$1" && take "$1/$2.json.part" "$3" && mv "$1/$2.json.part" "$1/$2.json"'
         text, name = json.dumps(values).encode(), self._record + (f".{what}" if what else "")
         self._beside = None
@@ -301,7 +305,7 @@ class Host:
             )
 
     def kept(self, what: str = "") -> dict[str, Any]:
-        """Return saved values; empty for none, and for those in a newer format."""
+        """Return the values of a saved record. Empty if it is missing or has a newer format."""
         name = self._record + (f".{what}" if what else "")
         done = self.shell.run(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
         with contextlib.suppress(ValueError):
@@ -310,7 +314,7 @@ class Host:
         return {}
 
     def drop_command(self, tag: str) -> None:
-        """Forget how its process was started; the file is renamed."""
+        """Retire the saved start command by renaming its file."""
         script = 'cd && [ ! -e "$1/$2.json" ] || mv -- "$1/$2.json" "$1/$2.json.retired-$3"'
         checked(self.shell.run(["sh", "-c", script, "sh", RECORDS, self._record, tag]), self.name)
 
@@ -327,7 +331,7 @@ class Host:
             cwd, supervisor = str(raw.get("cwd", "")), supervisor_named(raw.get("supervisor", ""))
             settings = read_settings(argv, env, self._read, cwd)
             if raw.get("contained") is True:
-                # Paths in its command line are those of its image.
+                # The paths in the command line are inside the container and are not valid on the host.
                 settings = {**settings, "data-dir": str(raw.get("data_dir", ""))}
             return DetectedService(
                 manager=ServiceManager.SUPERVISED if supervisor else ServiceManager.PROCESS,
@@ -343,7 +347,7 @@ _THERE = ("present", "aside", "hidden")
 
 
 def _keep_hidden(before: ProbeResult, now: ProbeResult) -> None:
-    """Keep what only root sees as it was in the last full probe."""
+    """Carry over the values that only root can read from the previous probe."""
     if now.data == "hidden":
         now.data = before.data
     now.space = now.space or before.space

@@ -1,4 +1,4 @@
-"""The manifest of etcd's static pod: where it is, which of its containers is etcd, and its flags."""
+"""Finds the manifest of etcd's static pod and extracts the etcd container and its flags."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.shell_command import Started, is_server, look_through
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
-"""Where kubeadm puts it (``cmd/kubeadm/app/constants``)."""
+"""kubeadm's default manifest path (``cmd/kubeadm/app/constants``)."""
 USUAL_PORT = f":{CLIENT_PORT}"
 _OTHER_MODES = ("grpc-proxy", "gateway")
-"""Commands with which etcd runs no member, as beside the member of an OpenShift pod."""
+"""etcd subcommands that do not run a member. OpenShift, for example, runs one as a sidecar."""
 
 
 def serves(argv: Iterable[str]) -> bool:
-    """Return whether a command line of etcd runs a member."""
+    """Return whether an etcd command line runs a member rather than a proxy or gateway."""
     return not any(word in _OTHER_MODES for word in list(argv)[1:3])
 
 
 def command_of(container: Mapping[str, Any]) -> Started:
-    """Return how a container starts its program, which a shell may do. Raises TypeError, AttributeError."""
+    """Return a container's command, unwrapping any shell. Raises TypeError or AttributeError if malformed."""
     env: dict[str, str] = {}
     for each in container.get("env") or ():
         if each.get("value") is not None:
@@ -35,7 +35,7 @@ def command_of(container: Mapping[str, Any]) -> Started:
 
 
 def _expanded(text: str, env: Mapping[str, str]) -> str:
-    """Replace ``$(VARIABLES)`` as the kubelet does; those that only it knows stay."""
+    """Expand ``$(VARIABLE)`` references as the kubelet does. Unknown variables are left unchanged."""
     return re.sub(r"\$\$|\$\(([\w.-]+)\)", lambda m: "$" if m[1] is None else env.get(m[1], m[0]), text)
 
 
@@ -47,7 +47,7 @@ def etcd_container(pod: Any) -> dict[str, Any]:
             argv = command_of(container).argv
             if argv and is_server(argv[0]) and serves(argv):
                 return container
-        # An image may start its etcd by itself, with flags as arguments.
+        # The image's entrypoint may start etcd, in which case the manifest only has the flags.
         named = [each for each in containers if each.get("name") == "etcd"]
         if named or len(containers) == 1:
             return (named or containers)[0]
@@ -57,7 +57,7 @@ def etcd_container(pod: Any) -> dict[str, Any]:
 
 
 def command_in(text: str) -> Started:
-    """Return how the pod in a manifest starts etcd; empty if it does not."""
+    """Return the etcd command in a manifest, or an empty command if the pod does not run etcd."""
     try:
         return command_of(etcd_container(load(text)))
     except (ValueError, TypeError, AttributeError):
@@ -65,34 +65,35 @@ def command_in(text: str) -> Started:
 
 
 def _named(text: str, pod: str) -> int:
-    """Return the length of a manifest's name if the pod is called so; else 0."""
+    """Return the length of the pod name prefix that matches the manifest's name, or 0 if it does not match."""
     about = load(text)["metadata"]
     name = f"{about.get('namespace') or 'default'}_{about['name']}-"
     return len(name) if pod.startswith(name) else 0
 
 
 def client_urls(settings: Mapping[str, str]) -> str:
-    """Return the client URLs in etcd's settings, as far as they are set."""
+    """Return the advertise and listen client URLs in etcd's settings, concatenated."""
     return settings.get("advertise-client-urls", "") + settings.get("listen-client-urls", "")
 
 
 def read_pod(path: str, read: ReadFile) -> str:
-    """Return a manifest, also one that was moved out; empty if there is none."""
+    """Return a manifest's text, even if it was moved away to stop the pod. Empty if it does not exist."""
     return read(path) or read(stopped_manifest(path))
 
 
 def settings_in(text: str, read: ReadFile) -> dict[str, str]:
-    """Return the settings with which the pod in a manifest starts etcd; empty if it does not."""
+    """Return the etcd settings in a manifest. Empty if the pod does not run etcd."""
     command, env, _ = command_in(text)
     return read_settings(command, env, read) | parse_flags(command) if command else {}
 
 
 def find_manifest(paths: Iterable[str], argv: Iterable[str], read: ReadFile, pod: str = "") -> str:
-    """Return the manifest that starts etcd like the running one; else empty.
+    """Return the path of the manifest that best matches the running etcd, or an empty string.
 
     Args:
-        argv: the command line of the running one; without it, that at the usual port is meant, or the first.
-        pod: the running one's, see `Process`.
+        argv: command line of the running etcd. If empty, prefers the manifest with the default port, then the
+            first one.
+        pod: pod name of the running etcd; see `Process`.
     """
     given = parse_flags(tuple(argv))
     best, most = "", (-1, -1, False)

@@ -1,6 +1,7 @@
-"""The files that start etcd on an additional host: made from a sibling's settings, never copied.
+"""Generates the files that start etcd on an additional host from the settings of a sibling host.
 
-Whoever is root on one host of a cluster could otherwise write any file on the next one.
+The files are never copied verbatim. Otherwise root on one host of the cluster could write arbitrary files on
+the new host.
 """
 
 from __future__ import annotations
@@ -23,9 +24,10 @@ _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)
 _SYSTEM = re.compile(r"/(etc|usr|bin|s?bin|lib\w*|boot|dev|proc|sys|run|root|var|var/lib|home|srv|opt|mnt)?")
 _WITHIN = re.compile(r"/(etc|usr|bin|sbin|lib\w*|boot|dev|proc|sys|run)/")
 _KEYS = re.compile(r"/etc/(kubernetes/pki|pki|etcd[\w.-]*)(/[\w-][\w.-]*)*")
-"""Directories with etcd's certificates that a pod may mount."""
+"""Certificate directories that a generated static pod is allowed to mount."""
 _NOT_TAKEN = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CLUSTER})
-"""Settings that are not taken over: etcd would write its log to any file that is named there."""
+"""Settings that are not copied from the sibling. With log-outputs, etcd could be made to write to any file.
+"""
 
 UNIT = """\
 # Written by etcdtui.
@@ -47,19 +49,19 @@ LimitNOFILE=65536
 [Install]
 WantedBy=multi-user.target
 """
-"""The unit of an added host, and of the members of a new cluster; `user` and `limits` are whole lines."""
+"""Unit template for added hosts and new clusters. `user` and `limits` must be complete lines."""
 
 
 def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name: str) -> dict[str, str]:
-    """Return the files for a host that is to start etcd as its sibling does, by path.
+    """Return the files, by path, that make a host start etcd the same way as its sibling.
 
     Args:
         changes: settings that differ from the sibling's.
-        unit: properties of the unit of that name, if the host has one, such as a package's.
-        name: the host, for messages.
+        unit: properties of the host's existing unit of the same name, e.g. from a package. Empty if none.
+        name: the host name, for messages.
 
     Raises:
-        NodeError: the sibling runs etcd in an unknown way.
+        NodeError: if the sibling's setup is not supported.
     """
     flags = _flags_like(pattern, changes, name)
     if pattern.manager is ServiceManager.STATIC_POD:
@@ -69,7 +71,7 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
         _require(_FILE.fullmatch(pattern.config_file), name, f"etcdtui does not write {pattern.config_file}")
         out[pattern.config_file] = remade_file(pattern.config_text, {**changes, "log-outputs": None})
     if unit:
-        # Without what its files there set: they are written anew.
+        # Ignore the unit's environment files, because they are about to be rewritten.
         own = start_of(unit, lambda _: "").argv
         _require(own and _is_etcd(own[0]), name, f"{pattern.unit} runs another program there")
         given = parse_flags(own)
@@ -91,9 +93,9 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
 
 
 def command_like(pattern: Source, changes: Changes, name: str) -> list[str]:
-    """Return the command line for a host that is to start etcd by hand, as its sibling does.
+    """Return the command line for a host whose sibling runs etcd as a manually started process.
 
-    The arguments are those of `files_like`. Raises NodeError as that does.
+    The arguments and errors are the same as for `files_like`.
     """
     flags = _flags_like(pattern, changes, name)
     program = pattern.program
@@ -110,16 +112,16 @@ def image_of(pattern: Source, name: str) -> str:
 
 
 def log_like(path: str, data_dir: str) -> str:
-    """Return the log file of a process: a file without ``.log`` could be one that a shell runs."""
+    """Return a safe log path. A path that does not end in ``.log`` could be a file that a shell executes."""
     return path if re.fullmatch(r"/[^\0-\x1f]+\.log", path) else f"{data_dir}.log"
 
 
 def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
-    """Return etcd's settings for the host. Raises NodeError if it would write to a place of others."""
+    """Return etcd's settings for the host. Raises NodeError if they would put data in a system directory."""
     settings = {**pattern.settings, **changes}
     data, wal = (str(settings.get(key) or "") for key in ("data-dir", "wal-dir"))
     for place in (data, *([wal] if wal else [])):
-        # etcd deletes what it finds in the directory of its WAL.
+        # etcd deletes existing files in its WAL directory.
         if posixpath.normpath(place) != place or _SYSTEM.fullmatch(place) or _WITHIN.match(place):
             where = place or "an unknown directory"
             raise NodeError(f"{name}: {where} is no place for etcd's data", _BY_HAND)
@@ -147,7 +149,7 @@ def _flags(settings: Mapping[str, Any]) -> list[str]:
 
 
 def _manifest(pattern: Source, flags: Mapping[str, str], name: str) -> str:
-    """Return a static pod that runs the sibling's image with etcd's flags, and sees etcd's files alone."""
+    """Return a static pod manifest that runs the sibling's image and mounts only etcd's own files."""
     import yaml
 
     image = image_of(pattern, name)
