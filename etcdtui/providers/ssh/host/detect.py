@@ -206,15 +206,15 @@ def detect(
         return _running(process, configured, known, probe, read)
     if known.manager is not ServiceManager.UNKNOWN:
         return known
-    containers = [each for each in probe.stopped if _starts_etcd(each.argv)]
+    containers = [container for container in probe.stopped if _starts_etcd(container.argv)]
     if containers and not at_boot:
         return _stopped(containers)
     if units := at_boot or list(probe.candidates):
         return _one_of(units)
     if probe.strangers:
-        found = ", ".join(f"pid {p.pid} of uid {p.uid}" for p in probe.strangers)
+        processes = ", ".join(f"pid {p.pid} of uid {p.uid}" for p in probe.strangers)
         return DetectedService(
-            why=f"unknown which process is the member: {found}; name its `pid_file` in the profile"
+            why=f"unknown which process is the member: {processes}; name its `pid_file` in the profile"
         )
     return DetectedService(why="etcd is not running, and has no unit or manifest there")
 
@@ -234,16 +234,16 @@ def _starts_etcd(argv: Sequence[str]) -> bool:
 def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
     """Return the service for a stopped etcd container, so that it can be started again."""
     if len(containers) > 1:
-        names = ", ".join(f"{each.tool} {each.name}" for each in containers)
+        names = ", ".join(f"{candidate.tool} {candidate.name}" for candidate in containers)
         return DetectedService(why=f"several stopped containers run etcd: {names}; start the member's there")
-    (found,) = containers
-    settings = parse_flags(found.argv)
+    (container,) = containers
+    settings = parse_flags(container.argv)
     for path in ("data-dir", "wal-dir"):
         # These paths are inside the container and are not valid on the host.
         settings.pop(path, None)
     return DetectedService(
-        manager=ServiceManager.SUPERVISED, supervisor=supervisor_of_tool(found.tool), service=found.id[:12],
-        label=found.name, argv=found.argv, settings=settings, contained=True,
+        manager=ServiceManager.SUPERVISED, supervisor=supervisor_of_tool(container.tool), service=container.id[:12],
+        label=container.name, argv=container.argv, settings=settings, contained=True,
     )  # fmt: skip
 
 
@@ -251,24 +251,24 @@ def _running(
     process: Process, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, read: ReadFile
 ) -> DetectedService:
     """Return the service for a running process: supervised, in a systemd unit, or started manually."""
-    row, service = supervisor_of(process)
-    found = replace(_process(configured, process, known, read), supervisor=row)
-    if row is not None and row.commands and service:
+    supervisor, service = supervisor_of(process)
+    detected = replace(_process(configured, process, known, read), supervisor=supervisor)
+    if supervisor is not None and supervisor.commands and service:
         _, _, deleted, name, swarm, *_ = [*process.container.split(" "), "", "", "", "", ""]
         tied = "it was started with --rm: stopping it deletes its container" if deleted == "true" else ""
         tied = (
             f"its container belongs to the service {swarm} of a swarm, which replaces it" if swarm else tied
         )
         # A unit that wraps `docker run` would restart the container after we stop it.
-        if row.container and (units := [name for name in probe.candidates if name in probe.active]):
+        if supervisor.container and (units := [name for name in probe.candidates if name in probe.active]):
             tied = f"its container is run by {units[0]}"
         return replace(
-            found, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied
+            detected, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied
         )
     if unit := process.unit or process.runner:
         # The unit may only be the login session that started etcd. `is_etcd_unit` checks for that.
         return _unit(unit)
-    return found
+    return detected
 
 
 def _runs_outside(process: Process, known: DetectedService) -> bool:
@@ -356,11 +356,15 @@ def member_process(
     if configured.pid_file:
         return next((p for p in probe.processes if p.pid == probe.pidfile), None)
     if len(probe.processes) > 1:
-        return max(probe.processes, key=lambda process: _likeness(process, known or DetectedService(), read))
+        return max(
+            probe.processes, key=lambda process: _member_likelihood(process, known or DetectedService(), read)
+        )
     return probe.processes[0] if probe.processes else None
 
 
-def _likeness(process: Process, known: DetectedService, read: ReadFile) -> tuple[bool, bool, bool, bool]:
+def _member_likelihood(
+    process: Process, known: DetectedService, read: ReadFile
+) -> tuple[bool, bool, bool, bool]:
     """Return a sort key for how likely a process is the host's member, strongest evidence first."""
     return (
         bool(process.argv) and process.argv == known.argv,

@@ -26,8 +26,8 @@ def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Fin
         if not host.available
         for text in host.mismatches
     ]
-    found = (*_without_etcd(hosts, snapshot), *reported)
-    drifted = tuple(Finding(CHECK, Severity.WARNING, text, remedy) for text, remedy in found)
+    mismatches = (*_without_etcd(hosts, snapshot), *reported)
+    drifted = tuple(Finding(CHECK, Severity.WARNING, text, remedy) for text, remedy in mismatches)
     agree = Finding(CHECK, Severity.OK, "members, units, processes and data agree")
     return (*(drifted or (agree,)), *_bootstrapping(hosts))
 

@@ -84,9 +84,9 @@ class Files:
             NodeError: if the file cannot be written.
             ProviderError: if the connection is lost.
         """
-        host, there = self.host, self.in_home(path)
-        if self.sha256(there) == digest:
-            return there
+        host, destination = self.host, self.in_home(path)
+        if self.sha256(destination) == digest:
+            return destination
         size, reported = local.stat().st_size, 0
 
         def progress(done: int, _total: int) -> None:
@@ -96,11 +96,11 @@ class Files:
                 reported = quarter
                 report(f"{host.name}: copied {quarter * 25} % of {si_bytes(size)}")
 
-        host.connection.upload(local, there, progress)
-        if (found := self.sha256(there)) != digest:
+        host.connection.upload(local, destination, progress)
+        if (actual := self.sha256(destination)) != digest:
             hint = "check the host's disk, then run the plan again"
-            raise NodeError(f"{host.name}: {there}: its SHA-256 is {found}, expected {digest}", hint)
-        return there
+            raise NodeError(f"{host.name}: {destination}: its SHA-256 is {actual}, expected {digest}", hint)
+        return destination
 
     def in_home(self, path: str) -> str:
         """Create the parent directory of a path under the account's home, and return the absolute path."""
@@ -111,10 +111,10 @@ class Files:
     def sha256(self, path: str) -> str:
         """Return the SHA-256 of a file on the host, or an empty string if it does not exist."""
         try:
-            done = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT)
+            result = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT)
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
-        return done.text.partition(" ")[0] if done.code == 0 else ""
+        return result.text.partition(" ")[0] if result.code == 0 else ""
 
 
 Run = Callable[..., Done]

@@ -10,7 +10,7 @@ from etcdtui.providers.ssh.host.config_file import settings_of
 
 FORCE_NEW_CLUSTER = "force-new-cluster"
 """This flag applies to a single start and is never treated as part of a node's settings."""
-ONCE = f".{FORCE_NEW_CLUSTER}"
+FORCE_NEW_CONFIG_SUFFIX = f".{FORCE_NEW_CLUSTER}"
 """Suffix of the temporary configuration file for a start with ``--force-new-cluster``."""
 ReadFile = Callable[[str], str]
 """Returns the text of a file on the host, or an empty string if it cannot be read."""
@@ -132,4 +132,4 @@ def read_settings(
 def without_force_new(argv: Sequence[str]) -> tuple[str, ...]:
     """Remove ``--force-new-cluster`` and its temporary configuration file from a command line."""
     kept = (word for word in argv if word.lstrip("-").partition("=")[0] != FORCE_NEW_CLUSTER)
-    return tuple(word.removesuffix(ONCE) for word in kept)
+    return tuple(word.removesuffix(FORCE_NEW_CONFIG_SUFFIX) for word in kept)

@@ -31,9 +31,9 @@ from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, supervisor_named
 from etcdtui.providers.ssh.host.survey import SURVEY
 
-FULL_PROBE_EVERY = 120.0
+FULL_PROBE_INTERVAL = 120.0
 """Interval in seconds between full probes. They run as root if possible, and sudo logs every call."""
-FULL_PROBE_SOON = 5.0
+MIN_FULL_PROBE_INTERVAL = 5.0
 """Initial interval between full probes after etcd starts or exits, in seconds.
 
 Another console may be changing the host at that time. The interval doubles after each probe.
@@ -101,7 +101,9 @@ class Host:
 
     def _full_probe_interval(self) -> float:
         """Return the interval until the next full probe. It is short after a change and then doubles."""
-        return min(FULL_PROBE_EVERY, max(FULL_PROBE_SOON, self._last_full_probe - self._last_change))
+        return min(
+            FULL_PROBE_INTERVAL, max(MIN_FULL_PROBE_INTERVAL, self._last_full_probe - self._last_change)
+        )
 
     def _has_new_process(self, before: ProbeResult | None, probe: ProbeResult) -> bool:
         """Return whether etcd has started or changed its command line since its settings were read."""
@@ -120,8 +122,8 @@ class Host:
         pid_file = self.configured.pid_file
         args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
         if full:
-            done = self.shell.run_privileged(["sh", "-c", PROBE + SURVEY, "sh", *args], timeout=timeout)
-            probe = parse_probe(done.text)
+            result = self.shell.run_privileged(["sh", "-c", PROBE + SURVEY, "sh", *args], timeout=timeout)
+            probe = parse_probe(result.text)
         else:
             if self._watch is None or self._watch.args != tuple(args):
                 if self._watch is not None:
@@ -246,10 +248,10 @@ class Host:
         """Return a file's text, or an empty string if it does not exist. May prompt for the sudo password."""
         if not path:
             return ""
-        done = self.shell.run_privileged(["cat", "--", path])
-        if done.code and self.shell.root is Root.PASSWORD:
-            done = self.shell.sudo(["cat", "--", path])
-        return "" if done.code else done.text
+        result = self.shell.run_privileged(["cat", "--", path])
+        if result.code and self.shell.root is Root.PASSWORD:
+            result = self.shell.sudo(["cat", "--", path])
+        return "" if result.code else result.text
 
     def _read(self, path: str) -> str:
         try:
@@ -277,11 +279,11 @@ class Host:
 
     def record(self) -> None:
         """Save the command line of the etcd process on the host, so that it can be started again."""
-        runs = self.etcd
+        detected = self.etcd
         self.keep_command(
-            runs.argv, runs.log_file, runs.uid, env=dict(runs.env), service=runs.service, label=runs.label,
-            supervisor=runs.supervisor.name if runs.supervisor is not None else "", contained=runs.contained,
-            data_dir=runs.data_dir,
+            detected.argv, detected.log_file, detected.uid, env=dict(detected.env), service=detected.service, label=detected.label,
+            supervisor=detected.supervisor.name if detected.supervisor is not None else "", contained=detected.contained,
+            data_dir=detected.data_dir,
         )  # fmt: skip
 
     def keep_command(self, argv: Sequence[str], log_file: str, uid: int, **more: Any) -> None:
@@ -297,20 +299,20 @@ class Host:
         script = 'cd && mkdir -p "$1" && take "$1/$2.json.part" "$3" && mv "$1/$2.json.part" "$1/$2.json"'
         text, name = json.dumps(values).encode(), self._record + (f".{what}" if what else "")
         self._beside = None
-        done = self.shell.run(["sh", "-c", TAKE + script, "sh", RECORDS, name, str(len(text))], stdin=text)
-        if done.code:
+        result = self.shell.run(["sh", "-c", TAKE + script, "sh", RECORDS, name, str(len(text))], stdin=text)
+        if result.code:
             raise NodeError(
-                f"{self.name}: cannot save in ~/{RECORDS} how its etcd is run: {sanitize(done.err, 120)}",
+                f"{self.name}: cannot save in ~/{RECORDS} how its etcd is run: {sanitize(result.err, 120)}",
                 "free space there, or set its command line as `command` in the profile",
             )
 
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""
         name = self._record + (f".{what}" if what else "")
-        done = self.shell.run(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
+        result = self.shell.run(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
         with contextlib.suppress(ValueError):
-            held = read_json(done.text)
-            return held if isinstance(held, dict) and not newer(held) else {}
+            values = read_json(result.text)
+            return values if isinstance(values, dict) and not newer(values) else {}
         return {}
 
     def drop_command(self, tag: str) -> None:

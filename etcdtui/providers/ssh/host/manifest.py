@@ -27,9 +27,9 @@ def serves(argv: Iterable[str]) -> bool:
 def command_of(container: Mapping[str, Any]) -> Started:
     """Return a container's command, unwrapping any shell. Raises TypeError or AttributeError if malformed."""
     env: dict[str, str] = {}
-    for each in container.get("env") or ():
-        if each.get("value") is not None:
-            env[str(each.get("name"))] = _expanded(str(each["value"]), env)
+    for variable in container.get("env") or ():
+        if variable.get("value") is not None:
+            env[str(variable.get("name"))] = _expanded(str(variable["value"]), env)
     words = [*(container.get("command") or ()), *(container.get("args") or ())]
     return look_through([_expanded(str(word), env) for word in words], env, lambda _: "")
 
@@ -42,13 +42,13 @@ def _expanded(text: str, env: Mapping[str, str]) -> str:
 def etcd_container(pod: Any) -> dict[str, Any]:
     """Return the container of a pod that runs etcd. Raises ValueError if there is none."""
     try:
-        containers = [each for each in pod["spec"]["containers"] if isinstance(each, dict)]
+        containers = [entry for entry in pod["spec"]["containers"] if isinstance(entry, dict)]
         for container in containers:
             argv = command_of(container).argv
             if argv and is_server(argv[0]) and serves(argv):
                 return container
         # The image's entrypoint may start etcd, in which case the manifest only has the flags.
-        named = [each for each in containers if each.get("name") == "etcd"]
+        named = [entry for entry in containers if entry.get("name") == "etcd"]
         if named or len(containers) == 1:
             return (named or containers)[0]
     except (KeyError, TypeError, AttributeError):
@@ -64,7 +64,7 @@ def command_in(text: str) -> Started:
         return Started((), {})
 
 
-def _named(text: str, pod: str) -> int:
+def _name_match_length(text: str, pod: str) -> int:
     """Return the length of the pod name prefix that matches the manifest's name, or 0 if it does not match."""
     about = load(text)["metadata"]
     name = f"{about.get('namespace') or 'default'}_{about['name']}-"
@@ -102,6 +102,6 @@ def find_manifest(paths: Iterable[str], argv: Iterable[str], read: ReadFile, pod
         if command_in(text).argv:
             there = settings_in(text, read)
             alike = sum(there.get(name) == value for name, value in given.items())
-            rank = (_named(text, pod) if pod else 0, alike, USUAL_PORT in client_urls(there))
+            rank = (_name_match_length(text, pod) if pod else 0, alike, USUAL_PORT in client_urls(there))
             best, most = (path, rank) if rank > most else (best, most)
     return best

@@ -21,11 +21,13 @@ from etcdtui.providers.ssh.host.settings import ADVERTISED, UNITS, Changes, Sour
 from etcdtui.providers.ssh.host.unit import environment_files, start_of
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
-_SYSTEM = re.compile(r"/(etc|usr|bin|s?bin|lib\w*|boot|dev|proc|sys|run|root|var|var/lib|home|srv|opt|mnt)?")
-_WITHIN = re.compile(r"/(etc|usr|bin|sbin|lib\w*|boot|dev|proc|sys|run)/")
-_KEYS = re.compile(r"/etc/(kubernetes/pki|pki|etcd[\w.-]*)(/[\w-][\w.-]*)*")
+_SYSTEM_DIR = re.compile(
+    r"/(etc|usr|bin|s?bin|lib\w*|boot|dev|proc|sys|run|root|var|var/lib|home|srv|opt|mnt)?"
+)
+_INSIDE_SYSTEM_DIR = re.compile(r"/(etc|usr|bin|sbin|lib\w*|boot|dev|proc|sys|run)/")
+_CERT_DIRS = re.compile(r"/etc/(kubernetes/pki|pki|etcd[\w.-]*)(/[\w-][\w.-]*)*")
 """Certificate directories that a generated static pod is allowed to mount."""
-_NOT_TAKEN = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CLUSTER})
+_NOT_COPIED = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CLUSTER})
 """Settings that are not copied from the sibling. With log-outputs, etcd could be made to write to any file.
 """
 
@@ -108,7 +110,9 @@ def image_of(pattern: Source, name: str) -> str:
     try:
         return str(etcd_container(load(pattern.manifest_text))["image"])
     except (ValueError, KeyError):
-        raise NodeError(f"{name}: {pattern.manifest} of its sibling is not a pod", _BY_HAND) from None
+        raise NodeError(
+            f"{name}: {pattern.manifest} of its sibling is not a pod", _MANUAL_SETUP_HINT
+        ) from None
 
 
 def log_like(path: str, data_dir: str) -> str:
@@ -122,22 +126,26 @@ def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
     data, wal = (str(settings.get(key) or "") for key in ("data-dir", "wal-dir"))
     for place in (data, *([wal] if wal else [])):
         # etcd deletes existing files in its WAL directory.
-        if posixpath.normpath(place) != place or _SYSTEM.fullmatch(place) or _WITHIN.match(place):
+        if (
+            posixpath.normpath(place) != place
+            or _SYSTEM_DIR.fullmatch(place)
+            or _INSIDE_SYSTEM_DIR.match(place)
+        ):
             where = place or "an unknown directory"
-            raise NodeError(f"{name}: {where} is no place for etcd's data", _BY_HAND)
+            raise NodeError(f"{name}: {where} is no place for etcd's data", _MANUAL_SETUP_HINT)
     return {
         key: value
         for key, value in settings.items()
-        if value is not None and key not in _NOT_TAKEN and re.fullmatch(r"[\w-]+", key)
+        if value is not None and key not in _NOT_COPIED and re.fullmatch(r"[\w-]+", key)
     }
 
 
-_BY_HAND = "set up etcd there yourself, and add the member with --peer-urls"
+_MANUAL_SETUP_HINT = "set up etcd there yourself, and add the member with --peer-urls"
 
 
 def _require(true: object, host: str, why: str) -> None:
     if not true:
-        raise NodeError(f"{host}: cannot be set up like its siblings: {why}", _BY_HAND)
+        raise NodeError(f"{host}: cannot be set up like its siblings: {why}", _MANUAL_SETUP_HINT)
 
 
 def _is_etcd(program: str) -> bool:
@@ -155,7 +163,7 @@ def _manifest(pattern: Source, flags: Mapping[str, str], name: str) -> str:
     image = image_of(pattern, name)
     files = {posixpath.dirname(str(v)) for k, v in flags.items() if k.endswith("-file") and v}
     for place in files:
-        _require(_KEYS.fullmatch(place), name, f"{place} would be visible to the pod")
+        _require(_CERT_DIRS.fullmatch(place), name, f"{place} would be visible to the pod")
     places = {"etcd-data": str(flags["data-dir"]), **{f"files-{n}": p for n, p in enumerate(sorted(files))}}
     return str(
         yaml.safe_dump(
