@@ -173,7 +173,7 @@ def test_containers_of_others_are_left_alone() -> None:
     assert "pid 20; in a container" in describe(parse_probe(PROCESS + lxc), found, SshHost(), "")[1]
     assert all("container" in found.refusal(action)[0] for action in Action)
     swarm = found_in(f"/proc/20/cgroup:0::/docker/{ID}\ncontainer docker {ID} false /kv.1.x kv\n")
-    assert "service kv of a swarm" in swarm.refusal(Action.STOP)[0]
+    assert "the Swarm service kv" in swarm.refusal(Action.STOP)[0]
 
 
 def test_a_script_that_is_called_etcd_is_none() -> None:

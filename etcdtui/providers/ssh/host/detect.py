@@ -108,13 +108,13 @@ class DetectedService:
         if instead and row is not None:
             return f"its etcd is run by {row.name}", instead
         if self.tied:
-            return self.tied, "stop and start it there"
+            return self.tied, "stop and start it with the tool that manages it"
         if row is not None and row.commands and not self.service:
-            return f"its etcd is run by a {row.name}, and only root sees which", "log in with sudo"
+            return f"its etcd is run by a {row.name} that only root can identify", "log in with sudo"
         if self.manager is ServiceManager.STATIC_POD and not self.manifest:
             return "the manifest of its static pod was not found", "set `manifest` in the profile"
         if self.contained and self.manager is ServiceManager.PROCESS:
-            return "its etcd runs in a container, and unknown is which program runs that", "use that program"
+            return "its etcd runs in a container of an unknown runtime", "use that runtime's own commands"
         if self.contained and self.manager is not ServiceManager.STATIC_POD and action in _IN_IMAGE:
             return f"its etcd runs in a container of {self.unit or 'the host'}", "change its definition there"
         return "", ""
@@ -214,9 +214,9 @@ def detect(
     if probe.strangers:
         processes = ", ".join(f"pid {p.pid} of uid {p.uid}" for p in probe.strangers)
         return DetectedService(
-            why=f"unknown which process is the member: {processes}; name its `pid_file` in the profile"
+            why=f"cannot tell which process is the member: {processes}; set its `pid_file` in the profile"
         )
-    return DetectedService(why="etcd is not running, and has no unit or manifest there")
+    return DetectedService(why="etcd is not running, and no unit or manifest was found")
 
 
 def _one_of(units: Sequence[str]) -> DetectedService:
@@ -235,16 +235,23 @@ def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
     """Return the service for a stopped etcd container, so that it can be started again."""
     if len(containers) > 1:
         names = ", ".join(f"{candidate.tool} {candidate.name}" for candidate in containers)
-        return DetectedService(why=f"several stopped containers run etcd: {names}; start the member's there")
+        return DetectedService(
+            why=f"several stopped containers run etcd: {names}; start the right one on the host"
+        )
     (container,) = containers
     settings = parse_flags(container.argv)
     for path in ("data-dir", "wal-dir"):
         # These paths are inside the container and are not valid on the host.
         settings.pop(path, None)
     return DetectedService(
-        manager=ServiceManager.SUPERVISED, supervisor=supervisor_of_tool(container.tool), service=container.id[:12],
-        label=container.name, argv=container.argv, settings=settings, contained=True,
-    )  # fmt: skip
+        manager=ServiceManager.SUPERVISED,
+        supervisor=supervisor_of_tool(container.tool),
+        service=container.id[:12],
+        label=container.name,
+        argv=container.argv,
+        settings=settings,
+        contained=True,
+    )
 
 
 def _running(
@@ -257,7 +264,7 @@ def _running(
         _, _, deleted, name, swarm, *_ = [*process.container.split(" "), "", "", "", "", ""]
         tied = "it was started with --rm: stopping it deletes its container" if deleted == "true" else ""
         tied = (
-            f"its container belongs to the service {swarm} of a swarm, which replaces it" if swarm else tied
+            f"its container belongs to the Swarm service {swarm}, which would recreate it" if swarm else tied
         )
         # A unit that wraps `docker run` would restart the container after we stop it.
         if supervisor.container and (units := [name for name in probe.candidates if name in probe.active]):
@@ -331,7 +338,7 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
         manager=ServiceManager.SYSTEMD, unit=detected.unit, argv=argv, settings=settings, supervisor=row,
         binary=process.exe if process and process.exe else start.program,
         others=others_in(probe.beside, detected.unit, process), contained=contained,
-        tied="it was started by systemd-run: its unit ends with it"
+        tied="it was started by systemd-run: stopping it removes its unit"
         if probe.unit.get("FragmentPath", "").startswith("/run/systemd/transient/") else "",
     )  # fmt: skip
 

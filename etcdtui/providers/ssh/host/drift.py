@@ -35,8 +35,8 @@ def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Fin
 def _bootstrapping(hosts: Mapping[str, EtcdHost]) -> Iterator[Finding]:
     """Yield a finding about hosts where etcd would bootstrap or vote again if it lost its data."""
     if names := [sanitize(host.name) for host in hosts.values() if _starts_empty(host)]:
-        text = f"{', '.join(names)}: would start without the data if that were lost"
-        remedy = "a restart from here changes initial-cluster-state and initial-cluster"
+        text = f"{', '.join(names)}: would start with an empty data directory after a data loss"
+        remedy = "a restart with etcdtui updates initial-cluster-state and initial-cluster"
         yield Finding("initial state", Severity.WARNING, f"{text}; {remedy}", "rolling-restart")
 
 

@@ -281,10 +281,16 @@ class Host:
         """Save the command line of the etcd process on the host, so that it can be started again."""
         detected = self.etcd
         self.keep_command(
-            detected.argv, detected.log_file, detected.uid, env=dict(detected.env), service=detected.service, label=detected.label,
-            supervisor=detected.supervisor.name if detected.supervisor is not None else "", contained=detected.contained,
+            detected.argv,
+            detected.log_file,
+            detected.uid,
+            env=dict(detected.env),
+            service=detected.service,
+            label=detected.label,
+            supervisor=detected.supervisor.name if detected.supervisor is not None else "",
+            contained=detected.contained,
             data_dir=detected.data_dir,
-        )  # fmt: skip
+        )
 
     def keep_command(self, argv: Sequence[str], log_file: str, uid: int, **more: Any) -> None:
         """Save the command for starting etcd on the host. Raises NodeError on failure.
@@ -302,8 +308,8 @@ class Host:
         result = self.shell.run(["sh", "-c", TAKE + script, "sh", RECORDS, name, str(len(text))], stdin=text)
         if result.code:
             raise NodeError(
-                f"{self.name}: cannot save in ~/{RECORDS} how its etcd is run: {sanitize(result.err, 120)}",
-                "free space there, or set its command line as `command` in the profile",
+                f"{self.name}: cannot save the start command in ~/{RECORDS}: {sanitize(result.err, 120)}",
+                "free up disk space there, or set the command line as `command` in the profile",
             )
 
     def kept(self, what: str = "") -> dict[str, Any]:

@@ -65,7 +65,7 @@ def command_in(text: str) -> Started:
 
 
 def _name_match_length(text: str, pod: str) -> int:
-    """Return the length of the pod name prefix that matches the manifest's name, or 0 if it does not match."""
+    """Return the length of the pod name prefix that matches the manifest's name, or 0."""
     about = load(text)["metadata"]
     name = f"{about.get('namespace') or 'default'}_{about['name']}-"
     return len(name) if pod.startswith(name) else 0

@@ -75,14 +75,14 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
     if unit:
         # Ignore the unit's environment files, because they are about to be rewritten.
         own = start_of(unit, lambda _: "").argv
-        _require(own and _is_etcd(own[0]), name, f"{pattern.unit} runs another program there")
+        _require(own and _is_etcd(own[0]), name, f"{pattern.unit} runs something other than etcd there")
         given = parse_flags(own)
         variables = [f"{assignment(key, str(value))}\n" for key, value in flags.items() if key not in given]
         path = next(iter(environment_files(unit)), "")
         if path and not pattern.config_file:
             return {path: "# Written by etcdtui.\n" + "".join(variables)}
     program = pattern.program
-    _require(_is_etcd(program), name, f"its sibling starts {program or 'an unknown program'}")
+    _require(_is_etcd(program), name, f"its sibling starts {program or 'an unknown binary'}")
     args = [f"--config-file={pattern.config_file}"] if pattern.config_file else _flags(flags)
     start = exec_start([program, *args])
     if unit:
@@ -132,7 +132,7 @@ def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
             or _INSIDE_SYSTEM_DIR.match(place)
         ):
             where = place or "an unknown directory"
-            raise NodeError(f"{name}: {where} is no place for etcd's data", _MANUAL_SETUP_HINT)
+            raise NodeError(f"{name}: {where} is not a safe location for etcd's data", _MANUAL_SETUP_HINT)
     return {
         key: value
         for key, value in settings.items()
