@@ -1,4 +1,4 @@
-"""Lock on the hosts of a cluster, held by a command there that ends with the console's connection."""
+"""Locks a cluster's hosts. A remote command holds each lock and exits when the SSH connection closes."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 TIMEOUT = 8.0
-"""Seconds a host may take to say who holds it."""
+"""Timeout in seconds for a host to report the state of its lock."""
 _SCRIPT = r"""
 if [ "$(id -u)" = 0 ]; then dir=/run/etcdtui; else dir=${HOME:?}/.local/state/etcdtui; fi
 lock=$dir/$3.lock
@@ -45,27 +45,27 @@ exec cat > /dev/null
 
 @dataclass(frozen=True, slots=True)
 class NodeLock:
-    """The hosts that are locked, each by a command that runs there."""
+    """The locks on a cluster's hosts, each held by a remote command."""
 
     commands: tuple[Background, ...]
 
     def lost(self) -> bool:
-        """Return whether no host is locked any more: one may have been restarted."""
+        """Return whether all host locks are lost. Losing only some is normal when a host reboots."""
         return all(command.ended() for command in self.commands)
 
     def release(self) -> None:
-        """End the commands that hold the locks."""
+        """Stop the commands that hold the locks."""
         for command in self.commands:
             command.close()
 
 
 def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -> NodeLock:
-    """Lock all hosts that can be reached: two consoles that reach one of them in common exclude each other.
+    """Lock all reachable hosts. Two consoles exclude each other if they both reach at least one host.
 
-    Raises NodesLocked, or ProviderError where none can be locked.
+    Raises NodesLocked if a host is already locked, or ProviderError if no host can be locked.
 
     Args:
-        data_dirs: where the data of each host's member is; members of several clusters may run there.
+        data_dirs: each host's data directory. It names the lock, because a host can run several clusters.
     """
     mode = "force" if force else "take"
     found = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], mode, holder))
@@ -77,7 +77,7 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
 
 
 def who_locked(data_dirs: Mapping[EtcdHost, str]) -> NodesLocked | None:
-    """Return who has locked a host; None for nobody. Raises ProviderError where no host can tell."""
+    """Return the lock holder as an error; None if unlocked. Raises ProviderError if no host responds."""
     found = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], "look", ""))
     for command, _ in found:
         command.close()
@@ -93,7 +93,7 @@ def _taken(found: Sequence[_Answer]) -> NodesLocked | None:
 
 
 def _on_all(hosts: Iterable[EtcdHost], call: Callable[[EtcdHost], _Answer]) -> list[_Answer]:
-    """Return the answers of all hosts that answer. Raises the first ProviderError if none does."""
+    """Run `call` on all hosts in parallel and return the results. Raises the first error if all fail."""
     found: list[_Answer] = []
     errors: list[ProviderError] = []
 
@@ -116,7 +116,7 @@ def _ask(host: EtcdHost, data_dir: str, mode: str, holder: str) -> _Answer:
         raise NodeError(f"{host.name}: its data directory is unknown, so it cannot be locked")
     name = f"plan-{hashlib.sha256(data_dir.encode()).hexdigest()[:16]}"
     if mode != "look" and host.etcd.manager is not ServiceManager.UNKNOWN and host.files.need_root:
-        # The lock is root's where root is needed, so that consoles of all accounts share it.
+        # Take the lock as root if the member needs root, so that all users' consoles share the lock.
         host.shell.unlock()
     command = host.shell.start(["sh", "-c", _SCRIPT, "sh", mode, holder, name], timeout=TIMEOUT)
     try:

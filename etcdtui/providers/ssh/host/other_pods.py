@@ -1,4 +1,4 @@
-"""Static pods of other clusters on a host, as Kubernetes has one for its events: they are not its member."""
+"""Excludes static pods that belong to other etcd clusters, such as Kubernetes' separate events cluster."""
 
 from __future__ import annotations
 
@@ -25,17 +25,17 @@ from etcdtui.providers.ssh.host.probe import ProbeResult, Process
 def exclude_others(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
 ) -> None:
-    """Count the static pods of other clusters as strangers: the member's own etcd may only be stopped.
+    """Mark other clusters' static pods as strangers, so that they are not mistaken for a stopped member.
 
     Args:
-        probe: a full one.
+        probe: the result of a full probe.
     """
     pods = [] if is_configured(configured) else [process for process in probe.processes if process.in_pod]
     _exclude(probe, {process.pid for process in pods if _is_of_another(process, probe, known, read)})
 
 
 def exclude_known_others(probe: ProbeResult, before: ProbeResult) -> None:
-    """Count those as strangers that a full probe found to be of other clusters."""
+    """Mark as strangers the pods that an earlier full probe assigned to other clusters."""
     _exclude(probe, {process.pid for process in before.strangers if process.in_pod})
 
 
@@ -54,7 +54,7 @@ def _is_of_another(process: Process, probe: ProbeResult, known: DetectedService,
         return elsewhere and probe.unit.get("LoadState") != "not-found"
     if known.manager is not ServiceManager.UNKNOWN or USUAL_PORT in (served_by(process, read) or USUAL_PORT):
         return False
-    # Nobody has said which is meant: the one at the usual port, or a unit that is started at boot.
+    # The profile does not name the member. Prefer the pod on the default port, or a unit enabled at boot.
     meant = find_manifest(probe.pods, (), read)
     usual = USUAL_PORT in client_urls(settings_in(read_pod(meant, read), read))
     return (usual and meant != own) or any(probe.candidates.values())

@@ -1,4 +1,4 @@
-"""The probe: a script that looks at the etcd of a host, and what its output means."""
+"""The probe script that inspects etcd on a host, and the parser for its output."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ UNIT_PROPERTIES = (
     "WorkingDirectory",
 )  # fmt: skip
 
-# Run every second: it starts few programs, however many etcds there are, and none as slow as pgrep.
+# This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
 PROBE = r"""
 unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
 # A path may have line breaks in it: what comes after one would be believed.
@@ -70,12 +70,12 @@ _STATIC_POD = re.compile(r"/(?!user\.slice)([^/.]+(\.slice)?/)*[^/]*pod[0-9a-f]{
 
 @dataclass(slots=True)
 class Parent:
-    """A process above another one."""
+    """An ancestor of a process."""
 
     pid: int
     name: str = ""
     folder: str = ""
-    """Its working directory."""
+    """The working directory."""
 
 
 @dataclass(slots=True)
@@ -84,7 +84,7 @@ class Neighbor:
 
     pid: int
     program: str
-    """The name of its file: that of a script is its shell."""
+    """The name of the executable. For a script, this is the shell."""
     name: str
     cgroup: str = ""
 
@@ -96,43 +96,45 @@ class Process:
     pid: int
     argv: tuple[str, ...] = ()
     comm: str = "etcd"
-    """Its name, as the kernel has it."""
+    """The process name from the kernel."""
     state: str = ""
-    """As /proc has it: ``S (sleeping)``, ``T (stopped)``."""
+    """The state from /proc, for example ``S (sleeping)`` or ``T (stopped)``."""
     uid: int = -1
     ppid: int = -1
     cgroup: str = ""
     in_systemd_tree: bool = False
-    """Whether that is of systemd's own tree of version 1."""
+    """Whether `cgroup` comes from the cgroup v1 ``name=systemd`` hierarchy."""
     env: dict[str, str] = field(default_factory=dict)
     exe: str = ""
     out: str = ""
-    """Where its standard output goes, when that could be read."""
+    """The target of standard output, if it could be read."""
     main: int = 0
-    """The main process of its unit, as far as probed."""
+    """The main PID of the process's unit, if probed."""
     cwd: str = ""
-    """Its working directory."""
+    """The working directory."""
     contained: bool = False
-    """Whether it has another root directory than the host, so that its paths mean nothing there."""
+    """Whether the process has its own root directory, so that its paths are not valid on the host."""
     above: list[Parent] = field(default_factory=list)
-    """What has started it, the nearest first, as far as probed."""
+    """The ancestors, parent first, if probed."""
     container: str = ""
-    """The container runtime, the ID there, whether it is deleted when it stops, its name, and its swarm's
-    service."""
+    """The container's runtime, ID, auto-remove flag, name and swarm service."""
     pod: str = ""
-    """The namespace and name of its pod, the node and the pod's ID, as its logs are called."""
+    """The pod's namespace, name, node and ID, as they appear in the name of its log directory."""
     mounts: dict[str, str] = field(default_factory=dict)
-    """Directories of the host by where its container has them."""
+    """Maps mount points in the container to directories on the host."""
     runner: str = ""
     """The unit that runs the container."""
 
     @property
     def unit(self) -> str:
-        """The system's service it belongs to; empty for none, and for one that a user runs."""
+        """The systemd system service of the process; empty if there is none or it is a user service."""
         return unit_of(self.cgroup)
 
     def on_host(self, settings: Mapping[str, str]) -> dict[str, str]:
-        """Return settings in which a container's data has its path on the host, if it is there, else none."""
+        """Return the settings with container data paths translated to host paths.
+
+        Unmounted paths are dropped.
+        """
         out = dict(settings)
         for key in ("data-dir", "wal-dir") if self.contained and not self.in_pod else ():
             path = PurePosixPath(out.pop(key, "") or "/")
@@ -144,23 +146,23 @@ class Process:
 
     @property
     def in_pod(self) -> bool:
-        """Whether it runs in a static pod, named by a hash; other pods, maybe anybody's, have a UUID."""
+        """Whether the process runs in a static pod, whose ID is a hash. Other, untrusted pods have a UUID."""
         return self.unit == "kubelet.service" or bool(_STATIC_POD.match(self.cgroup))
 
     @property
     def data_dir(self) -> str:
-        """Its data directory, as far as the probe tells."""
+        """The data directory from the flags or environment; empty if not found there."""
         return parse_flags(self.argv).get("data-dir") or parse_variables(self.env).get("data-dir", "")
 
     @property
     def frozen(self) -> bool:
-        """Whether it is stopped by a signal."""
+        """Whether the process is stopped by a signal."""
         return self.state[:1] in ("T", "t")
 
 
 @dataclass(slots=True)
 class StoppedContainer:
-    """A container that may be etcd's and does not run."""
+    """A stopped container that may run etcd."""
 
     tool: str
     id: str
@@ -175,8 +177,10 @@ class ProbeResult:
     processes: list[Process] = field(default_factory=list)
     unit: dict[str, str] = field(default_factory=dict)
     manifest: str = ""
-    """``present``, ``aside`` (moved out by us), ``absent`` or ``hidden`` (its directory cannot be read);
-    empty when not probed."""
+    """``present``, ``aside`` (moved away by etcdtui), ``absent`` or ``hidden`` (unreadable directory).
+
+    Empty if not probed.
+    """
     pidfile: int | None = None
     data: str = ""
     """Whether the data directory exists: ``present``, ``absent``, ``hidden``; empty when not probed."""
@@ -185,29 +189,29 @@ class ProbeResult:
     space: tuple[tuple[int, int], ...] = ()
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
     strangers: list[Process] = field(default_factory=list)
-    """Processes named etcd that do not count as the host's member: see `exclude_strangers`."""
+    """Processes named etcd that are not the host's member; see `exclude_strangers`."""
     host: str = ""
     candidates: dict[str, bool] = field(default_factory=dict)
     """Units whose ExecStart runs etcd, and whether they start at boot."""
     active: set[str] = field(default_factory=set)
-    """Those of them that are active."""
+    """The candidate units that are active."""
     beside: list[Neighbor] = field(default_factory=list)
     """The processes of the units that were probed."""
     pods: list[str] = field(default_factory=list)
-    """Manifests of static pods that mention etcd, where the kubelet looks for them."""
+    """The manifests in the kubelet's static pod directory that mention etcd."""
     stopped: list[StoppedContainer] = field(default_factory=list)
 
 
 def unit_of(cgroup: str) -> str:
-    """Return the system's service in the path of a control group; empty for none and for a user's own."""
-    # Names below the first unit, as in a container, were chosen by its programs.
+    """Return the system service in a cgroup path; empty if there is none or it is a user service."""
+    # Use only the first unit. Deeper names, for example inside a container, are chosen by its processes.
     parts = cgroup.strip("/").split("/")
     name = next((part for part in parts if not part.endswith(".slice")), "")
     return name if name.endswith(".service") and parts[0] != "user.slice" else ""
 
 
 def bus_path(unit: str) -> str:
-    """Return the last part of a unit's path on systemd's bus (``bus_label_escape``)."""
+    """Return the last part of a unit's D-Bus object path (``bus_label_escape``)."""
     name = unit if "." in unit else f"{unit}.service"
     return re.sub(r"[^A-Za-z0-9]|^[0-9]", lambda found: f"_{ord(found[0]):02x}", name)
 
@@ -215,10 +219,10 @@ def bus_path(unit: str) -> str:
 def probe_arguments(
     unit: str, manifest: str, pidfile: str, data: str, wal: str, *, full: bool, known_units: str = ""
 ) -> list[str]:
-    """Return the arguments of `PROBE`; what is empty is not probed.
+    """Return the arguments for `PROBE`. Empty values are not probed.
 
     Args:
-        known_units: units of distributions that run etcd among others, each as ``UNIT=DATA_DIRECTORY``.
+        known_units: units of distributions that embed etcd, each as ``UNIT=DATA_DIRECTORY``.
     """
     # systemd 219 takes one property for each -p.
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
@@ -228,15 +232,18 @@ def probe_arguments(
 
 
 def stopped_manifest(path: str) -> str:
-    """Return where a manifest is moved to stop the pod: beside its directory, on the same file system."""
+    """Return the path that a manifest is moved to in order to stop its pod.
+
+    It is next to the manifest directory, so that it stays on the same file system.
+    """
     whole = PurePosixPath(path)
     return str(whole.parent.parent / f"{whole.name}.stopped-by-etcdtui")
 
 
 _CALLED = re.compile(r"etcd(2|-member|-server)?(@.*)?\.service")
-"""Names of units that run etcd, whatever they start."""
+"""Unit names that are assumed to run etcd, regardless of their ExecStart."""
 _ABOUT = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgroup|cmdline):)(.*)")
-"""A line about a process: of its status, one of its arguments, or a control group (the last counts)."""
+"""A line of probe output about a process: a status field, an argument or a cgroup (the last one wins)."""
 
 
 def parse_probe(text: str) -> ProbeResult:
@@ -244,7 +251,7 @@ def parse_probe(text: str) -> ProbeResult:
     probe, init = ProbeResult(), ""
     units: list[dict[str, str]] = []
     process: Process | None = None
-    # Not splitlines(): an argument may have what else counts as a line break.
+    # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
     for line in text.split("\n"):
         word, _, rest = line.partition(" ")
         if found := _ABOUT.fullmatch(line):
@@ -312,15 +319,15 @@ def parse_probe(text: str) -> ProbeResult:
 
 
 def _is_alive(process: Process) -> bool:
-    """Return whether it is running, and no script that is called etcd."""
-    # A zombie is still listed by its name; one that is gone meanwhile has no state.
+    """Return whether the process is alive and is not just a shell script named etcd."""
+    # A zombie is still listed under its name. A process that exited during the probe has no state.
     gone = process.state.startswith("Z") or not (process.state or process.uid >= 0)
     return not gone and PurePosixPath(*process.argv[:1]).name not in SHELLS
 
 
 def _set_property(process: Process, word: str, rest: str) -> None:
     if word == "cmdline":
-        # An argument may be empty, but not the program.
+        # Arguments may be empty, but argv[0] may not.
         process.argv += (rest,) if rest or process.argv else ()
     elif word == "Name":
         process.comm = rest
@@ -332,7 +339,7 @@ def _set_property(process: Process, word: str, rest: str) -> None:
     elif word == "PPid":
         process.ppid = int(rest) if rest.isdecimal() else -1
     elif word == "cgroup":
-        # Of both kinds of trees, older container runtimes know only the first, where systemd has one.
+        # Prefer the v1 name=systemd hierarchy, because older container runtimes do not use cgroup v2.
         if not process.in_systemd_tree:
             process.in_systemd_tree = ":name=systemd:" in rest
             process.cgroup = _HIERARCHY.sub("", rest)

@@ -1,4 +1,4 @@
-"""Tells an etcd from other programs by its file, so that nothing else is ever run or replaced."""
+"""Shell functions that recognize an etcd binary by its contents, so no other file is run or replaced."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ link_to() {
 }
 """
 )
-"""Begins a script, with what `SAFELY` has.
+"""A script prefix that defines these functions, in addition to the ones in `SAFELY`.
 
-``is_etcd FILE``: whether it is etcd's server. ``version PROGRAM``: what an etcd says it is, in one word.
-``is_release FOLDER``, ``link_to PROGRAM``: see their comments.
+``is_etcd FILE`` tests whether a file is the etcd server. ``version PROGRAM`` prints its version. See the
+comments in the script for ``is_release FOLDER`` and ``link_to PROGRAM``.
 """

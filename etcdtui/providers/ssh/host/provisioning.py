@@ -1,4 +1,4 @@
-"""Hosts without a member: found, set up like the others, decommissioned, and set up again."""
+"""Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
 
 from __future__ import annotations
 
@@ -36,13 +36,13 @@ from etcdtui.providers.ssh.host.settings import (
 
 
 class Provisioning:
-    """Which hosts of a profile can take a member, and how they are set up for one.
+    """Finds the hosts of a profile that can run a new member, and provisions them.
 
     Args:
         name: the profile's name.
         hosts: returns the hosts by name.
         dial: returns the API of a client URL.
-        planned: returns the member that the profile plans for a host; None for none.
+        planned: returns the member that the profile plans for a host, or None.
     """
 
     def __init__(
@@ -57,13 +57,13 @@ class Provisioning:
     # -- hosts that run members ----------------------------------------------------------------------
 
     def siblings(self, other: EtcdHost) -> list[EtcdHost]:
-        """Return the other hosts that run members; first those that run etcd as most of them do."""
+        """Return the other hosts that run members, sorted with the most common service manager first."""
         found = [h for h in self._hosts().values() if h is not other and h.etcd.peer_urls and not h.available]
         kinds = Counter(host.etcd.manager for host in found)
         return sorted(found, key=lambda host: -kinds[host.etcd.manager])
 
     def sibling(self, other: EtcdHost) -> EtcdHost:
-        """Return the host that another one can be set up like. Raises ProviderError if there is none."""
+        """Return a host to use as the template for `other`. Raises ProviderError if there is none."""
         for host in self.siblings(other):
             if host.etcd.manager is ServiceManager.STATIC_POD and not _runs_pods(other, host.etcd.manifest):
                 continue
@@ -78,7 +78,7 @@ class Provisioning:
     # -- available hosts -------------------------------------------------------------------------------
 
     def propose(self, count: int) -> tuple[NewNode, ...]:
-        """Return so many available hosts. Raises ProviderError if there are fewer."""
+        """Return `count` available hosts. Raises ProviderError if there are fewer."""
         free = self.available()
         if len(free) < count:
             there = f"{plural(len(free), 'host')} of the profile without a member"
@@ -90,20 +90,20 @@ class Provisioning:
         return free[:count]
 
     def available(self) -> tuple[NewNode, ...]:
-        """Return the hosts that run no member, with URLs like those of the others. Raises ProviderError."""
+        """Return the hosts without a member, with URLs modeled on the other hosts. Raises ProviderError."""
         members = self._member_urls()
         if not members:
             raise ProviderError(f"{self._name}: no member is responding, so the available hosts are unknown")
         hosts = self._hosts().values()
         self._unlock(hosts)
         free = [host for host in hosts if host.available and host.probed]
-        # Those that ran a member come first: they are set up, and clients know them.
+        # Prefer hosts that ran a member before: they are already set up, and clients know their addresses.
         nodes = [self._node(host) for host in (*filter(_is_emptied, hosts), *free)]
-        # A member that is only down keeps its host.
+        # The host of a member that is merely down is not available.
         return tuple(node for node in nodes if node.peer_url not in members)
 
     def _unlock(self, hosts: Iterable[EtcdHost]) -> None:
-        """Get root on hosts where only root can see whether there is data of a member."""
+        """Enable sudo on hosts where only root can check for existing member data."""
         for host in hosts:
             try:
                 seen = host.available or host.etcd.peer_urls or host.shell.has_passwordless_root()
@@ -141,7 +141,7 @@ class Provisioning:
     # -- setting up --------------------------------------------------------------------------------------
 
     def describe_prepare(self, host: EtcdHost, node: NewNode) -> str:
-        """Return what `prepare` sets up, and like which host. Raises NodeError if it cannot run a member."""
+        """Describe the setup that `prepare` will do. Raises NodeError if the host cannot run a member."""
         how = "its etcd as it was"
         if host.available and not is_remembered(host):
             sibling = self.sibling(host)
@@ -168,9 +168,9 @@ class Provisioning:
         return host.shell.describe(f"set up {how}: {urls}, to join an existing cluster")
 
     def prepare(self, host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Write what etcd needs there to join: as it ran there before, else like a sibling.
+        """Configure a host to join, reusing its previous setup or else copying a sibling's.
 
-        Raises NodeError: etcd runs there, there is data of a member, or something is missing.
+        Raises NodeError if etcd is running there, member data exists, or a requirement is missing.
         """
         if not host.available or recommission(host):
             return _prepare_again(host, node, initial_cluster)
@@ -178,7 +178,7 @@ class Provisioning:
 
 
 def _is_emptied(host: EtcdHost) -> bool:
-    """Return whether a host is set up for a member whose data was archived."""
+    """Return whether a host is still configured for a member whose data has been archived."""
     try:
         if host.available or not host.etcd.client_urls or not host.etcd.peer_urls:
             return False
@@ -194,11 +194,11 @@ def _runs_pods(host: EtcdHost, manifest: str) -> bool:
 
 
 _LISTENING = ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls")
-_THIS_MACHINE = ("localhost", "127.0.0.1", "::1", "0.0.0.0", "::")  # noqa: S104  # compared, not bound
+_THIS_MACHINE = ("localhost", "127.0.0.1", "::1", "0.0.0.0", "::")  # noqa: S104  # only compared, never bound
 
 
 def _prepare_again(host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-    """Set a node up for a new membership where it had an earlier one. Raises NodeError."""
+    """Configure a node that was a member before to join as a new member. Raises NodeError."""
     host.require_stopped("prepared")
     before = read(host)
     name = node.member or before.settings.get("name") or node.name
@@ -217,10 +217,10 @@ def _prepare_like(
     initial_cluster: Mapping[str, str],
     names: Mapping[str, str],
 ) -> str:
-    """Set a host up like a sibling. Raises NodeError.
+    """Configure a host using a sibling as the template. Raises NodeError.
 
     Args:
-        names: names of members by their nodes.
+        names: member names by node name.
     """
     pattern, changes, name = _like_sibling(host, sibling, node, initial_cluster, names)
     host.forget(_service_like(sibling, pattern, host))
@@ -250,9 +250,9 @@ def _like_sibling(
     initial_cluster: Mapping[str, str],
     names: Mapping[str, str],
 ) -> tuple[Source, dict[str, str], str]:
-    """Return how a sibling is set up, what is different on the host, and the new member's name.
+    """Return a sibling's setup, the settings that differ on the new host, and the new member's name.
 
-    Raises NodeError where the data directory is unknown.
+    Raises NodeError if the data directory is unknown.
     """
     pattern = read(sibling)
     others = {key for key in initial_cluster if key != node.name}
@@ -270,10 +270,11 @@ def _like_sibling(
 
 
 def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[str, str]) -> None:
-    """Write the files that start etcd there."""
+    """Write the files that start etcd on the host."""
     account = owner(host.files, pattern)
     for path, text in texts.items():
-        # Settings may hold secrets: they are etcd's alone, also where a package has brought such a file.
+        # Settings can contain secrets, so only etcd's account may read them, even if a package installed the
+        # file.
         unit = path.startswith(f"{UNITS}/")
         host.files.write(path, text, 0o644 if unit else 0o600, "" if unit else account or "root")
     if pattern.manager is ServiceManager.SYSTEMD:
@@ -297,7 +298,7 @@ def _joining(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> di
 
 
 def _swaps(host: EtcdHost, sibling: EtcdHost, pattern: Source, name: str) -> dict[str, str]:
-    """Replace names and addresses of the sibling in its settings by those of the host."""
+    """Return the substitutions that turn the sibling's names and addresses into the host's."""
     swaps = {pattern.settings.get("name", ""): name, sibling.name: host.name}
     for key in ("initial-advertise-peer-urls", "advertise-client-urls", *_LISTENING):
         for url in pattern.settings.get(key, "").split(","):
@@ -320,12 +321,12 @@ def _account(host: EtcdHost, sibling: EtcdHost, pattern: Source) -> str:
 
 
 def _program(source: Source) -> str:
-    """Return the etcd that is started; empty where an image brings it."""
+    """Return the etcd binary; empty if it comes from a container image."""
     return "" if source.manager is ServiceManager.STATIC_POD else source.program
 
 
 def _require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
-    """Raise NodeError if a file that the settings name does not exist."""
+    """Raise NodeError if a file that the settings refer to does not exist."""
     files = [value for key, value in settings.items() if key.endswith("-file") and value.startswith("/")]
     script = 'for f; do [ -e "$f" ] || echo "$f"; done'
     lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.split("\n")[0]
@@ -337,7 +338,7 @@ _REPLACEABLE = SAFELY + 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -
 
 
 def _require_program(host: EtcdHost, program: str, account: str) -> None:
-    """Raise NodeError if others can replace the program that an account will run: its sibling names it."""
+    """Raise NodeError if other accounts can replace the binary, whose path was copied from a sibling."""
     if program and host.shell.run_privileged(["sh", "-c", _REPLACEABLE, "sh", program, account]).code:
         text = f"{host.name}: other accounts can replace {shown([program])}, which {account} would run"
         raise NodeError(text, "make root the owner of it and its directories")
@@ -347,7 +348,7 @@ _BACK = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || 
 
 
 def describe_decommission(host: EtcdHost) -> str:
-    """Return the commands of `decommission`."""
+    """Describe the commands that `decommission` runs."""
     detected = host.etcd
     data = f"mv {detected.data_dir}/member {detected.data_dir}.aside-<time>/"
     if detected.manager is ServiceManager.SYSTEMD:
@@ -369,7 +370,8 @@ def decommission(host: EtcdHost) -> str:
     before, ending = read(host), stamp()
     archive = host.data_dir.archive_as(f"aside-{ending}")
     files = _files(before, probe.unit.get("FragmentPath", ""))
-    # Whatever else runs there is of another cluster, and not what this host is asked for from now on.
+    # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken
+    # for this cluster's member.
     beside = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
     memo = _memo(host, before, files, f"retired-{ending}")
     host.keep(RETIRED, {**memo, "beside": sorted(beside - {before.unit})})
@@ -387,12 +389,12 @@ def decommission(host: EtcdHost) -> str:
 
 
 def _files(before: Source, fragment: str) -> list[str]:
-    """Return all files that configure this unit's etcd and belong to no package."""
+    """Return the files that configure this etcd, except files that belong to a package."""
     config = [before.config_file] if before.config_file else []
     if before.manager is not ServiceManager.SYSTEMD:
         return [stopped_manifest(before.manifest)] if before.manager is ServiceManager.STATIC_POD else config
     held = [path for path, text in before.files.items() if parse_environment_file(text)]
-    # Not that of a template, which other units share.
+    # Skip a template unit file, which other units share.
     own = [fragment] if fragment == f"{UNITS}/{before.unit}" else []
     return [*held, before.drop_in_path, *config, *own]
 
@@ -408,12 +410,12 @@ def _memo(host: EtcdHost, before: Source, files: list[str], ending: str) -> dict
 
 
 def is_remembered(host: EtcdHost) -> bool:
-    """Return whether it is recorded how etcd was run there before the host was decommissioned."""
+    """Return whether the host has a record of how etcd ran before it was decommissioned."""
     return bool(host.kept(RETIRED))
 
 
 def recommission(host: EtcdHost) -> bool:
-    """Set a decommissioned host up as it was; return whether that worked. Raises NodeError."""
+    """Restore a decommissioned host's previous setup and return whether it worked. Raises NodeError."""
     memo = host.kept(RETIRED)
     try:
         manager = ServiceManager(memo.get("runs", ""))

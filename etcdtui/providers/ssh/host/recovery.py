@@ -1,4 +1,4 @@
-"""The data of a host's etcd, made that of a new cluster with this host as its only member."""
+"""Turns a host's etcd data into the data of a new single-member cluster."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.settings import change_settings, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 
-DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105 - of a cluster that was given none
+DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster-token
 _MEANS = (
     FIND_TOOL
     + r"""
@@ -33,9 +33,12 @@ echo "copies $(((free - 10240) / (need + need / 10 + 1)))"
 
 
 def check(host: EtcdHost, archive_id: str) -> SoleMember:
-    """Return how `copy_archived` will do it. Raises NodeError: there is no data, or it could cost writes."""
+    """Return the recovery method that `copy_archived` will use.
+
+    Raises NodeError if there is no data or the recovery could lose writes.
+    """
     host.probe(full=True)
-    host.service.command("stop")  # raises NodeError if it is unknown how etcd is run
+    host.service.command("stop")  # raises NodeError if the service manager is unknown
     return _choose(host, host.data_dir.path(), archive_id)[0]
 
 
@@ -65,7 +68,7 @@ def describe_copy(host: EtcdHost, archive_id: str, found: SoleMember) -> str:
 
 
 def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> str:
-    """Copy archived data back as that of the only member; see `ForcingNew`."""
+    """Copy the archived data back as the data of a single-member cluster; see `ForcingNew`."""
     host.require_stopped("copied")
     path = host.data_dir.path()
     if not host.data_dir.holds_member():

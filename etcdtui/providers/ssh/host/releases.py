@@ -1,4 +1,4 @@
-"""Releases of etcd on a host: installed beside each other, with a link to the one that runs."""
+"""Manages etcd versions on a host. They are installed side by side, and a symlink selects the active one."""
 
 from __future__ import annotations
 
@@ -33,16 +33,16 @@ from etcdtui.providers.ssh.host.unit import start_of
 from etcdtui.providers.tls import client_context
 
 FETCH_TIMEOUT = 30.0
-"""Seconds of silence after which fetching counts as failed."""
+"""A download fails after this many seconds without data."""
 UNPACK_TIMEOUT = 120.0
 HOST_FETCH_TIMEOUT = 600.0
 CHUNK = 1 << 18
 TARBALL_DIR = ".cache/etcdtui"
-"""Directory for tarballs in the account's home on a host; several hosts may share it."""
+"""The tarball directory, relative to the SSH user's home on a host. Several hosts may share it."""
 
 
-# Of /opt/etcd/etcd, where /opt/etcd leads to /opt/etcd-v3.5.1, the releases are /opt/*/etcd. The program
-# itself may be the link too, as /usr/local/bin/etcd to /opt/etcd-v3.5.1/etcd.
+# If /opt/etcd/etcd runs and /opt/etcd links to /opt/etcd-v3.5.1, the installed versions are /opt/*/etcd. The
+# binary itself may also be the link, for example /usr/local/bin/etcd to /opt/etcd-v3.5.1/etcd.
 _FIND = (
     PROGRAM
     + r"""
@@ -71,7 +71,7 @@ if [ -x "$1" ] && ! trusted "$1"; then
 fi
 """
 
-# A link is replaced as a whole: there is no moment without it.
+# The link is replaced atomically, so it is never missing.
 _SWITCH = (
     PROGRAM
     + r"""
@@ -89,8 +89,8 @@ echo "link $(readlink "$2" 2>/dev/null)"
 """
 )
 
-# Unpacked under a temporary name and renamed, so that a release is complete or absent. Whoever can write to
-# the directory could have root write elsewhere.
+# Unpacks under a temporary name and renames, so that a release is either complete or absent. The parent
+# directory must be trusted: a user who can write to it could redirect root's writes.
 _UNPACK = (
     SAFELY
     + r"""
@@ -139,37 +139,37 @@ mv "$2.$$" "$2"
 
 @dataclass(frozen=True, slots=True)
 class ReleaseFolder:
-    """The releases that a host can run."""
+    """The etcd versions installed on a host."""
 
     current: str = ""
-    """The version it starts next."""
+    """The version that the next start uses."""
     program: str = ""
     link: str = ""
-    """The link that leads to it; empty when there is none, so that nothing can be switched."""
+    """The symlink that selects the version; empty if there is none, so the version cannot be switched."""
     releases: dict[str, str] = field(default_factory=dict)
-    """What the link can lead to, by version."""
+    """The possible link targets, by version."""
 
     def directory_for(self, version: str) -> str:
-        """Return the directory of a version that is not installed yet, named as the current one is."""
+        """Return the directory for a version that is not installed yet, named like the current one."""
         path = self.releases.get(self.current, self.link)
         parent, _, name = (path.rpartition("/")[0] if self.link == self.program else path).rpartition("/")
         return f"{parent}/{name.replace(self.current, version) if self.current in name else f'v{version}'}"
 
     def target_for(self, version: str) -> str:
-        """Return what the link must lead to for a version."""
+        """Return the link target that selects a version."""
         ending = "/etcd" if self.link == self.program else ""
         return self.releases.get(version) or self.directory_for(version) + ending
 
 
 class Releases:
-    """The releases of etcd that one host can run. Methods raise ProviderError."""
+    """Manages the etcd versions on one host. All methods raise ProviderError."""
 
     def __init__(self, files: Files) -> None:
         self.host, self.files = files.host, files
         self._found: ReleaseFolder | None = None
 
     def find(self) -> ReleaseFolder:
-        """Find the releases beside the one that its etcd is started from."""
+        """Find the etcd versions installed next to the current one."""
         host = self.host
         if not host.probed:
             host.probe()
@@ -180,7 +180,7 @@ class Releases:
             raise NodeError(f"{host.name}: {sanitize(why)}", instead)
         argv = host.etcd.argv
         if host.etcd.manager is ServiceManager.SYSTEMD:
-            # The next start counts: there may be a newer drop-in than the process.
+            # Use the command of the next start, because a drop-in may be newer than the running process.
             argv = start_of(host.probe(full=True).unit, host.text).argv or argv
         program = argv[0] if argv and "/" in argv[0] else host.etcd.binary or "etcd"
         program = posixpath.join(host.etcd.cwd, program) if "/" in program else program
@@ -200,7 +200,7 @@ class Releases:
         return self._found
 
     def settings(self) -> tuple[Setting, ...]:
-        """Return the settings of its unit or command line, and of the files that these name."""
+        """Return the settings from the unit or command line, and from the files that they refer to."""
         source = read(self.host)
         where = source.unit or source.manifest or "command line"
         found = of_command(source.argv, where)
@@ -216,7 +216,7 @@ class Releases:
         return self.host.shell.describe(v2store.describe(self.host.etcd.data_dir))
 
     def check_v2_store(self) -> str:
-        """Return what etcdutl says of data in the v2 store; see `etcdtui.providers.v2store`."""
+        """Return etcdutl's verdict on the data in the v2 store; see `etcdtui.providers.v2store`."""
         host = self.host
         data, binary = host.etcd.data_dir, PurePosixPath(host.etcd.binary or "/usr/bin/etcd")
         wal = host.etcd.settings.get("wal-dir") or f"{data}/member/wal"
@@ -225,7 +225,7 @@ class Releases:
         return v2store.judge(host.name, done.code, done.text)
 
     def describe_switch(self, version: str) -> str:
-        """Return the command of `switch`, by what was found last."""
+        """Describe the command that `switch` runs, based on the last result of `find`."""
         found = self._found or self.find()
         if found.current == version and not found.link:
             return f"nothing, {self.host.name} starts with etcd {version} already"
@@ -233,7 +233,7 @@ class Releases:
         return self.host.shell.describe(f"ln -sfn {found.target_for(version)} {found.link}")
 
     def switch(self, version: str) -> str:
-        """Point the link to another release; the running etcd is not restarted."""
+        """Point the link to another version. The running etcd is not restarted."""
         name, found = self.host.name, self.find()
         if found.current == version:
             return f"{name}: starts with etcd {version} already"
@@ -245,7 +245,7 @@ class Releases:
         return f"{name}: {found.link} points to etcd {version} now"
 
     def require_link(self, found: ReleaseFolder) -> None:
-        """Raise NodeError if its etcd cannot be switched to another release."""
+        """Raise NodeError if etcd is not started through a link, so that its version cannot be switched."""
         if not found.link:
             raise NodeError(
                 f"{self.host.name}: its etcd {sanitize(found.program)} is not started through a link",
@@ -265,9 +265,9 @@ class Releases:
         """Unpack a release and point the link to it.
 
         Args:
-            target: its directory.
-            link: empty to leave it.
-            tarball: the file on this machine and its SHA-256; None when the host downloads it.
+            target: the directory to unpack into.
+            link: the symlink to update; empty to leave it unchanged.
+            tarball: the local file and its SHA-256; None if the host downloads it.
         """
         name, wanted = self.host.name, release.version
 
@@ -290,7 +290,7 @@ class Releases:
     def _transfer(
         self, release: ReleasePlan, tarball: tuple[Path, str] | None, report: Callable[[str], None]
     ) -> str:
-        """Upload or download the tarball and verify it; its path there."""
+        """Upload or download the tarball, verify it, and return its path on the host."""
         host, name = self.host, tarball_name(release)
         if tarball is not None:
             return self.files.upload(tarball[0], f"{TARBALL_DIR}/{name}", tarball[1], report)
@@ -313,7 +313,7 @@ def target_of(plan: HostsBootstrap) -> str:
 
 
 def link_of(plan: HostsBootstrap) -> str:
-    """Return the link to the release that runs."""
+    """Return the path of the symlink to the active version."""
     return f"{plan.install_dir.rstrip('/')}/current"
 
 
@@ -323,9 +323,9 @@ def tarball_name(release: ReleasePlan) -> str:
 
 
 def local_tarball(release: ReleasePlan, cache: Path, report: Callable[[str], None]) -> tuple[Path, str]:
-    """Return the tarball on this machine and its SHA-256, downloading it if need be.
+    """Return the local tarball and its SHA-256, downloading it if necessary.
 
-    Raises ProviderError: it is not there, cannot be fetched, or is another than the checksum says.
+    Raises ProviderError if it is missing, cannot be downloaded, or does not match the checksum.
     """
     _require_checksum(release)
     path = Path(release.where) if release.source is ReleaseSource.TARBALL else cache / tarball_name(release)
@@ -343,7 +343,7 @@ def local_tarball(release: ReleasePlan, cache: Path, report: Callable[[str], Non
 
 
 def release_at(version: str, where: str, digest: str) -> ReleasePlan:
-    """Return the release that a path or URL leads to. Raises ProviderError for a URL without a checksum."""
+    """Return the release plan for a path or URL. Raises ProviderError for a URL without a checksum."""
     source = ReleaseSource.URL if "://" in where else ReleaseSource.TARBALL
     release = ReleasePlan(version, source, where, digest)
     _require_checksum(release)
@@ -359,7 +359,7 @@ def _require_checksum(release: ReleasePlan) -> None:
 
 
 def find_everywhere(hosts: Sequence[Releases]) -> dict[Releases, ReleaseFolder]:
-    """Return the releases of each host; all are asked at the same time. Raises ProviderError."""
+    """Return the installed versions of all hosts, queried in parallel. Raises ProviderError."""
     with ThreadPoolExecutor(max(1, len(hosts)), thread_name_prefix="etcdtui-release") as pool:
         return dict(zip(hosts, pool.map(Releases.find, hosts), strict=True))
 
@@ -367,14 +367,13 @@ def find_everywhere(hosts: Sequence[Releases]) -> dict[Releases, ReleaseFolder]:
 def install_everywhere(
     hosts: Sequence[Releases], release: ReleasePlan, cache: Path, report: Callable[[str], None]
 ) -> str:
-    """Have a release ready on hosts with members, beside the current one; no etcd is restarted or switched.
+    """Install a release next to the current one on all hosts, without switching or restarting etcd.
 
     Args:
-        release: without `where` if it must be installed already.
-        cache: where downloads are kept on this machine.
+        release: if its `where` is empty, it must already be installed.
+        cache: the local download directory.
 
-    Raises:
-        ProviderError: it is missing on a host, or an etcd cannot be switched; the message names the host.
+    Raises ProviderError, naming the host, if the release is missing or a host's version cannot be switched.
     """
     version, found = release.version, find_everywhere(hosts)
     for releases, there in found.items():
@@ -398,7 +397,7 @@ def install_everywhere(
 
 
 def _check_tarball(path: Path) -> None:
-    """Read the tarball to its end before it is uploaded, if there is no checksum. Raises ProviderError."""
+    """Validate a tarball that has no checksum by reading it completely. Raises ProviderError."""
     try:
         with tarfile.open(path, "r|*") as tar:
             names = [member.name for member in tar if member.isfile()]

@@ -1,4 +1,4 @@
-"""What a host needs for a member, checked before the membership changes: program, ports, space, rights."""
+"""Checks a host's binary, ports, disk space and permissions before a member is added."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.program import PROGRAM
 
 LEAST_SPACE = 300_000_000
-"""Bytes free: what a new member takes at once."""
+"""The disk space that a new member allocates immediately."""
 _VERSION = PROGRAM + 'if command -v -- "$1" >/dev/null; then version "$1"; else echo none; fi'
 _PLACE = r"""
 export LC_ALL=C
@@ -26,15 +26,14 @@ _LISTENING = r"""cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" 
 
 
 def check_host(host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str]) -> None:
-    """Check that a member like a sibling's can run on a host.
+    """Check that a host can run a member configured like a sibling's.
 
     Args:
-        program: etcd as it is started; empty where an image brings it.
-        data_dir: where its data will be; empty where that is not known.
-        urls: where it will listen; none where its predecessor is still running.
+        program: the etcd binary; empty if it comes from a container image.
+        data_dir: the future data directory; empty if unknown.
+        urls: the URLs to listen on; empty if the previous member is still running.
 
-    Raises:
-        NodeError: naming all that is missing.
+    Raises NodeError with all unmet requirements.
     """
     wrong = [*_program_faults(host, sibling, program)] if program else []
     wrong += [*(_place_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
@@ -67,7 +66,7 @@ def _place_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
 
 
 def port_faults(host: EtcdHost, urls: Iterable[str]) -> Iterable[str]:
-    """Yield the ports at which something listens already, on an address that a URL needs."""
+    """Yield an error for each URL whose port is already in use on its address."""
     taken = [line.partition(":") for line in host.shell.run(["sh", "-c", _LISTENING]).text.split()]
     for url in dict.fromkeys(urls):
         parts = urlsplit(url)
@@ -78,7 +77,7 @@ def port_faults(host: EtcdHost, urls: Iterable[str]) -> Iterable[str]:
 
 
 def _overlap(listening: str, wanted: str) -> bool:
-    """Return whether an address in the kernel's hexadecimal form and one in a URL exclude each other."""
+    """Return whether a listening address in /proc/net/tcp format conflicts with a URL's host."""
     try:
         address = ipaddress.ip_address(wanted)
     except ValueError:
