@@ -68,9 +68,9 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
         data_dirs: each host's data directory. It names the lock, because a host can run several clusters.
     """
     mode = "force" if force else "take"
-    found = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], mode, holder))
-    held = NodeLock(tuple(command for command, words in found if words[0] == "held"))
-    if taken := _taken(found):
+    answers = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], mode, holder))
+    held = NodeLock(tuple(command for command, words in answers if words[0] == "held"))
+    if taken := _taken(answers):
         held.release()
         raise taken
     return held
@@ -78,37 +78,37 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
 
 def who_locked(data_dirs: Mapping[EtcdHost, str]) -> NodesLocked | None:
     """Return the lock holder as an error; None if unlocked. Raises ProviderError if no host responds."""
-    found = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], "look", ""))
-    for command, _ in found:
+    answers = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], "look", ""))
+    for command, _ in answers:
         command.close()
-    return _taken(found)
+    return _taken(answers)
 
 
 _Answer = tuple["Background", list[str]]
 
 
-def _taken(found: Sequence[_Answer]) -> NodesLocked | None:
-    holders = [words[1] if len(words) > 1 else "" for _, words in found if words[0] == "taken"]
+def _taken(answers: Sequence[_Answer]) -> NodesLocked | None:
+    holders = [words[1] if len(words) > 1 else "" for _, words in answers if words[0] == "taken"]
     return NodesLocked(holders[0], forcible=True) if holders else None
 
 
 def _on_all(hosts: Iterable[EtcdHost], call: Callable[[EtcdHost], _Answer]) -> list[_Answer]:
     """Run `call` on all hosts in parallel and return the results. Raises the first error if all fail."""
-    found: list[_Answer] = []
+    answers: list[_Answer] = []
     errors: list[ProviderError] = []
 
     def ask(host: EtcdHost) -> None:
         try:
-            found.append(call(host))
+            answers.append(call(host))
         except ProviderError as error:
             errors.append(error)
 
-    there = tuple(hosts)
-    with ThreadPoolExecutor(max(1, len(there))) as pool:
-        list(pool.map(ask, there))
-    if not found:
+    targets = tuple(hosts)
+    with ThreadPoolExecutor(max(1, len(targets))) as pool:
+        list(pool.map(ask, targets))
+    if not answers:
         raise errors[0] if errors else ProviderError("there is no host to lock")
-    return found
+    return answers
 
 
 def _ask(host: EtcdHost, data_dir: str, mode: str, holder: str) -> _Answer:

@@ -31,7 +31,9 @@ def exclude_others(
         probe: the result of a full probe.
     """
     pods = [] if is_configured(configured) else [process for process in probe.processes if process.in_pod]
-    _exclude(probe, {process.pid for process in pods if _is_of_another(process, probe, known, read)})
+    _exclude(
+        probe, {process.pid for process in pods if _belongs_to_other_cluster(process, probe, known, read)}
+    )
 
 
 def exclude_known_others(probe: ProbeResult, before: ProbeResult) -> None:
@@ -44,7 +46,9 @@ def _exclude(probe: ProbeResult, pids: Container[int]) -> None:
     probe.processes = [process for process in probe.processes if process.pid not in pids]
 
 
-def _is_of_another(process: Process, probe: ProbeResult, known: DetectedService, read: ReadFile) -> bool:
+def _belongs_to_other_cluster(
+    process: Process, probe: ProbeResult, known: DetectedService, read: ReadFile
+) -> bool:
     own = find_manifest(probe.pods, process.argv, read, process.pod)
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
     elsewhere = "" not in (data, known.data_dir) and data != known.data_dir
@@ -55,6 +59,6 @@ def _is_of_another(process: Process, probe: ProbeResult, known: DetectedService,
     if known.manager is not ServiceManager.UNKNOWN or USUAL_PORT in (served_by(process, read) or USUAL_PORT):
         return False
     # The profile does not name the member. Prefer the pod on the default port, or a unit enabled at boot.
-    meant = find_manifest(probe.pods, (), read)
-    usual = USUAL_PORT in client_urls(settings_in(read_pod(meant, read), read))
-    return (usual and meant != own) or any(probe.candidates.values())
+    preferred = find_manifest(probe.pods, (), read)
+    on_default_port = USUAL_PORT in client_urls(settings_in(read_pod(preferred, read), read))
+    return (on_default_port and preferred != own) or any(probe.candidates.values())

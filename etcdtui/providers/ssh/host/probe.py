@@ -227,8 +227,8 @@ def probe_arguments(
     # systemd 219 takes one property for each -p.
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
     aside = stopped_manifest(manifest) if manifest else ""
-    given = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
-    return [*given, bus_path(unit) if unit else "", known_units] if full else given
+    arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
+    return [*arguments, bus_path(unit) if unit else "", known_units] if full else arguments
 
 
 def stopped_manifest(path: str) -> str:
@@ -240,9 +240,9 @@ def stopped_manifest(path: str) -> str:
     return str(whole.parent.parent / f"{whole.name}.stopped-by-etcdtui")
 
 
-_CALLED = re.compile(r"etcd(2|-member|-server)?(@.*)?\.service")
+_ETCD_UNIT_NAME = re.compile(r"etcd(2|-member|-server)?(@.*)?\.service")
 """Unit names that are assumed to run etcd, regardless of their ExecStart."""
-_ABOUT = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgroup|cmdline):)(.*)")
+_PROCESS_LINE = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgroup|cmdline):)(.*)")
 """A line of probe output about a process: a status field, an argument or a cgroup (the last one wins)."""
 
 
@@ -254,13 +254,13 @@ def parse_probe(text: str) -> ProbeResult:
     # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
     for line in text.split("\n"):
         word, _, rest = line.partition(" ")
-        if found := _ABOUT.fullmatch(line):
-            pid, status, other, value = found.groups()
+        if match := _PROCESS_LINE.fullmatch(line):
+            pid, status, other, value = match.groups()
             if (pid, other) == ("1", "cgroup"):
                 init = _HIERARCHY.sub("", value).removesuffix("/init.scope").rstrip("/")
-            for each in probe.processes:
-                if each.pid == int(pid):
-                    _set_property(each, status or other, value)
+            for entry in probe.processes:
+                if entry.pid == int(pid):
+                    _set_property(entry, status or other, value)
         elif word == "proc" and rest.isdecimal():
             process = next((p for p in probe.processes if p.pid == int(rest)), None)
             if process is None:
@@ -308,13 +308,13 @@ def parse_probe(text: str) -> ProbeResult:
     for unit in units:
         commands = list(shown_commands(unit.get("ExecStart", "")))
         name = unit.get("Id", "")
-        if name and (_CALLED.fullmatch(name) or not commands or any(map(may_start, commands))):
+        if name and (_ETCD_UNIT_NAME.fullmatch(name) or not commands or any(map(may_start, commands))):
             probe.candidates[name] = unit.get("UnitFileState", "").startswith("enabled")
             if unit.get("ActiveState") in ("active", "reloading"):
                 probe.active.add(name)
-    for each in probe.processes:
-        each.cgroup = each.cgroup.removeprefix(init)
-    probe.processes = [each for each in probe.processes if _is_alive(each)]
+    for entry in probe.processes:
+        entry.cgroup = entry.cgroup.removeprefix(init)
+    probe.processes = [entry for entry in probe.processes if _is_alive(entry)]
     return probe
 
 

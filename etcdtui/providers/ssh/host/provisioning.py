@@ -58,9 +58,9 @@ class Provisioning:
 
     def siblings(self, other: EtcdHost) -> list[EtcdHost]:
         """Return the other hosts that run members, sorted with the most common service manager first."""
-        found = [h for h in self._hosts().values() if h is not other and h.etcd.peer_urls and not h.available]
-        kinds = Counter(host.etcd.manager for host in found)
-        return sorted(found, key=lambda host: -kinds[host.etcd.manager])
+        hosts = [h for h in self._hosts().values() if h is not other and h.etcd.peer_urls and not h.available]
+        kinds = Counter(host.etcd.manager for host in hosts)
+        return sorted(hosts, key=lambda host: -kinds[host.etcd.manager])
 
     def sibling(self, other: EtcdHost) -> EtcdHost:
         """Return a host to use as the template for `other`. Raises ProviderError if there is none."""
@@ -81,10 +81,10 @@ class Provisioning:
         """Return `count` available hosts. Raises ProviderError if there are fewer."""
         free = self.available()
         if len(free) < count:
-            there = f"{plural(len(free), 'host')} of the profile without a member"
+            summary = f"{plural(len(free), 'host')} of the profile without a member"
             unseen = [f"; {h.name}: {h.connection.why()}" for h in self._hosts().values() if not h.probed]
             raise ProviderError(
-                f"{self._name}: {there}, {count} needed{''.join(unseen)}",
+                f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
                 "add hosts to `hosts`, or use --peer-urls for an etcd that you start yourself",
             )
         return free[:count]
@@ -173,7 +173,7 @@ class Provisioning:
         Raises NodeError if etcd is running there, member data exists, or a requirement is missing.
         """
         if not host.available or recommission(host):
-            return _prepare_again(host, node, initial_cluster)
+            return _prepare_former_member(host, node, initial_cluster)
         return _prepare_like(host, self.sibling(host), node, initial_cluster, self.member_names(host))
 
 
@@ -197,12 +197,12 @@ _LISTENING = ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls")
 _THIS_MACHINE = ("localhost", "127.0.0.1", "::1", "0.0.0.0", "::")  # noqa: S104  # only compared, never bound
 
 
-def _prepare_again(host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
     """Configure a node that was a member before to join as a new member. Raises NodeError."""
     host.require_stopped("prepared")
     before = read(host)
     name = node.member or before.settings.get("name") or node.name
-    changes = _joining(node, name, initial_cluster)
+    changes = _join_settings(node, name, initial_cluster)
     already = all(before.settings.get(key) == value for key, value in changes.items())
     host.data_dir.create(host.data_dir.path(), owner(host.files, before))
     if not already:
@@ -257,13 +257,13 @@ def _like_sibling(
     pattern = read(sibling)
     others = {key for key in initial_cluster if key != node.name}
     name = node.member or member_name(host.name, dict(names), others)
-    swaps = _swaps(host, sibling, pattern, name)
+    swaps = _substitutions(host, sibling, pattern, name)
     changes = {
         key: own
         for key, value in pattern.settings.items()
         if not key.startswith("initial-cluster") and (own := like(value, swaps)) != value
     }
-    changes |= {key: value for key, value in _joining(node, name, initial_cluster).items() if value}
+    changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
     if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
         raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
     return pattern, changes, name
@@ -284,7 +284,7 @@ def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[st
     host.forget(_service_like(sibling, pattern, host))
 
 
-def _joining(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> dict[str, str]:
+def _join_settings(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> dict[str, str]:
     members = dict(initial_cluster)
     if name != node.name and node.name in members:
         members[name] = members.pop(node.name)
@@ -297,7 +297,7 @@ def _joining(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> di
     }
 
 
-def _swaps(host: EtcdHost, sibling: EtcdHost, pattern: Source, name: str) -> dict[str, str]:
+def _substitutions(host: EtcdHost, sibling: EtcdHost, pattern: Source, name: str) -> dict[str, str]:
     """Return the substitutions that turn the sibling's names and addresses into the host's."""
     swaps = {pattern.settings.get("name", ""): name, sibling.name: host.name}
     for key in ("initial-advertise-peer-urls", "advertise-client-urls", *_LISTENING):
@@ -344,7 +344,7 @@ def _require_program(host: EtcdHost, program: str, account: str) -> None:
         raise NodeError(text, "make root the owner of it and its directories")
 
 
-_BACK = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'
+_RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'
 
 
 def describe_decommission(host: EtcdHost) -> str:
@@ -373,7 +373,7 @@ def decommission(host: EtcdHost) -> str:
     # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken
     # for this cluster's member.
     beside = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
-    memo = _memo(host, before, files, f"retired-{ending}")
+    memo = _retirement_record(host, before, files, f"retired-{ending}")
     host.keep(RETIRED, {**memo, "beside": sorted(beside - {before.unit})})
     if before.manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "-q", "disable", before.unit])
@@ -399,7 +399,7 @@ def _files(before: Source, fragment: str) -> list[str]:
     return [*held, before.drop_in_path, *config, *own]
 
 
-def _memo(host: EtcdHost, before: Source, files: list[str], ending: str) -> dict[str, Any]:
+def _retirement_record(host: EtcdHost, before: Source, files: list[str], ending: str) -> dict[str, Any]:
     detected = host.etcd
     return {
         "runs": str(before.manager), "unit": before.unit, "enabled": before.enabled,
@@ -426,7 +426,7 @@ def recommission(host: EtcdHost) -> bool:
     except (ValueError, KeyError, TypeError):
         return False
     host.forget(detected)
-    host.files.run(["sh", "-c", _BACK, ending, *files])
+    host.files.run(["sh", "-c", _RESTORE_FILES_SCRIPT, ending, *files])
     if manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "daemon-reload"])
         if memo["enabled"]:

@@ -14,7 +14,7 @@ from etcdtui.providers.ssh.host.settings import change_settings, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 
 DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster-token
-_MEANS = (
+_FIND_TOOLS_SCRIPT = (
     FIND_TOOL
     + r"""
 data=$3 started=$4
@@ -43,22 +43,22 @@ def check(host: EtcdHost, archive_id: str) -> SoleMember:
 
 
 def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str]:
-    held = inspect_survivor(host.name, ShellFiles(path, lambda argv: host.files.run(argv).out))
-    if held.empty:
+    data = inspect_survivor(host.name, ShellFiles(path, lambda argv: host.files.run(argv).out))
+    if data.empty:
         raise NodeError(f"{host.name}: {path} holds no data", "choose another node")
     started = str(int(host.etcd.manager is ServiceManager.SYSTEMD))
-    output = host.files.run(["sh", "-c", _MEANS, "sh", *tool_arguments(host), path, started]).text
-    told = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
-    if "etcd" not in told or not told["version"]:
+    output = host.files.run(["sh", "-c", _FIND_TOOLS_SCRIPT, "sh", *tool_arguments(host), path, started]).text
+    fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
+    if "etcd" not in fields or not fields["version"]:
         raise NodeError(
             f"{host.name}: there is no etcd that could apply the log of its data",
             "install its release there, or restore a snapshot instead",
         )
-    tool, why = told.get("tool", ""), told.get("why", "")
-    means = Means(told["etcd"], told["version"], tool, int(told["copies"]), why)
+    tool, reason = fields.get("tool", ""), fields.get("why", "")
+    means = Means(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
     token = read(host).settings.get("initial-cluster-token") or DEFAULT_TOKEN
     new = f"recovered-{archive_id}"
-    return sole_member.choose(host.name, host.member_name, held, token, new, means), means.etcd
+    return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
 
 
 def describe_copy(host: EtcdHost, archive_id: str, found: SoleMember) -> str:
@@ -73,13 +73,15 @@ def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> 
     path = host.data_dir.path()
     if not host.data_dir.holds_member():
         archived = host.data_dir.archive_path(f"shelf-{archive_id}")
-        found, etcd = _choose(host, archived, archive_id)
+        method, etcd = _choose(host, archived, archive_id)
         before = read(host)
-        if found.token != (before.settings.get("initial-cluster-token") or DEFAULT_TOKEN):
-            change_settings(host.files, before, {"initial-cluster-token": found.token})
-        found = replace(found, undoable=keep)
-        given = sole_member.arguments(path, archived, found, etcd, host.member_name, bump)
-        done = host.files.call(["sh", "-c", sole_member.SCRIPT, "sh", *given], timeout=sole_member.TIMEOUT)
-        if done.code:
-            raise sole_member.failure(host.name, done.err.splitlines())
+        if method.token != (before.settings.get("initial-cluster-token") or DEFAULT_TOKEN):
+            change_settings(host.files, before, {"initial-cluster-token": method.token})
+        method = replace(method, undoable=keep)
+        arguments = sole_member.arguments(path, archived, method, etcd, host.member_name, bump)
+        result = host.files.call(
+            ["sh", "-c", sole_member.SCRIPT, "sh", *arguments], timeout=sole_member.TIMEOUT
+        )
+        if result.code:
+            raise sole_member.failure(host.name, result.err.splitlines())
     return f"{host.name}: {path} holds its data as the only member"

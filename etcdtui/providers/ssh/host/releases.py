@@ -81,7 +81,7 @@ ln -sfn -- "$1" "$2.etcdtui" && mv -T -- "$2.etcdtui" "$2"
 """
 )
 
-_THERE = (
+_INSTALLED_VERSION_SCRIPT = (
     SAFELY
     + r"""
 [ -x "$1/etcd" ] && trusted "$1/etcd" && version "$1/etcd"
@@ -173,40 +173,40 @@ class Releases:
         host = self.host
         if not host.probed:
             host.probe()
-        why, instead = host.etcd.refusal(Action.UPGRADE)
-        if not why and host.etcd.manager is ServiceManager.STATIC_POD:
-            why, instead = f"the image in {host.etcd.manifest} says which etcd runs", "change it there"
-        if why:
-            raise NodeError(f"{host.name}: {sanitize(why)}", instead)
+        reason, hint = host.etcd.refusal(Action.UPGRADE)
+        if not reason and host.etcd.manager is ServiceManager.STATIC_POD:
+            reason, hint = f"the image in {host.etcd.manifest} says which etcd runs", "change it there"
+        if reason:
+            raise NodeError(f"{host.name}: {sanitize(reason)}", hint)
         argv = host.etcd.argv
         if host.etcd.manager is ServiceManager.SYSTEMD:
             # Use the command of the next start, because a drop-in may be newer than the running process.
             argv = start_of(host.probe(full=True).unit, host.text).argv or argv
         program = argv[0] if argv and "/" in argv[0] else host.etcd.binary or "etcd"
         program = posixpath.join(host.etcd.cwd, program) if "/" in program else program
-        done = host.shell.run_privileged(["sh", "-c", _FIND, "sh", program])
-        current = found = link = ""
+        result = host.shell.run_privileged(["sh", "-c", _FIND, "sh", program])
+        current = current_path = link = ""
         releases: dict[str, str] = {}
-        for line in checked(done, f"{host.name}: its etcd").text.split("\n"):
+        for line in checked(result, f"{host.name}: its etcd").text.split("\n"):
             word, _, rest = line.partition(" ")
             version, _, path = rest.partition(" ")
             if word == "current":
-                current, found = version, path
+                current, current_path = version, path
             elif word == "link":
                 link = rest
             elif word == "release" and parse_version(version) is not None:
                 releases[version] = path
-        self._found = ReleaseFolder(current, found, link, releases)
+        self._found = ReleaseFolder(current, current_path, link, releases)
         return self._found
 
     def settings(self) -> tuple[Setting, ...]:
         """Return the settings from the unit or command line, and from the files that they refer to."""
         source = read(self.host)
-        where = source.unit or source.manifest or "command line"
-        found = of_command(source.argv, where)
+        origin = source.unit or source.manifest or "command line"
+        found = of_command(source.argv, origin)
         if source.config_file:
             return (*found, *of_file(settings_in(source.config_text), source.config_file))
-        found += of_environment(source.environment, where)
+        found += of_environment(source.environment, origin)
         for path, text in source.files.items():
             found += of_environment(parse_environment_file(text), path)
         return found
@@ -221,28 +221,30 @@ class Releases:
         data, binary = host.etcd.data_dir, PurePosixPath(host.etcd.binary or "/usr/bin/etcd")
         wal = host.etcd.settings.get("wal-dir") or f"{data}/member/wal"
         script, etcdutl = PROGRAM + _TRUSTED + v2store.SCRIPT, str(binary.with_name("etcdutl"))
-        done = host.shell.sudo(["sh", "-c", script, "sh", etcdutl, data, wal], timeout=v2store.TIMEOUT)
-        return v2store.judge(host.name, done.code, done.text)
+        result = host.shell.sudo(["sh", "-c", script, "sh", etcdutl, data, wal], timeout=v2store.TIMEOUT)
+        return v2store.judge(host.name, result.code, result.text)
 
     def describe_switch(self, version: str) -> str:
         """Describe the command that `switch` runs, based on the last result of `find`."""
-        found = self._found or self.find()
-        if found.current == version and not found.link:
+        folder = self._found or self.find()
+        if folder.current == version and not folder.link:
             return f"nothing, {self.host.name} starts with etcd {version} already"
-        self.require_link(found)
-        return self.host.shell.describe(f"ln -sfn {found.target_for(version)} {found.link}")
+        self.require_link(folder)
+        return self.host.shell.describe(f"ln -sfn {folder.target_for(version)} {folder.link}")
 
     def switch(self, version: str) -> str:
         """Point the link to another version. The running etcd is not restarted."""
-        name, found = self.host.name, self.find()
-        if found.current == version:
+        name, folder = self.host.name, self.find()
+        if folder.current == version:
             return f"{name}: starts with etcd {version} already"
-        self.require_link(found)
-        if version not in found.releases:
-            there = ", ".join(found.releases) or "none"
-            raise NodeError(f"{name}: there is no etcd {version} beside {found.link}", f"found: {there}")
-        checked(self.host.shell.sudo(["sh", "-c", _SWITCH, "sh", found.releases[version], found.link]), name)
-        return f"{name}: {found.link} points to etcd {version} now"
+        self.require_link(folder)
+        if version not in folder.releases:
+            installed = ", ".join(folder.releases) or "none"
+            raise NodeError(f"{name}: there is no etcd {version} beside {folder.link}", f"found: {installed}")
+        checked(
+            self.host.shell.sudo(["sh", "-c", _SWITCH, "sh", folder.releases[version], folder.link]), name
+        )
+        return f"{name}: {folder.link} points to etcd {version} now"
 
     def require_link(self, found: ReleaseFolder) -> None:
         """Raise NodeError if etcd is not started through a link, so that its version cannot be switched."""
@@ -269,23 +271,23 @@ class Releases:
             link: the symlink to update; empty to leave it unchanged.
             tarball: the local file and its SHA-256; None if the host downloads it.
         """
-        name, wanted = self.host.name, release.version
+        name, version = self.host.name, release.version
 
         def installed() -> list[str]:
-            return record.script(_THERE, target, link).splitlines()
+            return record.script(_INSTALLED_VERSION_SCRIPT, target, link).splitlines()
 
-        *there, linked = installed()
-        did = []
-        if wanted not in there:
+        *versions, linked = installed()
+        changes = []
+        if version not in versions:
             file = self._transfer(release, tarball, report)
-            record.script(_UNPACK, file, target, wanted, about=file, timeout=UNPACK_TIMEOUT)
-            if wanted not in installed()[:-1]:
-                raise NodeError(f"{name}: {target}/etcd is not etcd {wanted}")
-            did.append(f"unpacked etcd {wanted} into {target}")
+            record.script(_UNPACK, file, target, version, about=file, timeout=UNPACK_TIMEOUT)
+            if version not in installed()[:-1]:
+                raise NodeError(f"{name}: {target}/etcd is not etcd {version}")
+            changes.append(f"unpacked etcd {version} into {target}")
         if link and linked != f"link {target}":
             record.script(_LINK, target, link)
-            did.append(f"{link} points to it")
-        return f"{name}: {', '.join(did) or f'etcd {wanted} is installed already'}"
+            changes.append(f"{link} points to it")
+        return f"{name}: {', '.join(changes) or f'etcd {version} is installed already'}"
 
     def _transfer(
         self, release: ReleasePlan, tarball: tuple[Path, str] | None, report: Callable[[str], None]
@@ -300,10 +302,10 @@ class Releases:
             return path
         report(f"{host.name}: downloading {name}")
         fetch = ["sh", "-c", _FETCH, "sh", release.where, path]
-        done = host.shell.run(fetch, timeout=HOST_FETCH_TIMEOUT)
-        checked(done, f"{host.name}: {sanitize(release.where)}")
-        if (found := self.files.sha256(path)) != digest:
-            raise NodeError(f"{host.name}: {name}: its SHA-256 there is {found}, expected {digest}")
+        result = host.shell.run(fetch, timeout=HOST_FETCH_TIMEOUT)
+        checked(result, f"{host.name}: {sanitize(release.where)}")
+        if (actual := self.files.sha256(path)) != digest:
+            raise NodeError(f"{host.name}: {name}: its SHA-256 there is {actual}, expected {digest}")
         return path
 
 
@@ -331,15 +333,15 @@ def local_tarball(release: ReleasePlan, cache: Path, report: Callable[[str], Non
     path = Path(release.where) if release.source is ReleaseSource.TARBALL else cache / tarball_name(release)
     if release.source is ReleaseSource.URL and not (path.exists() and release.sha256 == sha256(path)):
         _fetch(release.where, path, report)
-    found = sha256(path)
+    digest = sha256(path)
     if not release.sha256:
         _check_tarball(path)
-    elif found != release.sha256:
+    elif digest != release.sha256:
         raise ProviderError(
-            f"{path}: its SHA-256 is {found}, expected {release.sha256}",
+            f"{path}: its SHA-256 is {digest}, expected {release.sha256}",
             "download it again, or correct `sha256`",
         )
-    return path, found
+    return path, digest
 
 
 def release_at(version: str, where: str, digest: str) -> ReleasePlan:
@@ -375,12 +377,12 @@ def install_everywhere(
 
     Raises ProviderError, naming the host, if the release is missing or a host's version cannot be switched.
     """
-    version, found = release.version, find_everywhere(hosts)
-    for releases, there in found.items():
-        if there.current != version:
-            releases.require_link(there)
-    lacking = [each for each, there in found.items() if version not in (there.current, *there.releases)]
-    names = ", ".join(each.host.name for each in lacking or hosts)
+    version, folders = release.version, find_everywhere(hosts)
+    for releases, folder in folders.items():
+        if folder.current != version:
+            releases.require_link(folder)
+    lacking = [host for host, folder in folders.items() if version not in (folder.current, *folder.releases)]
+    names = ", ".join(host.host.name for host in lacking or hosts)
     if not lacking:
         return f"etcd {version} is installed on {names}"
     if not release.where:
@@ -389,7 +391,7 @@ def install_everywhere(
 
     def install(releases: Releases) -> str:
         record = InstallRecord(releases.host, "", releases.host.shell.sudo)
-        target = found[releases].directory_for(version)
+        target = folders[releases].directory_for(version)
         return releases.install(release, target, "", tarball, record, report)
 
     with ThreadPoolExecutor(len(lacking), thread_name_prefix="etcdtui-release") as pool:
@@ -403,10 +405,10 @@ def _check_tarball(path: Path) -> None:
             names = [member.name for member in tar if member.isfile()]
     except (tarfile.TarError, zlib.error, lzma.LZMAError, EOFError, OSError) as error:
         raise ProviderError(f"{path}: not a tarball, or incomplete: {sanitize(str(error), 100)}") from None
-    found = [name for name in names if PurePosixPath(name).name == "etcd"]
-    if len(found) != 1:
-        several = f"there are several etcds in it: {sanitize(', '.join(found), 200)}"
-        raise ProviderError(f"{path}: {several if found else 'there is no etcd in it'}")
+    binaries = [name for name in names if PurePosixPath(name).name == "etcd"]
+    if len(binaries) != 1:
+        several = f"there are several etcds in it: {sanitize(', '.join(binaries), 200)}"
+        raise ProviderError(f"{path}: {several if binaries else 'there is no etcd in it'}")
 
 
 def _fetch(url: str, path: Path, report: Callable[[str], None]) -> None:

@@ -12,7 +12,7 @@ from etcdtui.model.versions import minor_version
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.program import PROGRAM
 
-LEAST_SPACE = 300_000_000
+MIN_FREE_BYTES = 300_000_000
 """The disk space that a new member allocates immediately."""
 _VERSION = PROGRAM + 'if command -v -- "$1" >/dev/null; then version "$1"; else echo none; fi'
 _PLACE = r"""
@@ -35,11 +35,11 @@ def check_host(host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, u
 
     Raises NodeError with all unmet requirements.
     """
-    wrong = [*_program_faults(host, sibling, program)] if program else []
-    wrong += [*(_place_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
-    if wrong:
+    problems = [*_program_faults(host, sibling, program)] if program else []
+    problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
+    if problems:
         hint = "correct that first: the membership is as it was"
-        raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)
+        raise NodeError(f"{host.name}: {'; '.join(problems)}", hint)
 
 
 def _program_faults(host: EtcdHost, sibling: EtcdHost, program: str) -> Iterable[str]:
@@ -56,12 +56,12 @@ def _version(host: EtcdHost, program: str) -> str:
     return host.shell.run(["sh", "-c", _VERSION, "sh", program]).text.strip()
 
 
-def _place_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
+def _data_dir_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
     for line in host.files.run(["sh", "-c", _PLACE, "sh", data_dir]).text.splitlines():
         word, _, rest = line.partition(" ")
         if word == "closed":
             yield f"{sanitize(rest)} cannot be written to"
-        elif word == "space" and rest.isdecimal() and int(rest) * 1024 < LEAST_SPACE:
+        elif word == "space" and rest.isdecimal() and int(rest) * 1024 < MIN_FREE_BYTES:
             yield f"only {si_bytes(int(rest) * 1024)} free for {sanitize(data_dir)}"
 
 
