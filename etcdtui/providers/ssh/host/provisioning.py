@@ -69,7 +69,7 @@ class Provisioning:
                 continue
             if host.etcd.manager is not ServiceManager.UNKNOWN and host.etcd.client_urls:
                 return host
-        raise ProviderError(f"{self._name}: no host runs a member that {other.name} could be set up like")
+        raise ProviderError(f"{self._name}: no member's host can serve as a template for {other.name}")
 
     def member_names(self, other: EtcdHost) -> dict[str, str]:
         """Return the names of the members on the other hosts, by host."""
@@ -85,7 +85,7 @@ class Provisioning:
             unseen = [f"; {h.name}: {h.connection.why()}" for h in self._hosts().values() if not h.probed]
             raise ProviderError(
                 f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
-                "add hosts to `hosts`, or use --peer-urls for an etcd that you start yourself",
+                "add hosts to `hosts`, or use --peer-urls for an etcd that you start manually",
             )
         return free[:count]
 
@@ -142,7 +142,7 @@ class Provisioning:
 
     def describe_prepare(self, host: EtcdHost, node: NewNode) -> str:
         """Describe the setup that `prepare` will do. Raises NodeError if the host cannot run a member."""
-        how = "its etcd as it was"
+        how = "etcd with its previous configuration"
         if host.available and not is_remembered(host):
             sibling = self.sibling(host)
             how = f"a {sibling.etcd.manager} as on {sibling.name}"
@@ -207,7 +207,7 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     host.data_dir.create(host.data_dir.path(), owner(host.files, before))
     if not already:
         change_settings(host.files, before, changes)
-    return f"{host.name}: {'was prepared before' if already else 'prepared'} to join as {node.peer_url}"
+    return f"{host.name}: {'was already prepared' if already else 'prepared'} to join as {node.peer_url}"
 
 
 def _prepare_like(
@@ -240,7 +240,7 @@ def _prepare_like(
         host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
         _write(host, sibling, pattern, texts)
     host.probe(full=True)
-    return f"{host.name}: prepared as {sibling.name} is, to join as {name} at {node.peer_url}"
+    return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
 
 
 def _like_sibling(
@@ -331,7 +331,7 @@ def _require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
     script = 'for f; do [ -e "$f" ] || echo "$f"; done'
     lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.split("\n")[0]
     if lacking:
-        raise NodeError(f"{host.name}: there is no {shown([lacking])}", "copy it from another host")
+        raise NodeError(f"{host.name}: {shown([lacking])} does not exist", "copy it from another host")
 
 
 _REPLACEABLE = SAFELY + 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -- "$1" >&2 || trusted "$1"'
@@ -341,7 +341,7 @@ def _require_program(host: EtcdHost, program: str, account: str) -> None:
     """Raise NodeError if other accounts can replace the binary, whose path was copied from a sibling."""
     if program and host.shell.run_privileged(["sh", "-c", _REPLACEABLE, "sh", program, account]).code:
         text = f"{host.name}: other accounts can replace {shown([program])}, which {account} would run"
-        raise NodeError(text, "make root the owner of it and its directories")
+        raise NodeError(text, "make root the owner of the file and its parent directories")
 
 
 _RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'

@@ -51,8 +51,8 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
     fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
     if "etcd" not in fields or not fields["version"]:
         raise NodeError(
-            f"{host.name}: there is no etcd that could apply the log of its data",
-            "install its release there, or restore a snapshot instead",
+            f"{host.name}: no etcd binary is available to replay the WAL",
+            "install the member's etcd version on the host, or restore a snapshot instead",
         )
     tool, reason = fields.get("tool", ""), fields.get("why", "")
     means = Means(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
@@ -84,4 +84,4 @@ def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> 
         )
         if result.code:
             raise sole_member.failure(host.name, result.err.splitlines())
-    return f"{host.name}: {path} holds its data as the only member"
+    return f"{host.name}: {path} now holds the data of a single-member cluster"

@@ -175,7 +175,7 @@ class Releases:
             host.probe()
         reason, hint = host.etcd.refusal(Action.UPGRADE)
         if not reason and host.etcd.manager is ServiceManager.STATIC_POD:
-            reason, hint = f"the image in {host.etcd.manifest} says which etcd runs", "change it there"
+            reason, hint = f"the image in {host.etcd.manifest} determines the etcd version", "change it there"
         if reason:
             raise NodeError(f"{host.name}: {sanitize(reason)}", hint)
         argv = host.etcd.argv
@@ -203,13 +203,13 @@ class Releases:
         """Return the settings from the unit or command line, and from the files that they refer to."""
         source = read(self.host)
         origin = source.unit or source.manifest or "command line"
-        found = of_command(source.argv, origin)
+        collected = of_command(source.argv, origin)
         if source.config_file:
-            return (*found, *of_file(settings_in(source.config_text), source.config_file))
-        found += of_environment(source.environment, origin)
+            return (*collected, *of_file(settings_in(source.config_text), source.config_file))
+        collected += of_environment(source.environment, origin)
         for path, text in source.files.items():
-            found += of_environment(parse_environment_file(text), path)
-        return found
+            collected += of_environment(parse_environment_file(text), path)
+        return collected
 
     def describe_v2_check(self) -> str:
         """Return the command of `check_v2_store`, without the script around it."""
@@ -228,7 +228,7 @@ class Releases:
         """Describe the command that `switch` runs, based on the last result of `find`."""
         folder = self._found or self.find()
         if folder.current == version and not folder.link:
-            return f"nothing, {self.host.name} starts with etcd {version} already"
+            return f"nothing, {self.host.name} already starts with etcd {version}"
         self.require_link(folder)
         return self.host.shell.describe(f"ln -sfn {folder.target_for(version)} {folder.link}")
 
@@ -236,7 +236,7 @@ class Releases:
         """Point the link to another version. The running etcd is not restarted."""
         name, folder = self.host.name, self.find()
         if folder.current == version:
-            return f"{name}: starts with etcd {version} already"
+            return f"{name}: already starts with etcd {version}"
         self.require_link(folder)
         if version not in folder.releases:
             installed = ", ".join(folder.releases) or "none"
@@ -251,7 +251,7 @@ class Releases:
         if not found.link:
             raise NodeError(
                 f"{self.host.name}: its etcd {sanitize(found.program)} is not started through a link",
-                "upgrade its package there and restart it; or have /opt/etcd/etcd started there, "
+                "upgrade the package on the host and restart etcd; or start etcd as /opt/etcd/etcd, "
                 "where /opt/etcd is a link to the folder of a release",
             )
 
@@ -287,7 +287,7 @@ class Releases:
         if link and linked != f"link {target}":
             record.script(_LINK, target, link)
             changes.append(f"{link} points to it")
-        return f"{name}: {', '.join(changes) or f'etcd {version} is installed already'}"
+        return f"{name}: {', '.join(changes) or f'etcd {version} is already installed'}"
 
     def _transfer(
         self, release: ReleasePlan, tarball: tuple[Path, str] | None, report: Callable[[str], None]
@@ -305,7 +305,7 @@ class Releases:
         result = host.shell.run(fetch, timeout=HOST_FETCH_TIMEOUT)
         checked(result, f"{host.name}: {sanitize(release.where)}")
         if (actual := self.files.sha256(path)) != digest:
-            raise NodeError(f"{host.name}: {name}: its SHA-256 there is {actual}, expected {digest}")
+            raise NodeError(f"{host.name}: {name}: its SHA-256 on the host is {actual}, expected {digest}")
         return path
 
 
@@ -355,8 +355,8 @@ def release_at(version: str, where: str, digest: str) -> ReleasePlan:
 def _require_checksum(release: ReleasePlan) -> None:
     if release.source in (ReleaseSource.URL, ReleaseSource.HOST_URL) and not release.sha256:
         raise ProviderError(
-            f"{sanitize(release.where)}: a release is not installed from a URL without its SHA-256",
-            "give `sha256`, from the release's SHA256SUMS",
+            f"{sanitize(release.where)}: a release cannot be installed from a URL without its SHA-256",
+            "set `sha256` to the value from the release's SHA256SUMS",
         )
 
 
@@ -386,7 +386,7 @@ def install_everywhere(
     if not lacking:
         return f"etcd {version} is installed on {names}"
     if not release.where:
-        raise NodeError(f"{names}: there is no etcd {version}", "give its tarball or URL as `release`")
+        raise NodeError(f"{names}: etcd {version} is not installed", "give its tarball or URL as `release`")
     tarball = local_tarball(release, cache, report)
 
     def install(releases: Releases) -> str:
@@ -413,7 +413,7 @@ def _check_tarball(path: Path) -> None:
 
 def _fetch(url: str, path: Path, report: Callable[[str], None]) -> None:
     if not url.startswith(("http://", "https://")):
-        raise ProviderError(f"{sanitize(url)}: expected a URL of http or https")
+        raise ProviderError(f"{sanitize(url)}: expected an http or https URL")
     part = path.with_name(path.name + ".part")
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -425,7 +425,7 @@ def _fetch(url: str, path: Path, report: Callable[[str], None]) -> None:
                 total = f" of {si_bytes(whole)}" if whole else ""
                 report(f"downloading {path.name}: {si_bytes(size)}{total}")
         if whole and size != whole:
-            raise ProviderError(f"{sanitize(url)}: ended after {size} of {whole} bytes")
+            raise ProviderError(f"{sanitize(url)}: the download ended after {size} of {whole} bytes")
         part.replace(path)
     except (OSError, ValueError, http.client.HTTPException) as error:
         reason = error.reason if isinstance(error, urllib.error.URLError) else error

@@ -38,7 +38,7 @@ def check_host(host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, u
     problems = [*_program_faults(host, sibling, program)] if program else []
     problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
     if problems:
-        hint = "correct that first: the membership is as it was"
+        hint = "correct this first; the membership has not been changed"
         raise NodeError(f"{host.name}: {'; '.join(problems)}", hint)
 
 
