@@ -155,8 +155,16 @@ def _chart_rows(name: str, charts: dict[str, Values]) -> Iterator[Sequence[str]]
     for chart in CHARTS:
         known = [value for value in charts[chart.key] if value is not None]
         if any(known):
-            line = f"`{sparkline(charts[chart.key])}`"
+            line = _Code(sparkline(charts[chart.key]))
             yield name, chart.title, line, chart.text(max(known)), chart.text(known[-1])
+
+
+class _Code(str):
+    """A table cell that is shown as a code span. Only for text that etcdtui generates itself."""
+
+
+def _cell(text: str) -> str:
+    return f"`{text}`" if isinstance(text, _Code) else _plain(text)
 
 
 def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -164,7 +172,7 @@ def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str
     yield f"| {' | '.join(titles)} |"
     yield f"|{'---|' * len(titles)}"
     for row in rows:
-        yield f"| {' | '.join(map(_plain, row))} |"
+        yield f"| {' | '.join(map(_cell, row))} |"
 
 
 _MARKUP = re.compile(r"[\\`*~\[<&]|(?<![^\W_])_|_(?![^\W_])")

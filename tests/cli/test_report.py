@@ -8,7 +8,8 @@ import re
 import pytest
 from markdown_it import MarkdownIt
 
-from etcdtui.cli.report import _table
+from etcdtui.cli.report import _chart_rows, _table
+from etcdtui.model.charts import CHARTS
 
 
 @pytest.mark.parametrize(
@@ -29,3 +30,9 @@ def test_names_of_members_stay_text(name: str) -> None:
     shown = MarkdownIt().enable("table").render("\n".join(_table(["member"], [[name]])))
     (cell,) = re.findall("<td>(.*)</td>", shown)
     assert "<" not in cell and html.unescape(cell) == name
+
+
+def test_charts_are_code_spans() -> None:
+    rows = _chart_rows("`n1`", {chart.key: [1.0, 2.0] for chart in CHARTS})
+    shown = MarkdownIt().enable("table").render("\n".join(_table("abcde", rows)))
+    assert shown.count("<td><code>") == shown.count("<td>`n1`</td>") == len(CHARTS)
