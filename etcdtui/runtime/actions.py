@@ -11,7 +11,7 @@ from typing import Any
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.errors import EtcdtuiError, GuardRefused, PlanStale, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
@@ -37,6 +37,7 @@ _SEVERITY = {
 
 
 _CHECKING = READS | {"restore.rehearse", "node.require-data"}
+_RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 
 
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
@@ -83,7 +84,8 @@ class Changes:
             )
         values = engine_action.values(action, options or {})
         try:
-            plan = action.plan(self._request(row, values, uuid.uuid4().hex[:12]))
+            request = self._request(row, values, uuid.uuid4().hex[:12])
+            plan = action.plan(replace(request, reader=self._session.reader))
         except (UsageError, GuardRefused) as error:
             self._blame_other_console(error)
             raise
@@ -181,10 +183,31 @@ class Changes:
         result = self._run(plan, override, progress, cancel)
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
+        if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
+            result = Result(plan, Outcome.DONE, reason)
         severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
         session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
         session.refresh_now()
         return result
+
+    def already_done(self, plan: Plan) -> str:
+        """Return why a plan to start or stop nodes is no longer needed; empty if it still is.
+
+        systemd or the kubelet may restart etcd between planning and the guards, which then refuse the plan.
+        """
+        if plan.action not in _RUN_STATE_ACTIONS or plan.origin:
+            return ""
+        snapshot = self._session.snapshot()
+        if not all(guards.evaluate(check, snapshot).ok for check in guards.cluster_checks(plan)):
+            return ""
+        node = plan.steps[0].args.get("node", "") if plan.steps else ""
+        try:
+            self.prepare(plan.action, snapshot.row_of_node(node), plan.options)
+        except AlreadyDone as done:
+            return done.message
+        except EtcdtuiError:
+            pass
+        return ""
 
     def _run(
         self,

@@ -11,6 +11,7 @@ from typing import Any
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
+from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan, Step
@@ -37,6 +38,8 @@ class Request:
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)
     """What the profile says of snapshots."""
+    reader: Callable[[str], EtcdReader] | None = None
+    """Returns the API of an endpoint, for details of the review that are costly to read. None skips them."""
 
 
 class Kind(StrEnum):

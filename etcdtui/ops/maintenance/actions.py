@@ -7,11 +7,14 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, MembersUnknown, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, revision_at
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
-from etcdtui.model.text import duration, plural, sanitize
+from etcdtui.model.text import duration, plural, sanitize, si_bytes
+from etcdtui.ops.backups.actions import plan_save
+from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
+from etcdtui.ops.maintenance.history import DiscardedHistory, measure
 
 KEEP = 1000
 """Number of revisions that a compaction keeps by default."""
@@ -27,20 +30,63 @@ def plan_compact(request: Request) -> Plan:
             f"{sanitize(snapshot.name)} has {plural(now, 'revision')}, so there is nothing to compact",
             "keep fewer than that",
         )
-    physical = bool(options.get("physical"))
+    history = _discarded_history(request, revision)
+    if history.compacted_revision > 1 and revision <= history.compacted_revision:
+        raise AlreadyDone(
+            f"{sanitize(snapshot.name)} is already compacted to revision {history.compacted_revision}"
+        )
+    size = f" (about {si_bytes(history.size)})" if history.size else ""
     consequences = (
         f"the history before revision {revision} is deleted, {kept}; every key keeps its value",
+        *_effect_on_undelete(request, history),
         _COMPACTED_READS,
-        "the database files do not shrink: defragment the members to reclaim the space",
+        f"the database files do not shrink: defragment the members to reclaim the space{size}",
     )
-    steps = (maintenance_steps.compact_step(revision, physical=physical),)
+    compact = maintenance_steps.compact_step(revision, physical=bool(options.get("physical")))
     title = f"compact {sanitize(snapshot.name)} to revision {revision}"
-    return make_plan(request, COMPACT.id, title, steps, consequences, ())
+    return make_plan(request, COMPACT.id, title, _after_snapshot(request, compact), consequences, ())
 
 
 _COMPACTED_READS = (
     "reads and watches of older revisions will fail (mvcc: required revision has been compacted)"
 )
+_SNAPSHOT_FIELD = Field(
+    name="snapshot",
+    label="Save a snapshot first",
+    kind=Kind.BOOL,
+    help="it contains the history, so deleted keys stay restorable",
+)
+
+
+def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
+    """Measure the history before a revision, on a follower if there is one."""
+    rows = [row for row in defrag_order(request.snapshot) if row.reading.status is not None]
+    # A member that has not reached the revision cannot show the whole history before it.
+    row = max(rows, key=lambda row: status_of(row).revision >= revision, default=None)
+    if request.reader is None or row is None:
+        return DiscardedHistory(problem="the history was not read")
+    return measure(request.reader(row.endpoint), status_of(row), revision)
+
+
+def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[str, ...]:
+    if request.options.get("snapshot"):
+        advice = (
+            "a snapshot is saved first; restore from it with `etcdtui undelete PREFIX --from FILE --at last`"
+        )
+    elif history.may_lose_keys:
+        advice = f'to keep them restorable, add --snapshot (in the console: "{_SNAPSHOT_FIELD.label}")'
+    else:
+        return (history.describe_loss(),)
+    return history.describe_loss(), advice
+
+
+def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
+    """Return the compaction, preceded by a snapshot if the operator asked for one."""
+    if not request.options.get("snapshot"):
+        return (compact,)
+    # The profile's location and encryption apply, but not its retention: no older snapshot is deleted.
+    (save,) = plan_save(replace(request, options={"directory": request.kept.to})).steps
+    return replace(save, guards=(*save.guards, *compact.guards)), compact
 
 
 def _target(request: Request, now: int) -> tuple[int, str]:
@@ -99,6 +145,7 @@ COMPACT = Action(
             kind=Kind.BOOL,
             help="so that defragmenting right afterwards reclaims all of the space",
         ),
+        _SNAPSHOT_FIELD,
     ),
     group="maintenance",
 )
@@ -285,13 +332,14 @@ def plan_free_space(request: Request) -> Plan:
     if now - keep < 1 or not rows:
         raise UsageError(f"{name}: at revision {now} there is no history to delete before the last {keep}")
     quota = options.get("quota")
-    compact = maintenance_steps.compact_step(now - keep, physical=True, or_older=True)
+    compact = maintenance_steps.compact_step(now - keep, physical=True)
+    history = _discarded_history(request, now - keep)
     if len(snapshot.voters) == 1:
         # This guard of a later step would refuse: better before anything is done.
         alone = Check("defrag-target", {"member": rows[0].member_id})
         compact = replace(compact, guards=(*compact.guards, alone))
     steps = (
-        compact,
+        *_after_snapshot(request, compact),
         *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
         maintenance_steps.disarm_step("NOSPACE", quota),
         maintenance_steps.verify_writes_step(request.plan_id),
@@ -299,8 +347,9 @@ def plan_free_space(request: Request) -> Plan:
     )
     consequences = (
         f"the history before revision {now - keep} is deleted; every key keeps its value",
+        *_effect_on_undelete(request, history),
         _COMPACTED_READS,
-        *maintenance_steps.blocking(snapshot, rows),
+        *maintenance_steps.blocking(snapshot, rows, history.size),
         f"{sanitize(summary(snapshot, quota))}; if the keys themselves fill the quota, the last step says so",
     )
     title, dangerous = f"free space on {name}", len(rows) == 1
@@ -325,6 +374,7 @@ FREE_SPACE = Action(
         ),
         maintenance_steps.PAUSE_FIELD,
         maintenance_steps.QUOTA_FIELD,
+        _SNAPSHOT_FIELD,
     ),
     group="maintenance",
 )

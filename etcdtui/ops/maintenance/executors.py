@@ -53,7 +53,7 @@ def _compact(args: Args, context: Context) -> str:
     except NotPermitted:
         pass
     except EtcdError as error:
-        if COMPACTED in error.details and args["or_older"]:
+        if COMPACTED in error.details:
             return f"the history before revision {revision} was already deleted"
         # Without details, by which the runner would conclude that a change may have been sent.
         raise Refused(error.message, error.hint) from None
@@ -64,7 +64,7 @@ def _compact(args: Args, context: Context) -> str:
         if COMPACTED not in error.details:
             raise
         return f"was already compacted to revision {revision}{late}"
-    return f"compacted: the history before revision {revision} is deleted{late}"
+    return f"compacted: the history before revision {revision} is deleted, so undelete cannot use it{late}"
 
 
 def _compact_others(revision: int, context: Context) -> str:

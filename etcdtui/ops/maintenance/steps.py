@@ -42,17 +42,16 @@ def current_revision(snapshot: ClusterSnapshot) -> int:
     return max(status.revision for status in snapshot.answers)
 
 
-def compact_step(revision: int, *, physical: bool, or_older: bool = False) -> Step:
+def compact_step(revision: int, *, physical: bool) -> Step:
     """Return the step that compacts the history up to a revision.
 
     Args:
         physical: whether to wait until the history is removed from the databases.
-        or_older: whether to accept that others have compacted even further.
     """
     how = f"physical={str(physical).lower()})" + (" on every voter" if physical else "")
     return Step(
         verb="store.compact",
-        args={"revision": revision, "physical": physical, "or_older": or_older},
+        args={"revision": revision, "physical": physical},
         title=f"compact to revision {revision}",
         call=f"KV.Compact(revision={revision}, {how}, {COMPACT_TIMEOUT:g} s",
         guards=(Check("revision-exists", {"revision": revision}),),
@@ -140,12 +139,21 @@ def _space(row: EndpointRow) -> Space:
     return space_of(row.reading.status)
 
 
-def blocking(snapshot: ClusterSnapshot, rows: Sequence[EndpointRow]) -> tuple[str, ...]:
-    """Return what defragmenting these members means for the cluster, for the review."""
-    each = ", ".join(f"{sanitize(row.name)} {_free(_space(row))} ({about(_space(row))})" for row in rows)
+def blocking(
+    snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], history_size: int | None = 0
+) -> tuple[str, ...]:
+    """Return the consequences of defragmenting these members, for the review.
+
+    Args:
+        history_size: bytes that a compaction frees first; None if unknown.
+    """
+    estimates = ", ".join(
+        f"{sanitize(row.name)} {_reclaimable(_space(row), history_size)} ({about(_space(row))})"
+        for row in rows
+    )
     consequences = [
         "a member does not respond while it is defragmented; the others keep serving",
-        f"space to reclaim: {each}",
+        f"space to reclaim: {estimates}",
     ]
     leader = next((row for row in rows if row.member_id == snapshot.leader_id), None)
     if leader is not None and len(snapshot.voters) == 1:
@@ -168,5 +176,9 @@ def _version(row: EndpointRow) -> Version | None:
     return parse_version(row.reading.status.version) if row.reading.status is not None else None
 
 
-def _free(space: Space) -> str:
-    return f"about {si_bytes(space.free)}" if space.free is not None else "an unknown part"
+def _reclaimable(space: Space, history_size: int | None) -> str:
+    if space.free is None:
+        return "an unknown part"
+    if history_size is None:
+        return f"the compacted history, up to {si_bytes(space.size)}"
+    return f"about {si_bytes(min(space.size, space.free + history_size))}"

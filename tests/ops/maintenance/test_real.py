@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import signal
 import threading
 import time
@@ -12,14 +13,15 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.errors import EtcdError, ProviderError, UsageError
+from etcdtui.cli.undelete import opened_file
+from etcdtui.errors import AlreadyDone, EtcdError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import EndpointStatus, State
 from etcdtui.model.space import space_of
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.ops.maintenance import executors
+from etcdtui.ops.maintenance import executors, history
 from etcdtui.providers.base import Provider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, wait_until
@@ -191,15 +193,60 @@ def test_what_compact_refuses_and_predicts(tmp_path: Path) -> None:
             UsageError, match=r"revision of 1h00m ago is unknown: etcd does not store times.*periodic"
         ):
             prepare(session, "compact", options={"last": 3600.0})
-        assert do(session, "compact", revision=5).outcome is Outcome.DONE
-        again = prepare(session, "compact", options={"revision": 5})
-        assert session.execute(again).message.endswith("was already compacted to revision 5")
-        gone = do(session, "compact", revision=3)
-        assert gone.outcome is Outcome.FAILED
-        assert "required revision has been compacted" in gone.message
         recent = prepare(session, "compact", options={"last": 0.0})
         assert recent.steps[0].args["revision"] in [revision for _, revision in session.snapshot().history]
         assert "writes of the last 0s are kept" in recent.consequences[0]
+        stale = [prepare(session, "compact", options={"revision": revision}) for revision in (3, 5)]
+        assert do(session, "compact", revision=5).outcome is Outcome.DONE
+        assert [session.execute(plan).outcome for plan in stale] == [Outcome.DONE] * 2
+        for revision in (3, 5):
+            with pytest.raises(AlreadyDone, match="is already compacted to revision 5"):
+                prepare(session, "compact", options={"revision": revision})
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, version):
+    with cluster(tmp_path / "c", 1, version=version) as provider, console(provider, tmp_path) as session:
+        url = ready(session, 1).rows[0].endpoint
+        api = session.writer(session.snapshot().leader_id)
+        fill(provider, 6)
+        for key in (
+            b"/registry/secrets/a/1",
+            b"/registry/secrets/a/2",
+            b"/app/back",
+            b"/etcdtui/x",
+            b"/late",
+        ):
+            api.put(key, b"v", 10)
+        api.delete(b"/registry/", 10, end=b"/registry0")
+        api.delete(b"/app/back", 10)
+        api.delete(b"/etcdtui/x", 10)
+        api.delete(b"/late", 10)
+        api.put(b"/app/back", b"again", 10)
+
+        def review(action, **options):
+            session.fresh(5)
+            return "\n".join(prepare(session, action, options=options).consequences)
+
+        text = review("compact", keep=2)
+        assert "2 deleted keys can no longer be restored from history with undelete: secrets 2\n" in text
+        assert "add --snapshot" in text
+        assert "reclaim the space (about 5.6 MB)" in text
+        assert "--snapshot" not in review("compact", revision=4)
+        with monkeypatch.context() as patch:
+            patch.setattr(history, "MAX_SCANNED_BYTES", 0)
+            assert re.search("at least [34] deleted keys", review("compact", keep=0))
+
+        raise_alarm(url, session.snapshot().leader_id, "NOSPACE")
+        wait_until(lambda: session.fresh(5).alarms, "the alarm")
+        text = review("free-space")
+        assert "3 deleted keys" in text
+        assert re.search(r"space to reclaim: n1 about [56]\.\d MB", text)
+        plan = prepare(session, "free-space", options={"snapshot": True, "pause": 0})
+        assert session.execute(plan).outcome is Outcome.REFUSED
+        assert session.execute(plan, override=plan.cluster_name).outcome is Outcome.DONE
+        with opened_file(plan.steps[0].args["path"]) as file:
+            assert file.get(b"/late", plan.steps[1].args["revision"] - 2).value == b"v"
 
 
 def test_a_single_member_is_defragmented_only_with_the_name_typed(tmp_path: Path) -> None:
