@@ -21,7 +21,7 @@ from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO
-from etcdtui.errors import UsageError
+from etcdtui.errors import AlreadyDone, UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
@@ -51,6 +51,8 @@ def act(args: argparse.Namespace) -> int:
 def decide(args: argparse.Namespace, session: Session, plan: Plan) -> int:
     """Show, confirm or run a plan, as the arguments say; return the exit code."""
     verdicts = session.verdicts(plan)
+    if not all(verdict.ok for verdict in verdicts) and (reason := session.changes.already_done(plan)):
+        raise AlreadyDone(reason)
     if args.dry_run:
         return _dry_run(args, session, plan, verdicts)
     if not args.yes:
@@ -125,6 +127,8 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan) -> int:
             result = session.execute(plan, override=args.override, progress=show, cancel=stop.cancel)
     except command_signals.Stopped as stopped:
         return _stopped(args, session, plan, stop, stopped)
+    if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
+        raise AlreadyDone(result.message)
     if args.output == "json":
         print_outcome(
             result.outcome.value,
@@ -216,7 +220,7 @@ def plans(args: argparse.Namespace) -> int:
 
 
 def resume(args: argparse.Namespace) -> int:
-    """Resume, undo or dismiss an interrupted plan; with a profile alone, its only one."""
+    """Resume, undo or dismiss an interrupted plan. The ID is optional if the cluster has only one."""
     if args.profile is None and (args.id == DEMO or args.id in read_config(args).profiles):
         args.profile, args.id = args.id, ""
     with opened(args, read_only=False) as (session, timeout):
@@ -245,12 +249,14 @@ def run(args: argparse.Namespace) -> int:
 
 def _find(session: Session, word: str) -> InterruptedPlan:
     interrupted = session.changes.interrupted()
-    found = [e for e in interrupted if e.id == word] or [e for e in interrupted if e.id.startswith(word)]
-    if len(found) != 1:
-        names = ", ".join(each.id for each in interrupted)
-        what = f"no interrupted plan {sanitize(word)!r}" if word else "plan ID required"
-        raise UsageError(what, f"available: {names}" if names else "no interrupted operations")
-    return found[0]
+    matches = [e for e in interrupted if e.id == word] or [e for e in interrupted if e.id.startswith(word)]
+    if len(matches) == 1:
+        return matches[0]
+    if not interrupted and not word:
+        raise UsageError("no interrupted operations")
+    ids = ", ".join(plan.id for plan in interrupted)
+    problem = "plan ID required" if matches else f"no interrupted plan {sanitize(word)!r}"
+    raise UsageError(problem, f"available: {ids}" if ids else "no interrupted operations")
 
 
 def _object(interrupted: InterruptedPlan) -> dict[str, object]:

@@ -181,7 +181,10 @@ def _plans(commands: Subparsers) -> None:
         command.add_argument(
             "id",
             metavar="ID",
-            help="plan ID or a prefix of it; with PROFILE only: the single interrupted plan",
+            # `forget` asks for no confirmation, so it needs at least the ID or the profile.
+            nargs=None if name == "forget" else "?",
+            default="",
+            help="plan ID or a prefix of it; may be left out if the cluster has only one interrupted plan",
         )
         add_target(command)
         if name != "forget":

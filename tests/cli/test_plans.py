@@ -119,11 +119,14 @@ def test_a_killed_stop_is_undone(demo: Cli) -> None:
     left = only(demo)
     shown = demo("undo", str(left["id"]), "demo", "--dry-run")
     assert "start n3" in shown.stdout
+    demo.config("default: demo\n")
+    for line in ((), ("--local",), (str(left["id"]), "--timeout=5s", "demo")):
+        assert "start n3" in demo("undo", "--dry-run", *line).stdout
     done = demo("undo", "demo", "--yes")
     assert done.returncode == 0, done.stderr
     assert demo("status", "demo").returncode == 0
     assert demo("plans", "demo").returncode == 0
-    assert one_line(demo("undo", "demo", "--yes")) == "plan ID required (no interrupted operations)"
+    assert one_line(demo("undo", "demo", "--yes")) == "no interrupted operations"
 
 
 def test_a_plan_in_a_file(demo: Cli, tmp_path: Path) -> None:
