@@ -1,4 +1,4 @@
-"""The etcd of a host: start, stop, kill, logs."""
+"""Starts, stops and kills etcd on one host."""
 
 from __future__ import annotations
 
@@ -23,15 +23,17 @@ from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action
 
 PROBE_WAIT = 15.0
-"""Seconds for a probe that a change waits for: on a busy host, slow is better than half done."""
+"""Timeout in seconds for a probe during a change. It is generous, so that a busy host does not abort the
+change.
+"""
 POLL = 0.2
 SETTLE = 1.5
-"""Seconds in which a start that fails at once is noticed."""
+"""Seconds to watch a newly started etcd for an immediate failure."""
 KILL_WAIT = 5.0
 RESTART_WAIT = 60.0
-"""Seconds that a start waits at most for systemd, which starts a unit after its ``RestartSec``."""
+"""Maximum seconds to wait for systemd to restart a unit after its ``RestartSec``."""
 SUPERVISOR_TIMEOUT = 75.0
-"""Seconds that docker and others may take for a command: they get 60 for a stop."""
+"""Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
 _MOVE = """
 from=$1 to=$2
@@ -57,12 +59,12 @@ echo $pid
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """A command on the host, and its description for a review."""
+    """A command to run on the host, with its description for a review."""
 
     argv: list[str]
     root: bool
     description: str = ""
-    """Instead of the argv, where that is a script."""
+    """Text to show instead of the argv if the command is a script."""
     timeout: float = TIMEOUT
 
 
@@ -73,13 +75,13 @@ def _move(source: str, target: str) -> Command:
 
 
 def move_in(host: Host) -> Command:
-    """Return the command that moves a static pod's manifest back into its folder."""
+    """Return the command that moves a static pod's manifest back into the manifest directory."""
     return _move(stopped_manifest(host.etcd.manifest), host.etcd.manifest)
 
 
 def _start_pod(host: Host) -> Command:
     command = move_in(host)
-    # The flag of a single start is removed before the next one.
+    # --force-new-cluster is for one start only, so remove it before the next start.
     flag = f"--{FORCE_NEW_CLUSTER}"
     removal = f'! grep -qs -e {flag} -- "$1" || sed -i \'/{flag}/d\' -- "$1" || exit 1\n'
     manifest = host.etcd.manifest
@@ -107,13 +109,13 @@ def _start_process(host: Host) -> Command:
 
 
 def _supervisor_command(host: Host, verb: str) -> Command:
-    """Return the command of a supervisor or container runtime."""
+    """Return the supervisor's or container runtime's command for an action."""
     detected = host.etcd
     if detected.supervisor is None:
         raise NodeError(f"{host.name}: unknown what runs its etcd", "set `unit` or `pid_file` in the profile")
     words = detected.supervisor.commands[Action(verb)].split()
     argv = [detected.service if word == "ID" else word for word in words]
-    # They return when it has ended, which may take as long as they give it.
+    # These commands block until etcd has exited, which can take the whole stop timeout.
     return Command(argv, root=True, timeout=SUPERVISOR_TIMEOUT)
 
 
@@ -122,7 +124,7 @@ def _is_of_another_account(host: Host) -> bool:
 
 
 def _program(detected: DetectedService) -> list[str]:
-    """Return the command line with the full path of the program."""
+    """Return etcd's command line with the full path of the binary."""
     program = detected.binary if detected.binary and "/" not in detected.argv[0] else detected.argv[0]
     return [program.removesuffix(" (deleted)"), *detected.argv[1:]]
 
@@ -131,24 +133,27 @@ _UNITS = {"us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0, "d": 86400
 
 
 def seconds_of(text: str) -> float:
-    """Return a time span of systemd, such as ``1min 500ms``, in seconds; 0 if it is none."""
+    """Convert a systemd time span, such as ``1min 500ms``, to seconds.
+
+    Return 0 if the text is not a time span.
+    """
     spans = re.findall(r"([\d.]+)(us|ms|s|min|h|d)\b", text)
     return sum(float(number) * _UNITS[unit] for number, unit in spans)
 
 
 class Service:
-    """The etcd of one host.
+    """Controls the etcd process on one host.
 
-    Methods that contact the host raise ProviderError when it cannot be reached.
+    Methods that contact the host raise ProviderError if it is unreachable.
     """
 
     def __init__(self, host: Host, log: Log, data_dir: DataDir) -> None:
         self.host, self._log, self._data_dir = host, log, data_dir
         self._planned: dict[str, str] = {}
-        """The commands as the review showed them, by verb."""
+        """The commands that the review showed, by verb."""
 
     def start(self) -> str:
-        """Start it; if it ends at once, the error has etcd's own message."""
+        """Start etcd. If it exits immediately, the error includes etcd's last log message."""
         host = self.host
         state, detail, _ = self._state()
         if state.has_process:
@@ -158,7 +163,7 @@ class Service:
                 f"{host.name}: {host.etcd.data_dir} is missing: a member without data would start there",
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",
             )
-        # Made now: the plan may be older than what is known of how etcd is run.
+        # Build the command now, because the detected service may have changed since the plan was created.
         command = self.command("start")
         if host.etcd.refusal(Action.CONFIGURE) == ("", ""):
             self._data_dir.mark_existing()
@@ -170,7 +175,7 @@ class Service:
             return self.started(waits, ended) + self._unplanned("start", command)
 
     def _restart_delay(self) -> float:
-        """Return the seconds in which systemd starts a unit again by itself; 0 if it does not."""
+        """Return the seconds to wait for a pending systemd auto-restart, or 0 if none is pending."""
         host = self.host
         if (
             host.etcd.manager is not ServiceManager.SYSTEMD
@@ -180,11 +185,12 @@ class Service:
         return min(seconds_of(host.unit_property("RestartUSec")) + PROBE_WAIT, RESTART_WAIT)
 
     def started(self, waits: float = 0.0, ended: str = "") -> str:
-        """Wait until it runs after it was started. Raises NodeError with etcd's own message if it ended.
+        """Wait until etcd is running after a start. Raises NodeError with etcd's last error if it exits.
 
         Args:
-            waits: seconds in which systemd starts it again by itself, whatever it is told.
-            ended: the process that had ended before.
+            waits: seconds to wait for a pending systemd auto-restart, which a start command does not speed
+                up.
+            ended: PID of the process that exited before this start.
         """
         host = self.host
 
@@ -195,7 +201,7 @@ class Service:
 
         state = self._await(settled, waits or SETTLE)
         if state is RunState.RUNNING and host.etcd.manager is ServiceManager.PROCESS:
-            # A process that is refused by its own data ends within a moment.
+            # If etcd cannot use its data directory, it exits almost immediately.
             state = self._await(lambda s, _: s is not RunState.RUNNING, 0.4)
         host.probe(full=True)
         _, detail, pid = self._state()
@@ -207,11 +213,11 @@ class Service:
         return f"{host.name}: started" + (f" (pid {pid})" if pid else "")
 
     def stop(self, timeout: float) -> str:
-        """Stop it and wait until it has ended."""
+        """Stop etcd and wait until it has exited."""
         return self._end("stop", timeout)
 
     def kill(self) -> str:
-        """Kill it and wait until that process has ended; a service manager may start another one."""
+        """Kill etcd and wait until the process has exited. A service manager may start a new one."""
         return self._end("kill", KILL_WAIT)
 
     def _end(self, verb: str, timeout: float) -> str:
@@ -232,11 +238,11 @@ class Service:
         try:
             self.run(command)
         except NodeError:
-            # systemd complains of processes that ended while it was killing all of the unit.
+            # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
             if verb != "kill" or self._state()[2] == pid:
                 raise
         if state is RunState.FROZEN and pid is not None and host.etcd.manager is not ServiceManager.SYSTEMD:
-            # A frozen process handles SIGTERM only after SIGCONT; systemd sends that itself.
+            # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
             self.run(Command(["kill", "-CONT", str(pid)], command.root))
         with _sent(host, "the signal"):
             self._await(lambda _, p: p is None or p != pid, timeout)
@@ -252,7 +258,7 @@ class Service:
         return f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again + ran
 
     def _unplanned(self, verb: str, command: Command) -> str:
-        """Return the command that was run if the review named another one."""
+        """Return a note with the command that was run, if it differs from the command in the review."""
         ran = self._describe(command)
         return f"; ran {ran}" if self._planned.get(verb, ran) != ran else ""
 
@@ -261,7 +267,7 @@ class Service:
         return self.host.shell.describe(command.description or shown(command.argv), root=root)
 
     def run(self, command: Command) -> None:
-        """Run a command with the rights it needs. Raises NodeError."""
+        """Run a command, as root if it requires that. Raises NodeError."""
         host = self.host
         call = host.shell.sudo if command.root else host.shell.run
         checked(call(command.argv, timeout=command.timeout), host.name)
@@ -279,12 +285,13 @@ class Service:
         return describe(host.probe(PROBE_WAIT), host.etcd, host.configured, "")
 
     def command(self, verb: str, pid: int | None = None) -> Command:
-        """Return the command of ``start``, ``stop`` (with SIGTERM) or ``kill`` (with SIGKILL).
+        """Return the command for ``start``, ``stop`` (SIGTERM) or ``kill`` (SIGKILL).
 
         Args:
-            pid: the process to end; None for a command that is only described.
+            pid: the process to signal. None if the command is only for display.
 
-        Raises NodeError: it is unknown how etcd is run there, or GuardRefused: it is not offered there.
+        Raises NodeError if the service manager is unknown, or GuardRefused if the action is not supported
+        there.
         """
         host, detected = self.host, self.host.etcd
         host.require(Action(verb))
@@ -295,12 +302,12 @@ class Service:
                     "set `unit`, `manifest` or `pid_file` in the profile",
                 )
             case ServiceManager.SYSTEMD, "kill" if detected.contained:
-                # The processes of a container may not belong to the unit that runs it.
+                # A container's processes may not belong to the unit that runs the container.
                 return Command(["kill", "-KILL", str(pid or "PID")], root=True)
             case ServiceManager.SYSTEMD, "kill":
                 return Command(["systemctl", "kill", "--signal=KILL", detected.unit], root=True)
             case ServiceManager.SYSTEMD, _:
-                # One whose script has ended counts as started for systemd, which would do nothing.
+                # systemd treats a unit whose script has exited as active, so `start` would do nothing.
                 done = verb == "start" and host.unit_property("SubState") == "exited"
                 return Command(
                     ["systemctl", "restart" if done else verb, "--no-block", detected.unit], root=True
@@ -317,7 +324,7 @@ class Service:
         return Command(["kill", "-KILL" if verb == "kill" else "-TERM", str(pid or "PID")], root)
 
     def describe_command(self, verb: str, pid: int | None) -> str:
-        """Return the command of ``start``, ``stop`` or ``kill``, for a review. Raises NodeError."""
+        """Describe the command for ``start``, ``stop`` or ``kill`` in a review. Raises NodeError."""
         host = self.host
         self._planned[verb] = text = self._describe(self.command(verb, pid))
         kept = host.configured.command or host.etcd.refusal(Action.CONFIGURE)[0]
@@ -328,7 +335,7 @@ class Service:
 
 @contextlib.contextmanager
 def _sent(host: Host, what: str) -> Iterator[None]:
-    """Make the result unknown if the host is lost after a command was sent."""
+    """Raise OutcomeUnknown if the connection to the host is lost after a command was sent."""
     try:
         yield
     except NodeError:

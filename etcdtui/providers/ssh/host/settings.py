@@ -1,4 +1,4 @@
-"""etcd's settings in the files and command lines that define them: read, changed, copied to another host."""
+"""Reads and changes etcd's settings in unit files, config files and manifests, and adapts them to new hosts."""
 
 from __future__ import annotations
 
@@ -29,34 +29,34 @@ from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.unit import environment_files, start_of, unit_variables
 
 Changes = Mapping[str, str | None]
-"""New values by the names of etcd's flags; None removes the setting."""
+"""New values by etcd flag name. None removes the setting."""
 
 ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
-"""The annotation that kubeadm reads instead of the command line."""
+"""kubeadm reads the client URLs from this annotation, not from the command line."""
 
 
 def variable(name: str) -> str:
-    """Return the variable of a flag: ``ETCD_DATA_DIR`` for ``data-dir`` (``pkg/flags/flag.go``)."""
+    """Return the environment variable for a flag, such as ``ETCD_DATA_DIR`` (``pkg/flags/flag.go``)."""
     return f"ETCD_{name.upper().replace('-', '_')}"
 
 
 def for_data_only(settings: Mapping[str, str]) -> Changes:
-    """Return the settings that must change so that etcd does not start without data.
+    """Return the changes that prevent etcd from starting with an empty data directory.
 
-    With ``new``, as at its bootstrap, it could found a cluster of its own. If it names other members, it
-    joins them as the member that it was, and votes without the writes that it had acknowledged.
+    With initial-cluster-state ``new``, it could bootstrap a second cluster. If initial-cluster lists other
+    members, it would rejoin under its old ID and vote without the writes that it had acknowledged.
     """
     changes: dict[str, str | None] = {"initial-cluster-state": "existing"}
     name, urls = settings.get("name"), settings.get("initial-advertise-peer-urls")
     if name and urls:
-        # etcd refuses to start with both.
+        # etcd refuses to start if both discovery and initial-cluster are set.
         changes |= dict.fromkeys(key for key in settings if key.startswith("discovery"))
         changes["initial-cluster"] = initial_cluster_flag({name: urls})
     return {key: value for key, value in changes.items() if settings.get(key) != value}
 
 
 def changed_flags(argv: Sequence[str], changes: Changes) -> list[str]:
-    """Return a command line with other flags; new ones come last."""
+    """Apply changes to a command line. New flags are appended."""
     out, rest, left = list(argv[:1]), list(argv[1:]), dict(changes)
     while rest:
         word = rest.pop(0)
@@ -72,10 +72,10 @@ def changed_flags(argv: Sequence[str], changes: Changes) -> list[str]:
 
 
 def assignment(name: str, value: str, *, plain: bool = False) -> str:
-    """Return the line of an environment file that sets a flag.
+    """Return the environment file line that sets a flag.
 
     Args:
-        plain: without quotes, where systemd needs none.
+        plain: omit the quotes if systemd does not need them.
     """
     if plain and re.fullmatch(r"[\w./:,=+@\[\]-]+", value):
         return f"{variable(name)}={value}"
@@ -84,9 +84,9 @@ def assignment(name: str, value: str, *, plain: bool = False) -> str:
 
 
 def changed_environment(text: str, changes: Changes) -> str:
-    """Return an environment file with other variables; its other lines and comments stay."""
+    """Apply changes to an environment file, keeping its other lines and comments."""
     out, left = [], dict(changes)
-    # docker and others take quotes for a part of the value.
+    # docker and other tools treat quotes as part of the value, so keep an unquoted file unquoted.
     set_to = partial(assignment, plain=bool(text.strip()) and '"' not in text)
     names = {variable(name): name for name in changes}
     for line, key, _ in environment_lines(text.replace("\r\n", "\n")):
@@ -100,7 +100,7 @@ def changed_environment(text: str, changes: Changes) -> str:
 
 
 def changed_manifest(text: str, changes: Changes) -> str:
-    """Return a static pod's manifest with other flags. Raises ValueError if it is not one."""
+    """Apply flag changes to a static pod manifest. Raises ValueError if the manifest is invalid."""
     pod = load(text)
     container = etcd_container(pod)
     try:
@@ -122,7 +122,7 @@ def changed_manifest(text: str, changes: Changes) -> str:
 
 
 def _edited(text: str, changes: Changes) -> str:
-    """Return a manifest with other flags in their lines, and comments and everything else as they are."""
+    """Edit a manifest's flags line by line, keeping comments and formatting."""
     lines = text.splitlines(keepends=True)
     for name, value in changes.items():
         flags = [at for at, line in enumerate(lines) if re.match(r"\s*- --[\w-]+", line)]
@@ -135,7 +135,7 @@ def _edited(text: str, changes: Changes) -> str:
 
 
 def exec_start(argv: Sequence[str]) -> str:
-    """Return a command line as a unit's ``ExecStart`` (systemd.service(5), systemd.syntax(7))."""
+    """Format a command line as an ``ExecStart`` line (systemd.service(5), systemd.syntax(7))."""
     return "ExecStart=" + " ".join(_quoted(word) for word in argv)
 
 
@@ -147,7 +147,7 @@ def _quoted(word: str) -> str:
 
 
 def drop_in(argv: Sequence[str] | None, environment: Mapping[str, str]) -> str:
-    """Return a drop-in that gives a unit another command line, more variables, or both."""
+    """Return a systemd drop-in that overrides the command line, adds variables, or both."""
     lines = ["# Written by etcdtui; without this file the unit is as it was.", "[Service]"]
     if argv is not None:
         lines += ["ExecStart=", exec_start(argv)]
@@ -156,7 +156,7 @@ def drop_in(argv: Sequence[str] | None, environment: Mapping[str, str]) -> str:
 
 
 def like(value: str, names: Mapping[str, str]) -> str:
-    """Return a setting of one host for another: names and addresses in it are replaced, as whole words."""
+    """Adapt a setting to another host by replacing whole hostnames and addresses in it."""
     for old, new in names.items():
         if old and old != new:
             value = re.sub(rf"(?<![\w.-]){re.escape(old)}(?![\w-])", new.replace("\\", ""), value)
@@ -165,50 +165,53 @@ def like(value: str, names: Mapping[str, str]) -> str:
 
 _STARTS = re.compile(r"^[ \t]*ExecStart[ \t]*=", re.MULTILINE)
 UNITS = "/etc/systemd/system"
-"""Where an administrator's units are; they override those of packages."""
+"""Directory of the administrator's systemd units, which override packaged units."""
 
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """Where a host's etcd gets its settings from."""
+    """The files and command line from which a host's etcd gets its settings."""
 
     manager: ServiceManager
     argv: tuple[str, ...] = ()
-    """The command line of the unit, of the process or of the container, as it is written there."""
+    """The command line of the unit, process or container, exactly as written."""
     program: str = ""
-    """The etcd that it starts."""
+    """The etcd binary that the command line starts."""
     given: Mapping[str, str] = field(default_factory=dict)
-    """The flags that etcd gets, also by way of variables or a shell."""
+    """The flags that etcd receives, after variables and shell wrappers are resolved."""
     wrapped: bool = False
-    """Whether a shell or another program starts etcd, whose flags are not changed there."""
+    """Whether a shell or another wrapper starts etcd. We never edit the flags inside a wrapper."""
     settings: Mapping[str, str] = field(default_factory=dict)
     unit: str = ""
     unit_file: str = ""
-    """The administrator's file that has the unit's command line; empty if another file has it."""
+    """Path of the administrator's unit file if it defines the command line, otherwise empty."""
     unit_text: str = ""
     own_drop_in: str = ""
-    """The text of etcdtui's drop-in."""
+    """Contents of etcdtui's own drop-in file."""
     environment: Mapping[str, str] = field(default_factory=dict)
-    """``ETCD_*`` of the unit's ``Environment``."""
+    """The ``ETCD_*`` variables in the unit's ``Environment``."""
     files: Mapping[str, str] = field(default_factory=dict)
-    """Environment files of the unit, in the order they are read; empty for one that is not there."""
+    """Contents of the unit's environment files by path, in load order. A missing file is empty."""
     config_file: str = ""
-    """``--config-file``: with it etcd reads no other settings."""
+    """Path from ``--config-file``. If it is set, etcd ignores all flags and variables."""
     config_text: str = ""
     manifest: str = ""
     manifest_text: str = ""
     user: str = ""
-    """The account of the unit."""
+    """The unit's ``User``."""
     enabled: bool = False
 
     @property
     def drop_in_path(self) -> str:
-        """The path of etcdtui's drop-in for the unit."""
+        """Path of etcdtui's drop-in file for the unit."""
         return f"{UNITS}/{self.unit}.d/etcdtui.conf"
 
 
 def read(host: Host) -> Source:
-    """Read how a host starts its etcd. Raises ProviderError, NodeError if that is unknown."""
+    """Read the sources of etcd's settings on a host.
+
+    Raises ProviderError, or NodeError if none are detected.
+    """
     probe, detected = host.probe(full=True), host.etcd
     if detected.manager is ServiceManager.SYSTEMD:
         made = _of_unit(host, probe)
@@ -251,16 +254,16 @@ def _of_unit(host: Host, probe: ProbeResult) -> Source:
     paths = {made.drop_in_path, *unit.get("DropInPaths", "").split()}
     drop_ins = {path: host.text(path) for path in paths}
     file = f"{UNITS}/{made.unit}"
-    # Not that of a template, which other units share, nor one whose command line is not in force.
+    # Edit the unit file only if it is not a shared template and no drop-in overrides its ExecStart.
     if unit.get("FragmentPath") == file and not any(map(_STARTS.search, drop_ins.values())):
         made = replace(made, unit_file=file, unit_text=host.text(file))
     return replace(made, own_drop_in=drop_ins[made.drop_in_path])
 
 
 def changed(source: Source, changes: Changes) -> dict[str, str]:
-    """Return the files that have to be written for other settings, by path; none for a process.
+    """Return the new file contents, by path, that apply the changes. Empty for a plain process.
 
-    Raises NodeError: a file is not what it should be.
+    Raises NodeError if a config file or manifest is invalid.
     """
     try:
         if source.config_file:
@@ -273,7 +276,9 @@ def changed(source: Source, changes: Changes) -> dict[str, str]:
 
 
 def _changed_unit(source: Source, changes: Changes) -> dict[str, str]:
-    """Change each setting where it is defined: etcd rejects a flag and a variable for the same."""
+    """Change each setting where it is defined, because etcd rejects a setting given as both flag and
+    variable.
+    """
     given = source.given or parse_flags(source.argv)
     flags = {name: value for name, value in changes.items() if name in given}
     if source.wrapped:
@@ -296,7 +301,7 @@ def _changed_unit(source: Source, changes: Changes) -> dict[str, str]:
         lines = "".join(f"{key}={value}\n" for key, value in source.environment.items())
         environment = parse_environment_file(changed_environment(lines, rest))
     if flags and (text := _changed_exec_start(source.unit_text, flags)):
-        # A drop-in would hide what the administrator changes there later.
+        # Prefer editing the unit file: a drop-in would override the administrator's later edits to it.
         out[source.unit_file], flags = text, {}
     argv = changed_flags(source.argv, flags) if flags or "\nExecStart=" in source.own_drop_in else None
     if argv is not None or environment:
@@ -305,7 +310,7 @@ def _changed_unit(source: Source, changes: Changes) -> dict[str, str]:
 
 
 def _require_variables(source: Source, flags: Changes) -> None:
-    """Raise NodeError if a flag to be changed stands in the text of a shell, and not in a variable."""
+    """Raise NodeError if a flag that must change is hard-coded in a shell wrapper instead of a variable."""
     held = parse_variables(source.environment)
     for text in source.files.values():
         held |= parse_variables(parse_environment_file(text))
@@ -321,7 +326,7 @@ _EXEC_START = re.compile(r"^ExecStart=(?:.*\\\n)*.*\S", re.MULTILINE)
 
 
 def _changed_exec_start(text: str, flags: Changes) -> str:
-    """Return a unit's file with other flags in its command line; empty if that is not plain enough."""
+    """Apply flag changes to a unit file's ExecStart. Return an empty string if it is too complex to edit."""
     lines = _EXEC_START.findall(text)
     if len(lines) != 1 or re.search(r"\n\s*[#;]", lines[0]):
         return ""
@@ -342,7 +347,7 @@ def _changed_exec_start(text: str, flags: Changes) -> str:
 
 
 def command_of(source: Source, changes: Changes) -> list[str]:
-    """Return the command line of a process with other settings; variables become flags."""
+    """Return a process's command line with the changes applied. Environment variables become flags."""
     given = parse_flags(source.argv)
     if source.config_file:
         return list(source.argv)
@@ -351,16 +356,16 @@ def command_of(source: Source, changes: Changes) -> list[str]:
 
 
 def with_host(url: str, address: str) -> str:
-    """Return a URL with another host."""
+    """Replace the host in a URL."""
     parts = urlsplit(url)
     name = f"[{address}]" if ":" in address else address
     return urlunsplit(parts._replace(netloc=f"{name}:{parts.port}" if parts.port else name))
 
 
 def address_like(host: Host, sibling: Host, url: str) -> str:
-    """Return the address of a host that corresponds to the one in a URL of its sibling.
+    """Return the address of `host` that corresponds to the address that `sibling` uses in `url`.
 
-    Raises NodeError: the host has no address in that network.
+    Raises NodeError if the host has no address in the same network.
     """
     seen = urlsplit(url).hostname or ""
     if seen == sibling.connection.hop.host.lower():
@@ -384,7 +389,10 @@ def _hostname(host: Host) -> str:
 
 
 def nearest(like: str, addresses: Sequence[str]) -> str:
-    """Return the address in the same network as another one, a /16 (or /48) at least; empty for none."""
+    """Return the address that shares the longest prefix with `like`, at least /16 (IPv6: /48).
+
+    Empty if none.
+    """
     try:
         wanted = ipaddress.ip_address(like)
     except ValueError:
@@ -403,12 +411,12 @@ def nearest(like: str, addresses: Sequence[str]) -> str:
 
 
 def member_name(host: str, members: dict[str, str], taken: set[str]) -> str:
-    """Return the ``--name`` of an additional member.
+    """Choose the ``--name`` of a new member, following the naming pattern of the existing members.
 
     Args:
-        host: the node it will run on.
-        members: names of members by the node they run on.
-        taken: names that are not free.
+        host: the node that the new member will run on.
+        members: member names by node.
+        taken: names that are already in use.
     """
     if all(node == name for node, name in members.items()) and host not in taken:
         return host
@@ -421,14 +429,14 @@ def member_name(host: str, members: dict[str, str], taken: set[str]) -> str:
 
 
 def change_settings(files: Files, before: Source, changes: Changes) -> None:
-    """Have a stopped node start with other settings from now on. Raises NodeError or GuardRefused."""
+    """Change the settings of a stopped node for its next start. Raises NodeError or GuardRefused."""
     host = files.host
     host.require(Action.CONFIGURE)
     if before.manager is ServiceManager.PROCESS and not before.config_file:
         if host.configured.command:
             raise NodeError(f"{host.name}: its command line is set in the profile", "change it there")
         argv = command_of(before, changes)
-        # Its variables have become flags, and etcd refuses to start with both.
+        # The ETCD_* variables are now flags, and etcd refuses to start if both are set.
         env = {key: value for key, value in host.etcd.env.items() if not key.startswith("ETCD_")}
         host.keep_command(argv, host.etcd.log_file, host.etcd.uid, env=env)
         merged: dict[str, str | None] = {**host.etcd.settings, **changes}
@@ -443,7 +451,7 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
 
 
 def owner(files: Files, source: Source) -> str:
-    """Return the owner of the data directory, as chown takes it; empty for whoever creates it."""
+    """Return the data directory's owner as a chown argument. Empty to keep the user who creates it."""
     if source.manager is ServiceManager.SYSTEMD and source.user:
         return source.user
     return str(files.host.etcd.uid) if files.need_root and source.manager is ServiceManager.PROCESS else ""

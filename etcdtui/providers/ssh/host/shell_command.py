@@ -1,4 +1,4 @@
-"""What a shell or another wrapper would start as etcd, read from its command line: nothing is run."""
+"""Determines the etcd command behind a shell or other wrapper by parsing its command line. Runs nothing."""
 
 from __future__ import annotations
 
@@ -18,21 +18,23 @@ WRAPPERS = frozenset(
         "cgexec", "daemonize", "start-stop-daemon",
     }
 )  # fmt: skip
-"""Programs that start the one that is named in their arguments."""
+"""Commands that run another command given in their arguments."""
 CONTAINER_TOOLS = frozenset({"docker", "podman", "nerdctl", "ctr"})
 _BEFORE = frozenset(
     {"{", "}", "!", "if", "then", "else", "elif", "do", "while", "until", "time", "fi", "done"}
 )
-"""Words of a shell before or after a command."""
+"""Shell keywords that can appear before or after a command."""
 _STARTER = re.compile(r"((start|run|launch)[-_]?etcd|etcd[-_.]?(wrapper|start|run|launch))([.]sh)?|etcd[.]sh")
-"""Names of scripts that start etcd."""
+"""Matches typical names of scripts that start etcd."""
 _IMAGE = re.compile(r"([\w.:-]+/)+etcd(:[\w][\w.-]*)?(@sha256:\w+)?|etcd:[\w][\w.-]*", re.ASCII)
 _NAMING = re.compile(
     r"-[acgGntuU]|--(user|group|reuid|regid|groups|chuid|name|identifier)|(.*/)?(gosu|su-exec|setuidgid)"
 )
-"""Options and programs before a word that may be called etcd, too: an account, a name."""
+"""Options and commands whose argument is a user or a name. That argument may be "etcd" without being the
+binary.
+"""
 _UNKNOWN = "\0"
-"""Stands in a word for what only the host could tell, such as the output of a command."""
+"""Placeholder for text that we cannot evaluate, such as the output of a command substitution."""
 _OUTPUT = r"(?P<output>`[^`]*`|\$\((?:[^()]|\([^()]*\))*\))"
 _VARIABLE = r"(?P<variable>\$(?:\w+|[@*#?$!-]|\{[^{}]*\}))"
 _TOKEN = re.compile(
@@ -49,21 +51,21 @@ _DEFAULT = re.compile(r"(\w+|[@*])(?::?([-=+])(.*))?", re.DOTALL)
 
 
 class Started(NamedTuple):
-    """How etcd is started."""
+    """The command line and environment that etcd is started with."""
 
     argv: tuple[str, ...]
     env: dict[str, str]
     contained: bool = False
-    """Whether a container runtime starts it, so that its paths are those of an image."""
+    """Whether etcd runs in a container, so that its paths refer to the container's file system."""
 
 
 def is_server(program: str) -> bool:
-    """Return whether a program has the name of etcd itself, with or without a version, not of its tools."""
+    """Return whether a file name is the etcd server binary, optionally with a version suffix."""
     return bool(re.fullmatch(r"etcd([-_]?v?\d[\w.-]*)?", PurePosixPath(program).name))
 
 
 def may_start(words: Sequence[str]) -> bool:
-    """Return whether a command line may start etcd: many only name it, its files, or the one they ask."""
+    """Return whether a command line may start etcd, rather than just mention etcd or its files."""
     found = look_through(words, {}, lambda _: "")
     program = PurePosixPath(found.argv[0]).name if found.argv else ""
     if found.contained:
@@ -83,10 +85,10 @@ def look_through(
 ) -> Started:
     """Return the command line and environment with which a wrapper starts etcd.
 
-    Both stay as they are where nothing with the name of etcd is started.
+    If the wrapper does not start a binary named etcd, both are returned unchanged.
 
     Args:
-        scripts: programs that are scripts although they have that name.
+        scripts: paths that are named like etcd but are actually scripts.
     """
     found: Started | None = Started(tuple(argv), dict(env))
     contained = False
@@ -101,7 +103,7 @@ def look_through(
         if script is not None:
             found = _of_script(*script, found.env, read)
         elif name in CONTAINER_TOOLS:
-            # An image may start its etcd by itself, and has files of its own.
+            # The image may start etcd automatically. Its files are not on the host, so stop reading files.
             found, contained, read = _in_container(found, read), True, lambda _: ""
         else:
             found = _wrapped(found) if name in WRAPPERS else None
@@ -117,13 +119,13 @@ def _is_found(started: Started, scripts: Container[str]) -> bool:
 
 
 def _file(argv: tuple[str, ...], name: str, read: ReadFile) -> tuple[str, tuple[str, ...]] | None:
-    """Return the text of a script and its arguments, where its name says that it may start etcd."""
+    """Return a shell script's text and arguments if its name suggests that it starts etcd."""
     text = read(argv[0]) if "etcd" in name or name.endswith(".sh") else ""
     return (text, argv) if re.match(r"#!.*\b(ba|da|k|mk|z)?sh\b", text) else None
 
 
 def _script(argv: Sequence[str]) -> tuple[str, tuple[str, ...]] | None:
-    """Return the text after a shell's ``-c`` and its arguments, of which the first is its name."""
+    """Return the script after a shell's ``-c``, and its arguments starting with ``$0``."""
     rest, given = list(argv[1:]), False
     while rest and re.match(r"[-+].", rest[0]):
         option = rest.pop(0)
@@ -137,7 +139,7 @@ def _script(argv: Sequence[str]) -> tuple[str, tuple[str, ...]] | None:
 
 
 def _of_account(argv: Sequence[str], name: str) -> tuple[str, tuple[str, ...]] | None:
-    """Return what ``su`` or ``runuser`` gives to the shell of an account."""
+    """Return the script that ``su -c`` or ``runuser -c`` passes to the user's shell."""
     at = next((n for n, word in enumerate(argv) if word in ("-c", "--command")), len(argv))
     return (argv[at + 1], ("sh",)) if name in ("su", "runuser") and at + 1 < len(argv) else None
 
@@ -149,13 +151,13 @@ def _wrapped(started: Started) -> Started | None:
             known[pair[1]] = pair[2]
         elif _is_program(word) and not _NAMING.fullmatch(started.argv[at - 1]):
             rest = started.argv[at + 1 :]
-            # As after `start-stop-daemon --exec PROGRAM`.
+            # Skip the `--` that follows, for example, `start-stop-daemon --exec BINARY`.
             return started._replace(argv=(word, *(rest[1:] if rest[:1] == ("--",) else rest)), env=known)
     return None
 
 
 def _in_container(started: Started, read: ReadFile) -> Started | None:
-    """Return what a container runtime starts, which has the variables that it is given alone."""
+    """Return the command that a container runtime starts. It gets only the explicitly passed variables."""
     known: dict[str, str] = {}
     option, program = "", "etcd"
     for at, word in enumerate(started.argv[1:], 1):
@@ -170,9 +172,9 @@ def _in_container(started: Started, read: ReadFile) -> Started | None:
         elif not word.startswith("-") and not option and _is_program(word):
             return Started(started.argv[at:], known, contained=True)
         elif _IMAGE.fullmatch(word) and (program != "etcd" or "".join(started.argv[at + 1 :])[:1] == "-"):
-            # The image starts its etcd by itself.
+            # The image's entrypoint starts etcd.
             return Started((program, *started.argv[at + 1 :]), known, contained=True)
-        # Which options have no value is not known here: a program is named behind the image.
+        # We do not know which options take a value, so never treat the word after an option as the command.
         option = word if word.startswith("-") else ""
     return None
 
@@ -182,7 +184,7 @@ def _is_program(word: str) -> bool:
 
 
 def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: ReadFile) -> Started | None:
-    """Return the last command of a script that may start etcd; None for none."""
+    """Return the last command in a script that may start etcd, or None."""
     variables, exported, all_exported = dict(env), set(env), False
     variables |= {str(number): argument for number, argument in enumerate(given)}
     found: Started | None = None
@@ -212,7 +214,7 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
 
 
 def _known(words: Sequence[str]) -> Iterator[str]:
-    """Yield the words that are known, without the flags whose value is not."""
+    """Drop words that could not be evaluated, together with the flags that they are values of."""
     for word, following in zip(words, (*words[1:], ""), strict=True):
         is_flag = re.fullmatch(r"--?[\w-]+", word) is not None
         if _UNKNOWN not in word and not (is_flag and _UNKNOWN in following):
@@ -220,11 +222,11 @@ def _known(words: Sequence[str]) -> Iterator[str]:
 
 
 def _commands(script: str, variables: Mapping[str, str], given: Sequence[str]) -> Iterator[list[str]]:
-    """Yield the words of each simple command; later ones see what the caller has set until then."""
+    """Yield the words of each simple command. The caller may update `variables` between commands."""
     words: list[str] = []
     word: str | None = None
     target = False
-    """Whether the next word is where output goes."""
+    """Whether the next word is the target of a redirection."""
     for token in _TOKEN.finditer(f"{script}\n"):
         kind = token.lastgroup or ""
         text = token[kind]
@@ -238,13 +240,13 @@ def _commands(script: str, variables: Mapping[str, str], given: Sequence[str]) -
                     yield words
                 words = []
         elif (kind, text) == ("double", "$@"):
-            # The only text in quotes that is several words, or none.
+            # "$@" is the only quoted text that can expand to zero or several words.
             for number, argument in enumerate(given):
                 if number:
                     words.append(word or "")
                 word = (word or "") * (not number) + argument
         elif kind == "variable":
-            # Without quotes it is split at blanks, and nothing is left of an empty one.
+            # An unquoted variable is split at whitespace, and produces no word if it is empty.
             value = _value(text, variables, given)
             first, *parts = re.split(r"\s+", value) if value else [""]
             if first:

@@ -1,4 +1,4 @@
-"""The state of a host's etcd in words, with mismatches between its unit, process and data."""
+"""Describes the state of a host's etcd, including mismatches between its unit, process and data."""
 
 from __future__ import annotations
 
@@ -31,16 +31,16 @@ _EXIT = {
 
 
 class Mismatch(str):
-    """A part of a description that names a mismatch between unit, process and data."""
+    """A status text that reports a mismatch between the unit, the process and the data."""
 
 
 def describe(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
 ) -> tuple[RunState, str, int | None]:
-    """Return run state, description and process ID.
+    """Return the run state, a description and the PID.
 
     Args:
-        trouble: why the member did not answer, if it did not.
+        trouble: the reason why the member did not respond. Empty if it responded.
     """
     state, parts, process = _status(probe, detected, configured, trouble)
     texts = [f"warning: {word}" if isinstance(word, Mismatch) else word for word in parts if word]
@@ -50,7 +50,7 @@ def describe(
 def mismatches(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
 ) -> tuple[str, ...]:
-    """Return the mismatches between unit, process and data; the arguments are those of `describe`."""
+    """Return the mismatches between unit, process and data. Takes the same arguments as `describe`."""
     parts = _status(probe, detected, configured, trouble)[1]
     return tuple(sanitize(word) for word in parts if isinstance(word, Mismatch))
 
@@ -66,7 +66,7 @@ def _status(
         stopped = f"pid {process.pid} is stopped by a signal; kill -CONT {process.pid} resumes it"
         parts = [stopped, *parts[1:]]
     if probe.data == "absent" and detected.data_dir:
-        # A member without its data must not come back: it would be another one.
+        # A member must not restart without its data, because it would no longer be the same member.
         parts.append(Mismatch(f"its data directory {detected.data_dir} is missing"))
     for other in [stranger for stranger in probe.strangers if stranger.in_pod]:
         parts.append(
@@ -91,13 +91,13 @@ def _systemd(
     if sub == "auto-restart":
         state = RunState.FAILED
     elif sub == "exited" and process is None:
-        # Its script has ended well, and what that had started has ended too.
+        # The start script exited successfully, and the etcd that it started has exited too.
         state = RunState.STOPPED
     elif state is RunState.STARTING and process is not None:
-        # A unit of type notify is activating until the cluster has a quorum; its process runs.
+        # A Type=notify unit stays in "activating" until there is a quorum, although etcd is running.
         state = RunState.RUNNING
     elif state.has_ended and unit.get("Job", "0") not in ("", "0"):
-        # It waits for other units, or systemd is busy.
+        # The job is waiting for other units, or systemd is busy.
         return RunState.STARTING, [f"{detected.unit} {active} ({sub}): queued by systemd"], None
     since = unit.get("StateChangeTimestamp", "")
     parts = [f"pid {process.pid}" if process and state is RunState.RUNNING else ""]
@@ -119,8 +119,8 @@ def _systemd(
 def _outside_unit(
     probe: ProbeResult, detected: DetectedService, state: RunState, parts: list[str]
 ) -> tuple[RunState, list[str], Process | None]:
-    """Return the state of a stopped unit: running if an etcd outside of it uses its data."""
-    # An etcd in another unit whose data directory is unknown runs another cluster.
+    """Return the state of a stopped unit. It counts as running if an etcd outside the unit uses its data."""
+    # If an etcd in another unit has an unknown data directory, assume that it belongs to another cluster.
     outside = [
         p
         for p in probe.processes

@@ -1,6 +1,6 @@
-"""Who supervises an etcd, what that offers, and what to do instead where it offers nothing.
+"""Supervisors and distributions that can run etcd: their commands, and advice for unsupported actions.
 
-A further distribution or supervisor is a further row of `SUPERVISORS`.
+To support another distribution or supervisor, add an entry to `SUPERVISORS`.
 """
 
 from __future__ import annotations
@@ -15,43 +15,43 @@ from etcdtui.providers.ssh.host.shell_command import CONTAINER_TOOLS, SHELLS, WR
 
 
 class Action(StrEnum):
-    """What may be done with an etcd, or may not."""
+    """An operation on etcd that a supervisor may or may not support."""
 
     START = "start"
     STOP = "stop"
     KILL = "kill"
     UPGRADE = "upgrade"
     CONFIGURE = "configure"
-    """Change what it is started with, or its data: replace, remove, restore."""
+    """Change etcd's settings or data, as replace, remove and restore do."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Supervisor:
-    """What starts etcd on a host; found by a process above it, its control group, unit or manifest."""
+    """A tool that starts etcd on a host. Detected by parent process, cgroup, unit or manifest."""
 
     name: str
     above: str = ""
-    """The name of a process above etcd; its working directory is the ID for the commands."""
+    """Name of a parent process of etcd. Its working directory is the service ID used in `commands`."""
     variables: tuple[str, ...] = ()
-    """Variables of etcd that make up the ID instead."""
+    """Environment variables of etcd that form the service ID, in place of the working directory."""
     container: str = ""
-    """A pattern for etcd's control group or container; its group is the ID for the commands."""
+    """Regex for etcd's cgroup or container. Its first group is the container ID used in `commands`."""
     manifest: str = ""
-    """A pattern for the path of its static pod."""
+    """Regex for the path of the static pod manifest."""
     unit: str = ""
-    """The name of the unit that runs it, or a pattern for that."""
+    """Name of the systemd unit that runs the supervisor, or a regex for it."""
     data: str = ""
-    """Where etcd's data is."""
+    """Path of etcd's data directory."""
     config: str = ""
-    """etcd's configuration file, where it is no process of its own."""
+    """Path of etcd's config file, if etcd is embedded in the supervisor's process."""
     tls: tuple[str, ...] = ()
-    """The CA, and the certificate and key of a client, on the host."""
+    """Paths of the CA, client certificate and client key on the host."""
     commands: Mapping[Action, str] = field(default_factory=dict)
-    """Its own commands, in which ID stands for the container or service."""
+    """The supervisor's command for each action. ID is replaced by the container or service ID."""
     log: str = ""
-    """The command that prints the log of a container, with ``--tail``, ``--since`` and ``--follow``."""
+    """Command that prints a container's log. It must accept ``--tail``, ``--since`` and ``--follow``."""
     instead: Mapping[Action, str] = field(default_factory=dict)
-    """What to do by hand for the actions that are not offered."""
+    """Manual instructions for each unsupported action."""
 
 
 def _container(name: str, tool: str) -> Supervisor:
@@ -69,7 +69,7 @@ def _container(name: str, tool: str) -> Supervisor:
 
 
 def _restarting(name: str, above: str, start: str, stop: str) -> Supervisor:
-    """Return a supervisor that would start etcd again, and whose commands are not used here."""
+    """Define a supervisor that restarts etcd automatically and that etcdtui does not control."""
     ways = {Action.START: start, Action.STOP: stop, Action.KILL: stop}
     change = f"`{stop}` there, then change its service"
     return Supervisor(
@@ -144,7 +144,7 @@ SUPERVISORS = (
         commands={Action.START: "sv up ID", Action.STOP: "sv down ID", Action.KILL: "sv kill ID"},
         instead={Action.CONFIGURE: "change its `run` script, or remove the member and then the service"},
     ),
-    # The kernel keeps 15 letters of a name.
+    # The kernel truncates process names to 15 characters.
     _restarting("OpenRC", "supervise-daemo", "rc-service SERVICE start", "rc-service SERVICE stop"),
     _restarting("s6", "s6-supervise", "s6-svc -u FOLDER", "s6-svc -d FOLDER"),
     _restarting("daemontools", "supervise", "svc -u FOLDER", "svc -d FOLDER"),
@@ -163,11 +163,11 @@ _ACCESSORIES = SHELLS | WRAPPERS | CONTAINER_TOOLS | {
     "awk", "cat", "conmon", "cronolog", "gawk", "grep", "logger", "mawk", "multilog", "rkt", "rotatelogs",
     "s6-log", "sed", "sleep", "snap", "svlogd", "systemd", "systemd-journald", "systemd-nspawn", "tee", "ts",
 }  # fmt: skip
-"""Programs that belong to the etcd beside which they run: they start it, or take its log."""
+"""Processes that may share a unit with etcd because they start it or collect its log."""
 
 
 def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
-    """Return what supervises a process beside systemd and the kubelet, and what that calls it."""
+    """Return a process's supervisor (other than systemd or the kubelet) and its service ID there."""
     for row in SUPERVISORS:
         if row.config and process.comm == row.above:
             return row, ""
@@ -182,40 +182,40 @@ def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
 
 
 def supervisor_named(name: str) -> Supervisor | None:
-    """Return the supervisor with a name, as it was recorded."""
+    """Look up a supervisor by its recorded name."""
     return next((row for row in SUPERVISORS if row.name == name), None)
 
 
 def supervisor_of_tool(tool: str) -> Supervisor | None:
-    """Return the container runtime with this command."""
+    """Look up a container runtime by the name of its command."""
     return next((row for row in SUPERVISORS if row.log.startswith(f"{tool} ")), None)
 
 
 def supervisor_of_unit(unit: str) -> Supervisor | None:
-    """Return the distribution that has this unit."""
+    """Look up the distribution that a systemd unit belongs to."""
     return next((row for row in SUPERVISORS if row.unit and re.fullmatch(row.unit, unit)), None)
 
 
 def supervisor_of_manifest(path: str) -> Supervisor | None:
-    """Return the distribution whose static pod is there; None for kubeadm's and others."""
+    """Look up the distribution by the path of its static pod manifest. None for kubeadm and unknown ones."""
     return next((row for row in SUPERVISORS if row.manifest and re.search(row.manifest, path)), None)
 
 
 def _tool(process: Neighbor) -> str:
-    """Return the name of a program; one file may hold many."""
+    """Return the command name of a process, resolving multi-call binaries such as busybox."""
     return process.name if process.program in ("busybox", "coreutils", "toybox") else process.program
 
 
 def others_in(neighbors: Iterable[Neighbor], unit: str, process: Process | None) -> tuple[str, ...]:
-    """Return the names of the programs that would stop with a unit beside its etcd."""
+    """Return the names of unrelated processes that would be stopped together with etcd's unit."""
     there = [each for each in neighbors if unit_of(each.cgroup) == unit]
     pid, name = (process.pid, process.comm) if process is not None else (-1, "etcd")
     if all(each.pid != pid for each in there):
-        # It has ended, or systemd has just started it again: one of its name is its own.
+        # The PID is gone or systemd has just restarted etcd, so identify etcd by its process name.
         pid = next((each.pid for each in there if each.name == name), -1)
     found = (each for each in there if each.pid != pid and _tool(each) not in _ACCESSORIES)
     return tuple(dict.fromkeys(each.name for each in found))
 
 
 KNOWN_UNITS = " ".join(f"{row.unit}={row.data}" for row in SUPERVISORS if row.data)
-"""Units that run etcd among others, and the directory of its data, for the probe."""
+"""``UNIT=DATA_DIR`` pairs for the probe: units that run etcd together with other components."""
