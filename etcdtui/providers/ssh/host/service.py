@@ -27,7 +27,7 @@ PROBE_WAIT = 15.0
 change.
 """
 POLL = 0.2
-SETTLE = 1.5
+STARTUP_FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""
 KILL_WAIT = 5.0
 RESTART_WAIT = 60.0
@@ -92,16 +92,16 @@ def _start_process(host: Host) -> Command:
     detected = host.etcd
     if not detected.argv:
         raise NodeError(f"{host.name}: unknown how etcd is started", "set `command` in the profile")
-    program = _program(detected)
-    given = [f"{key}={value}" for key, value in detected.env.items()]
+    etcd_argv = _program(detected)
+    variables = [f"{key}={value}" for key, value in detected.env.items()]
     files = [detected.log_file, detected.pid_file, detected.cwd]
-    argv = ["sh", "-c", _SPAWN, "sh", *files, *given, "--", *program]
-    description = f"nohup {shlex.join(program)} >> {detected.log_file or '/dev/null'} &"
-    if given:
-        description = f"env {shlex.join(given)} {description}"
-    if not detected.data_dir.startswith("/") or not program[0].startswith("/"):
+    argv = ["sh", "-c", _SPAWN, "sh", *files, *variables, "--", *etcd_argv]
+    description = f"nohup {shlex.join(etcd_argv)} >> {detected.log_file or '/dev/null'} &"
+    if variables:
+        description = f"env {shlex.join(variables)} {description}"
+    if not detected.data_dir.startswith("/") or not etcd_argv[0].startswith("/"):
         description = f"cd {shlex.quote(detected.cwd or '.')} && {description}"
-    if _is_of_another_account(host):
+    if _runs_as_other_user(host):
         account = f"#{detected.uid}"
         description = f"sudo -u '{account}' {description}"
         return Command(["sudo", "-u", account, "--", *argv], root=True, description=description)
@@ -119,14 +119,14 @@ def _supervisor_command(host: Host, verb: str) -> Command:
     return Command(argv, root=True, timeout=SUPERVISOR_TIMEOUT)
 
 
-def _is_of_another_account(host: Host) -> bool:
+def _runs_as_other_user(host: Host) -> bool:
     return host.etcd.uid not in (-1, host.shell.uid)
 
 
 def _program(detected: DetectedService) -> list[str]:
     """Return etcd's command line with the full path of the binary."""
-    program = detected.binary if detected.binary and "/" not in detected.argv[0] else detected.argv[0]
-    return [program.removesuffix(" (deleted)"), *detected.argv[1:]]
+    binary = detected.binary if detected.binary and "/" not in detected.argv[0] else detected.argv[0]
+    return [binary.removesuffix(" (deleted)"), *detected.argv[1:]]
 
 
 _UNITS = {"us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0, "d": 86400.0}
@@ -171,7 +171,7 @@ class Service:
         waits = self._restart_delay()
         ended = host.unit_property("ExecMainPID") if waits else ""
         self.run(command)
-        with _sent(host, "the start"):
+        with _unknown_if_disconnected(host, "the start"):
             return self.started(waits, ended) + self._unplanned("start", command)
 
     def _restart_delay(self) -> float:
@@ -199,7 +199,7 @@ class Service:
                 return host.unit_property("SubState") == "failed"
             return state is RunState.FAILED or (state is RunState.RUNNING and pid is not None)
 
-        state = self._await(settled, waits or SETTLE)
+        state = self._await(settled, waits or STARTUP_FAILURE_WINDOW)
         if state is RunState.RUNNING and host.etcd.manager is ServiceManager.PROCESS:
             # If etcd cannot use its data directory, it exits almost immediately.
             state = self._await(lambda s, _: s is not RunState.RUNNING, 0.4)
@@ -232,8 +232,8 @@ class Service:
         )
         if pid is None and not waits and not restarts and state is not RunState.STARTING:
             return f"{host.name}: not running"
-        by_hand = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
-        if by_hand and not host.configured.command:
+        needs_record = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
+        if needs_record and not host.configured.command:
             host.record()
         try:
             self.run(command)
@@ -244,7 +244,7 @@ class Service:
         if state is RunState.FROZEN and pid is not None and host.etcd.manager is not ServiceManager.SYSTEMD:
             # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
             self.run(Command(["kill", "-CONT", str(pid)], command.root))
-        with _sent(host, "the signal"):
+        with _unknown_if_disconnected(host, "the signal"):
             self._await(lambda _, p: p is None or p != pid, timeout)
             host.probe(full=True)
             _, detail, now = self._state()
@@ -308,9 +308,9 @@ class Service:
                 return Command(["systemctl", "kill", "--signal=KILL", detected.unit], root=True)
             case ServiceManager.SYSTEMD, _:
                 # systemd treats a unit whose script has exited as active, so `start` would do nothing.
-                done = verb == "start" and host.unit_property("SubState") == "exited"
+                exited = verb == "start" and host.unit_property("SubState") == "exited"
                 return Command(
-                    ["systemctl", "restart" if done else verb, "--no-block", detected.unit], root=True
+                    ["systemctl", "restart" if exited else verb, "--no-block", detected.unit], root=True
                 )
             case ServiceManager.STATIC_POD, "start":
                 return _start_pod(host)
@@ -320,7 +320,7 @@ class Service:
                 return _supervisor_command(host, verb)
             case _, "start":
                 return _start_process(host)
-        root = detected.manager is ServiceManager.STATIC_POD or _is_of_another_account(host)
+        root = detected.manager is ServiceManager.STATIC_POD or _runs_as_other_user(host)
         return Command(["kill", "-KILL" if verb == "kill" else "-TERM", str(pid or "PID")], root)
 
     def describe_command(self, verb: str, pid: int | None) -> str:
@@ -334,7 +334,7 @@ class Service:
 
 
 @contextlib.contextmanager
-def _sent(host: Host, what: str) -> Iterator[None]:
+def _unknown_if_disconnected(host: Host, what: str) -> Iterator[None]:
     """Raise OutcomeUnknown if the connection to the host is lost after a command was sent."""
     try:
         yield

@@ -163,7 +163,7 @@ def like(value: str, names: Mapping[str, str]) -> str:
     return value
 
 
-_STARTS = re.compile(r"^[ \t]*ExecStart[ \t]*=", re.MULTILINE)
+_HAS_EXEC_START = re.compile(r"^[ \t]*ExecStart[ \t]*=", re.MULTILINE)
 UNITS = "/etc/systemd/system"
 """Directory of the administrator's systemd units, which override packaged units."""
 
@@ -214,32 +214,32 @@ def read(host: Host) -> Source:
     """
     probe, detected = host.probe(full=True), host.etcd
     if detected.manager is ServiceManager.SYSTEMD:
-        made = _of_unit(host, probe)
+        source = _of_unit(host, probe)
     elif detected.manager is ServiceManager.STATIC_POD:
         aside = stopped_manifest(detected.manifest)
         text = host.text(detected.manifest if probe.manifest == "present" else aside)
-        made = Source(detected.manager, detected.argv, manifest=detected.manifest, manifest_text=text)
+        source = Source(detected.manager, detected.argv, manifest=detected.manifest, manifest_text=text)
     elif detected.manager is ServiceManager.PROCESS or detected.manager is ServiceManager.SUPERVISED:
-        made = Source(detected.manager, detected.argv)
+        source = Source(detected.manager, detected.argv)
     else:
         raise NodeError(f"{host.name}: unknown how etcd is run: {detected.why}")
-    program = made.program or (detected.argv[0] if detected.argv else "")
-    given = made.given or parse_flags(detected.argv)
-    made = replace(made, settings=dict(detected.settings), program=program, given=given)
-    env: dict[str, str] = dict(made.environment) or dict(detected.env)
-    for text in made.files.values():
+    binary = source.program or (detected.argv[0] if detected.argv else "")
+    given = source.given or parse_flags(detected.argv)
+    source = replace(source, settings=dict(detected.settings), program=binary, given=given)
+    env: dict[str, str] = dict(source.environment) or dict(detected.env)
+    for text in source.files.values():
         env |= parse_environment_file(text)
     path = given.get("config-file") or env.get("ETCD_CONFIG_FILE", "")
     if not path:
-        return made
+        return source
     path = posixpath.join(detected.cwd or "/", path)
-    return replace(made, config_file=path, config_text=host.text(path))
+    return replace(source, config_file=path, config_text=host.text(path))
 
 
 def _of_unit(host: Host, probe: ProbeResult) -> Source:
     unit, start = probe.unit, start_of(probe.unit, host.text)
     variables = {key: value for key, value in unit_variables(unit).items() if key.startswith("ETCD_")}
-    made = Source(
+    source = Source(
         ServiceManager.SYSTEMD,
         start.written,
         program=start.program,
@@ -251,13 +251,13 @@ def _of_unit(host: Host, probe: ProbeResult) -> Source:
         user=unit.get("User", ""),
         enabled=unit.get("UnitFileState") == "enabled",
     )
-    paths = {made.drop_in_path, *unit.get("DropInPaths", "").split()}
+    paths = {source.drop_in_path, *unit.get("DropInPaths", "").split()}
     drop_ins = {path: host.text(path) for path in paths}
-    file = f"{UNITS}/{made.unit}"
+    file = f"{UNITS}/{source.unit}"
     # Edit the unit file only if it is not a shared template and no drop-in overrides its ExecStart.
-    if unit.get("FragmentPath") == file and not any(map(_STARTS.search, drop_ins.values())):
-        made = replace(made, unit_file=file, unit_text=host.text(file))
-    return replace(made, own_drop_in=drop_ins[made.drop_in_path])
+    if unit.get("FragmentPath") == file and not any(map(_HAS_EXEC_START.search, drop_ins.values())):
+        source = replace(source, unit_file=file, unit_text=host.text(file))
+    return replace(source, own_drop_in=drop_ins[source.drop_in_path])
 
 
 def changed(source: Source, changes: Changes) -> dict[str, str]:
@@ -367,21 +367,21 @@ def address_like(host: Host, sibling: Host, url: str) -> str:
 
     Raises NodeError if the host has no address in the same network.
     """
-    seen = urlsplit(url).hostname or ""
-    if seen == sibling.connection.hop.host.lower():
+    url_host = urlsplit(url).hostname or ""
+    if url_host == sibling.connection.hop.host.lower():
         return host.connection.hop.host
-    if seen == sibling.name.lower():
+    if url_host == sibling.name.lower():
         return host.name
     theirs, ours = _hostname(sibling), _hostname(host)
-    if theirs and ours and seen.partition(".")[0] == theirs.partition(".")[0].lower():
-        return ours.partition(".")[0] + seen[len(seen.partition(".")[0]) :]
-    found = nearest(seen, host.shell.run(["hostname", "-I"]).text.split())
-    if not found:
+    if theirs and ours and url_host.partition(".")[0] == theirs.partition(".")[0].lower():
+        return ours.partition(".")[0] + url_host[len(url_host.partition(".")[0]) :]
+    address = nearest(url_host, host.shell.run(["hostname", "-I"]).text.split())
+    if not address:
         raise NodeError(
             f"{host.name}: its address for the other members is unknown ({sibling.name} has {url})",
             "use --peer-urls and start etcd there yourself",
         )
-    return found
+    return address
 
 
 def _hostname(host: Host) -> str:
@@ -394,17 +394,17 @@ def nearest(like: str, addresses: Sequence[str]) -> str:
     Empty if none.
     """
     try:
-        wanted = ipaddress.ip_address(like)
+        reference = ipaddress.ip_address(like)
     except ValueError:
         return ""
-    best = ("", 15 if wanted.version == 4 else 47)
+    best = ("", 15 if reference.version == 4 else 47)
     for text in addresses:
         try:
             address = ipaddress.ip_address(text)
         except ValueError:
             continue
-        if address.version == wanted.version:
-            common = wanted.max_prefixlen - (int(wanted) ^ int(address)).bit_length()
+        if address.version == reference.version:
+            common = reference.max_prefixlen - (int(reference) ^ int(address)).bit_length()
             if common > best[1]:
                 best = (text, common)
     return best[0]

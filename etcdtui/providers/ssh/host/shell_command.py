@@ -20,14 +20,14 @@ WRAPPERS = frozenset(
 )  # fmt: skip
 """Commands that run another command given in their arguments."""
 CONTAINER_TOOLS = frozenset({"docker", "podman", "nerdctl", "ctr"})
-_BEFORE = frozenset(
+_KEYWORDS = frozenset(
     {"{", "}", "!", "if", "then", "else", "elif", "do", "while", "until", "time", "fi", "done"}
 )
 """Shell keywords that can appear before or after a command."""
 _STARTER = re.compile(r"((start|run|launch)[-_]?etcd|etcd[-_.]?(wrapper|start|run|launch))([.]sh)?|etcd[.]sh")
 """Matches typical names of scripts that start etcd."""
 _IMAGE = re.compile(r"([\w.:-]+/)+etcd(:[\w][\w.-]*)?(@sha256:\w+)?|etcd:[\w][\w.-]*", re.ASCII)
-_NAMING = re.compile(
+_TAKES_NAME = re.compile(
     r"-[acgGntuU]|--(user|group|reuid|regid|groups|chuid|name|identifier)|(.*/)?(gosu|su-exec|setuidgid)"
 )
 """Options and commands whose argument is a user or a name. That argument may be "etcd" without being the
@@ -66,17 +66,17 @@ def is_server(program: str) -> bool:
 
 def may_start(words: Sequence[str]) -> bool:
     """Return whether a command line may start etcd, rather than just mention etcd or its files."""
-    found = look_through(words, {}, lambda _: "")
-    program = PurePosixPath(found.argv[0]).name if found.argv else ""
-    if found.contained:
+    started = look_through(words, {}, lambda _: "")
+    binary = PurePosixPath(started.argv[0]).name if started.argv else ""
+    if started.contained:
         return words[1] != "exec" and (
-            is_server(program) or words[1] == "start" or any(map(_IMAGE.fullmatch, words))
+            is_server(binary) or words[1] == "start" or any(map(_IMAGE.fullmatch, words))
         )
     return (
-        is_server(program)
-        or any(_STARTER.fullmatch(PurePosixPath(word).name) for word in found.argv)
-        or any(word.endswith("/bin/etcd") for word in found.argv)
-        or (program in ("snap", "rkt") and any("etcd" in word for word in found.argv))
+        is_server(binary)
+        or any(_STARTER.fullmatch(PurePosixPath(word).name) for word in started.argv)
+        or any(word.endswith("/bin/etcd") for word in started.argv)
+        or (binary in ("snap", "rkt") and any("etcd" in word for word in started.argv))
     )
 
 
@@ -90,30 +90,30 @@ def look_through(
     Args:
         scripts: paths that are named like etcd but are actually scripts.
     """
-    found: Started | None = Started(tuple(argv), dict(env))
+    started: Started | None = Started(tuple(argv), dict(env))
     contained = False
     for _ in range(5):
-        if found is None or not found.argv or _is_found(found, scripts):
+        if started is None or not started.argv or _is_etcd_binary(started, scripts):
             break
-        name = PurePosixPath(found.argv[0]).name
+        name = PurePosixPath(started.argv[0]).name
         if name in SHELLS:
-            script = _script(found.argv)
+            script = _script(started.argv)
         else:
-            script = _of_account(found.argv, name) or _file(found.argv, name, read)
+            script = _su_command(started.argv, name) or _file(started.argv, name, read)
         if script is not None:
-            found = _of_script(*script, found.env, read)
+            started = _of_script(*script, started.env, read)
         elif name in CONTAINER_TOOLS:
             # The image may start etcd automatically. Its files are not on the host, so stop reading files.
-            found, contained, read = _in_container(found, read), True, lambda _: ""
+            started, contained, read = _in_container(started, read), True, lambda _: ""
         else:
-            found = _wrapped(found) if name in WRAPPERS else None
-        found = found and found._replace(contained=contained)
-    if found is not None and found.argv and _is_found(found, scripts):
-        return found
+            started = _wrapped(started) if name in WRAPPERS else None
+        started = started and started._replace(contained=contained)
+    if started is not None and started.argv and _is_etcd_binary(started, scripts):
+        return started
     return Started(tuple(argv), dict(env), contained)
 
 
-def _is_found(started: Started, scripts: Container[str]) -> bool:
+def _is_etcd_binary(started: Started, scripts: Container[str]) -> bool:
     program = started.argv[0]
     return is_server(program) and (started.contained or program not in scripts)
 
@@ -138,42 +138,42 @@ def _script(argv: Sequence[str]) -> tuple[str, tuple[str, ...]] | None:
     return (rest[0], tuple(rest[1:])) if given and rest else None
 
 
-def _of_account(argv: Sequence[str], name: str) -> tuple[str, tuple[str, ...]] | None:
+def _su_command(argv: Sequence[str], name: str) -> tuple[str, tuple[str, ...]] | None:
     """Return the script that ``su -c`` or ``runuser -c`` passes to the user's shell."""
     at = next((n for n, word in enumerate(argv) if word in ("-c", "--command")), len(argv))
     return (argv[at + 1], ("sh",)) if name in ("su", "runuser") and at + 1 < len(argv) else None
 
 
 def _wrapped(started: Started) -> Started | None:
-    known = dict(started.env)
+    env = dict(started.env)
     for at, word in enumerate(started.argv[1:], 1):
         if pair := re.fullmatch(r"(\w+)=(.*)", word, re.DOTALL):
-            known[pair[1]] = pair[2]
-        elif _is_program(word) and not _NAMING.fullmatch(started.argv[at - 1]):
+            env[pair[1]] = pair[2]
+        elif _is_program(word) and not _TAKES_NAME.fullmatch(started.argv[at - 1]):
             rest = started.argv[at + 1 :]
             # Skip the `--` that follows, for example, `start-stop-daemon --exec BINARY`.
-            return started._replace(argv=(word, *(rest[1:] if rest[:1] == ("--",) else rest)), env=known)
+            return started._replace(argv=(word, *(rest[1:] if rest[:1] == ("--",) else rest)), env=env)
     return None
 
 
 def _in_container(started: Started, read: ReadFile) -> Started | None:
     """Return the command that a container runtime starts. It gets only the explicitly passed variables."""
-    known: dict[str, str] = {}
-    option, program = "", "etcd"
+    env: dict[str, str] = {}
+    option, entrypoint = "", "etcd"
     for at, word in enumerate(started.argv[1:], 1):
         flag, equals, value = word.partition("=") if word.startswith("-") else (option, "=", word)
         if equals and flag == "--env-file":
-            known |= parse_environment_file(read(value))
+            env |= parse_environment_file(read(value))
         elif equals and flag in ("-e", "--env"):
             name, equals, value = value.partition("=")
-            known[name] = value if equals else started.env.get(name, "")
+            env[name] = value if equals else started.env.get(name, "")
         elif equals and flag == "--entrypoint":
-            program = value
+            entrypoint = value
         elif not word.startswith("-") and not option and _is_program(word):
-            return Started(started.argv[at:], known, contained=True)
-        elif _IMAGE.fullmatch(word) and (program != "etcd" or "".join(started.argv[at + 1 :])[:1] == "-"):
+            return Started(started.argv[at:], env, contained=True)
+        elif _IMAGE.fullmatch(word) and (entrypoint != "etcd" or "".join(started.argv[at + 1 :])[:1] == "-"):
             # The image's entrypoint starts etcd.
-            return Started((program, *started.argv[at + 1 :]), known, contained=True)
+            return Started((entrypoint, *started.argv[at + 1 :]), env, contained=True)
         # We do not know which options take a value, so never treat the word after an option as the command.
         option = word if word.startswith("-") else ""
     return None
@@ -187,10 +187,10 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
     """Return the last command in a script that may start etcd, or None."""
     variables, exported, all_exported = dict(env), set(env), False
     variables |= {str(number): argument for number, argument in enumerate(given)}
-    found: Started | None = None
+    started: Started | None = None
     for words in _commands(script, variables, given[1:]):
         own: dict[str, str] = {}
-        while words and (words[0] in _BEFORE or re.match(r"\w+=", words[0])):
+        while words and (words[0] in _KEYWORDS or re.match(r"\w+=", words[0])):
             name, equals, value = words.pop(0).partition("=")
             if equals:
                 own[name] = value
@@ -207,13 +207,13 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
             variables |= more
             exported |= more.keys() if all_exported or "export " in text else set()
         elif is_server(program) or program in SHELLS | WRAPPERS | CONTAINER_TOOLS:
-            known = {name: value for name, value in variables.items() if name in exported} | own
-            sure = {name: value for name, value in known.items() if _UNKNOWN not in value}
-            found = Started(tuple(_known(words)), sure)
-    return found
+            command_env = {name: value for name, value in variables.items() if name in exported} | own
+            resolved = {name: value for name, value in command_env.items() if _UNKNOWN not in value}
+            started = Started(tuple(_drop_unknown(words)), resolved)
+    return started
 
 
-def _known(words: Sequence[str]) -> Iterator[str]:
+def _drop_unknown(words: Sequence[str]) -> Iterator[str]:
     """Drop words that could not be evaluated, together with the flags that they are values of."""
     for word, following in zip(words, (*words[1:], ""), strict=True):
         is_flag = re.fullmatch(r"--?[\w-]+", word) is not None
@@ -276,10 +276,10 @@ def _literal(kind: str, text: str, variables: Mapping[str, str], given: Sequence
 
 def _value(text: str, variables: Mapping[str, str], given: Sequence[str]) -> str:
     """Return the value of ``$NAME`` or ``${NAME:-DEFAULT}``."""
-    found = _DEFAULT.fullmatch(text[1:].removeprefix("{").removesuffix("}"))
-    if found is None:
+    match = _DEFAULT.fullmatch(text[1:].removeprefix("{").removesuffix("}"))
+    if match is None:
         return _UNKNOWN
-    name, operator, other = found.groups()
+    name, operator, other = match.groups()
     value = " ".join(given) if name in ("@", "*") else variables.get(name, "")
     if operator == "+":
         return other if value else ""

@@ -156,8 +156,8 @@ def _process(
     row = detected.supervisor
     supervised = f"{row.name} {detected.label or detected.service}".rstrip() if row is not None else ""
     if process is not None:
-        by_hand = "in a container" if detected.contained else "started by hand"
-        how = f"pid file {configured.pid_file}" if configured.pid_file else supervised or by_hand
+        unmanaged = "in a container" if detected.contained else "started by hand"
+        how = f"pid file {configured.pid_file}" if configured.pid_file else supervised or unmanaged
         return RunState.RUNNING, [f"pid {process.pid}", how], process
     others = [p for p in probe.processes if detected.data_dir and p.data_dir == detected.data_dir]
     if others:

@@ -176,8 +176,8 @@ def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
                 names = [process.env.get(name, "") for name in row.variables]
                 return row, (":".join(names) if all(names) else "") if names else parent.folder
         where = f"{process.cgroup} {process.container}"
-        if row.container and not process.runner and (found := re.search(row.container, where)):
-            return row, found[1]
+        if row.container and not process.runner and (match := re.search(row.container, where)):
+            return row, match[1]
     return None, ""
 
 
@@ -208,13 +208,13 @@ def _tool(process: Neighbor) -> str:
 
 def others_in(neighbors: Iterable[Neighbor], unit: str, process: Process | None) -> tuple[str, ...]:
     """Return the names of unrelated processes that would be stopped together with etcd's unit."""
-    there = [each for each in neighbors if unit_of(each.cgroup) == unit]
+    in_unit = [other for other in neighbors if unit_of(other.cgroup) == unit]
     pid, name = (process.pid, process.comm) if process is not None else (-1, "etcd")
-    if all(each.pid != pid for each in there):
+    if all(other.pid != pid for other in in_unit):
         # The PID is gone or systemd has just restarted etcd, so identify etcd by its process name.
-        pid = next((each.pid for each in there if each.name == name), -1)
-    found = (each for each in there if each.pid != pid and _tool(each) not in _ACCESSORIES)
-    return tuple(dict.fromkeys(each.name for each in found))
+        pid = next((other.pid for other in in_unit if other.name == name), -1)
+    unrelated = (other for other in in_unit if other.pid != pid and _tool(other) not in _ACCESSORIES)
+    return tuple(dict.fromkeys(other.name for other in unrelated))
 
 
 KNOWN_UNITS = " ".join(f"{row.unit}={row.data}" for row in SUPERVISORS if row.data)
