@@ -196,7 +196,7 @@ runuser -u op -- sh -c 'set -a; . ./etcd.env; setsid nohup /opt/etcd/etcd >etcd.
 """,
     end="rm -rf /home/op/etcd*",
     data="etcd-data",
-    shown="started by hand",
+    shown="started manually",
     returns=False,
 )  # fmt: skip
 """Variables alone, and a data directory that is relative to the working directory."""

@@ -71,7 +71,7 @@ def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab
         words = {n.name: n.detail for n in seen.session.snapshot().nodes}
         assert "kvstore.service active (running) since " in words["n1"]
         assert f"static pod {MANIFEST_FILE}" in words["n2"]
-        assert "started by hand" in words["n3"]
+        assert "started manually" in words["n3"]
         manifest = lab["n2"].run("cat", MANIFEST_FILE)
         seen.done("stop-node", "n1")
         seen.until(partial(stopped, "n1"))

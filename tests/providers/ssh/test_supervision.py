@@ -414,7 +414,7 @@ def test_the_pod_of_another_cluster_is_not_the_member(*, known: bool) -> None:
     assert (found.manifest, found.data_dir) == (MAIN, "/var/lib/etcd")
     state, text, pid = describe(probe, found, SshHost(), "")
     assert (state, pid) == (RunState.STOPPED, None)
-    assert "pid 20 beside it serves another cluster from /var/lib/etcd-events" in text
+    assert "another etcd (pid 20) serves another cluster from /var/lib/etcd-events" in text
 
 
 def test_the_only_static_pod_is_shown_as_it_is() -> None:

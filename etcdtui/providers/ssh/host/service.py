@@ -91,7 +91,9 @@ def _start_pod(host: Host) -> Command:
 def _start_process(host: Host) -> Command:
     detected = host.etcd
     if not detected.argv:
-        raise NodeError(f"{host.name}: unknown how etcd is started", "set `command` in the profile")
+        raise NodeError(
+            f"{host.name}: the command that starts etcd is unknown", "set `command` in the profile"
+        )
     etcd_argv = _program(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
     files = [detected.log_file, detected.pid_file, detected.cwd]
@@ -112,7 +114,9 @@ def _supervisor_command(host: Host, verb: str) -> Command:
     """Return the supervisor's or container runtime's command for an action."""
     detected = host.etcd
     if detected.supervisor is None:
-        raise NodeError(f"{host.name}: unknown what runs its etcd", "set `unit` or `pid_file` in the profile")
+        raise NodeError(
+            f"{host.name}: etcd's supervisor is unknown", "set `unit` or `pid_file` in the profile"
+        )
     words = detected.supervisor.commands[Action(verb)].split()
     argv = [detected.service if word == "ID" else word for word in words]
     # These commands block until etcd has exited, which can take the whole stop timeout.
@@ -160,7 +164,7 @@ class Service:
             return f"{host.name}: already running ({detail})"
         if host.probe(full=True).data == "absent" and not is_configured(host.configured):
             raise NodeError(
-                f"{host.name}: {host.etcd.data_dir} is missing: a member without data would start there",
+                f"{host.name}: {host.etcd.data_dir} is missing: the member would start without its data",
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",
             )
         # Build the command now, because the detected service may have changed since the plan was created.
@@ -208,7 +212,7 @@ class Service:
         if state.has_ended:
             reason = self._log.last_error()
             raise NodeError(
-                f"{host.name}: etcd ended right after its start: {detail}" + (f": {reason}" if reason else "")
+                f"{host.name}: etcd exited right after starting: {detail}" + (f": {reason}" if reason else "")
             )
         return f"{host.name}: started" + (f" (pid {pid})" if pid else "")
 
@@ -330,7 +334,9 @@ class Service:
         kept = host.configured.command or host.etcd.refusal(Action.CONFIGURE)[0]
         if verb != "start" or kept or not for_data_only(host.etcd.settings):
             return text
-        return f"{text}; if it has data, from now on only with it (initial-cluster: itself, existing)"
+        return (
+            f"{text}; if it has data, it will no longer start without it (initial-cluster: itself, existing)"
+        )
 
 
 @contextlib.contextmanager

@@ -1,4 +1,6 @@
-"""Reads and changes etcd's settings in unit files, config files and manifests, and adapts them to new hosts."""
+"""Reads and changes etcd's settings in unit files, config files and manifests, and adapts them
+to new hosts.
+"""
 
 from __future__ import annotations
 
@@ -271,7 +273,9 @@ def changed(source: Source, changes: Changes) -> dict[str, str]:
         if source.manager is ServiceManager.STATIC_POD:
             return {stopped_manifest(source.manifest): changed_manifest(source.manifest_text, changes)}
     except ValueError as error:
-        raise NodeError(f"{source.config_file or source.manifest}: {error}", "correct it there") from None
+        raise NodeError(
+            f"{source.config_file or source.manifest}: {error}", "fix the file on the host"
+        ) from None
     return _changed_unit(source, changes) if source.manager is ServiceManager.SYSTEMD else {}
 
 
@@ -317,8 +321,9 @@ def _require_variables(source: Source, flags: Changes) -> None:
     for name, value in flags.items():
         if value != source.given[name] and held.get(name) != source.given[name]:
             raise NodeError(
-                f"{source.unit}: --{name} is in the command line of {source.argv[0]}, which is not changed",
-                f"set {variable(name)} there instead, or change it by hand",
+                f"{source.unit}: --{name} is in the command line of {source.argv[0]}, "
+                "which etcdtui does not edit",
+                f"set {variable(name)} there instead, or change the flag manually",
             )
 
 
@@ -378,7 +383,7 @@ def address_like(host: Host, sibling: Host, url: str) -> str:
     address = nearest(url_host, host.shell.run(["hostname", "-I"]).text.split())
     if not address:
         raise NodeError(
-            f"{host.name}: its address for the other members is unknown ({sibling.name} has {url})",
+            f"{host.name}: its peer address is unknown ({sibling.name} has {url})",
             "use --peer-urls and start etcd there yourself",
         )
     return address

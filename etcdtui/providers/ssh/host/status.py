@@ -70,7 +70,7 @@ def _status(
         parts.append(Mismatch(f"its data directory {detected.data_dir} is missing"))
     for other in [stranger for stranger in probe.strangers if stranger.in_pod]:
         parts.append(
-            f"pid {other.pid} beside it serves another cluster from {other.data_dir or 'other data'}"
+            f"another etcd (pid {other.pid}) serves another cluster from {other.data_dir or 'other data'}"
         )
     parts += [f"warning: {text}" for _, text in low_disks(probe.space)]
     if state is RunState.RUNNING and trouble:
@@ -108,7 +108,7 @@ def _systemd(
     if (restarts := unit.get("NRestarts", "0")) not in ("", "0"):
         parts.append(f"restarted {plural(int(restarts), 'time')} by systemd" if restarts.isdecimal() else "")
     if state is RunState.RUNNING and process is None:
-        parts.append(Mismatch("the unit is active and no etcd process belongs to it"))
+        parts.append(Mismatch("the unit is active but has no etcd process"))
     if unit.get("UnitFileState") in ("disabled", "masked"):
         parts.append(Mismatch(f"the unit is {unit['UnitFileState']}: it does not start at boot"))
     if state.has_ended:
@@ -156,12 +156,12 @@ def _process(
     row = detected.supervisor
     supervised = f"{row.name} {detected.label or detected.service}".rstrip() if row is not None else ""
     if process is not None:
-        unmanaged = "in a container" if detected.contained else "started by hand"
+        unmanaged = "in a container" if detected.contained else "started manually"
         how = f"pid file {configured.pid_file}" if configured.pid_file else supervised or unmanaged
         return RunState.RUNNING, [f"pid {process.pid}", how], process
     others = [p for p in probe.processes if detected.data_dir and p.data_dir == detected.data_dir]
     if others:
-        wrong = Mismatch(f"the pid file {configured.pid_file} names another process")
+        wrong = Mismatch(f"the pid file {configured.pid_file} points to another process")
         return RunState.RUNNING, [f"pid {others[0].pid}", wrong], others[0]
     if probe.pidfile is not None:
         return RunState.STOPPED, [f"pid {probe.pidfile} of {configured.pid_file} is gone"], None

@@ -64,7 +64,7 @@ def _container(name: str, tool: str) -> Supervisor:
             Action.KILL: f"{tool} kill ID",
         },
         log=f"{tool} logs",
-        instead={Action.UPGRADE: "create its container anew, with another image", Action.CONFIGURE: remove},
+        instead={Action.UPGRADE: "recreate its container with another image", Action.CONFIGURE: remove},
     )  # fmt: skip
 
 
@@ -94,7 +94,7 @@ SUPERVISORS = (
         instead={
             Action.START: "run `k0s start` there", Action.STOP: "run `k0s stop` there",
             Action.KILL: "run `k0s stop` there",
-            Action.UPGRADE: "upgrade k0s, which brings its etcd",
+            Action.UPGRADE: "upgrade k0s, which bundles etcd",
             Action.CONFIGURE: "`k0s etcd leave`, then `k0s reset`",
         },
     ),
@@ -104,21 +104,21 @@ SUPERVISORS = (
         instead={
             Action.START: "run `systemctl start k3s` there", Action.STOP: "run `systemctl stop k3s` there",
             Action.KILL: "run `systemctl stop k3s` there",
-            Action.UPGRADE: "upgrade k3s, which has its etcd inside",
+            Action.UPGRADE: "upgrade k3s, which embeds etcd",
             Action.CONFIGURE: "`kubectl delete node`, then `k3s-uninstall.sh`",
         },
     ),
     Supervisor(
         name="RKE2", manifest=r"/rke2/", tls=_rancher("rke2"),
         instead={
-            Action.UPGRADE: "upgrade RKE2, which brings its etcd",
+            Action.UPGRADE: "upgrade RKE2, which bundles etcd",
             Action.CONFIGURE: "`kubectl delete node`, then `rke2-uninstall.sh`",
         },
     ),
     Supervisor(
         name="OpenShift", manifest=r"/etcd-pod\.yaml$",
         instead={
-            Action.UPGRADE: "upgrade OpenShift, which brings its etcd",
+            Action.UPGRADE: "upgrade OpenShift, which bundles etcd",
             Action.CONFIGURE: "its etcd operator replaces members: delete the machine, or see `oc get etcd`",
         },
     ),
@@ -126,14 +126,14 @@ SUPERVISORS = (
         name="kOps", manifest=r"/etcd-?manager",
         instead={
             Action.UPGRADE: "change `etcdClusters` of the cluster, then `kops update cluster`",
-            Action.CONFIGURE: "its etcd-manager sets members up: see `etcd-manager-ctl`",
+            Action.CONFIGURE: "its etcd-manager configures the members: see `etcd-manager-ctl`",
         },
     ),
     Supervisor(
         name="a snap", unit=r"snap\..+\.service",
         instead={
             Action.UPGRADE: "run `snap refresh` there",
-            Action.CONFIGURE: "change it by the charm or the configuration of the snap",
+            Action.CONFIGURE: "change it through the charm or the snap's configuration",
         },
     ),
     _container("docker", "docker"),
