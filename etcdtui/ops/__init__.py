@@ -1,3 +1,3 @@
-"""What operators do to a cluster: actions, their plans, and how plans run."""
+"""Cluster operations: the actions, their plans, and the engine that runs plans."""
 
 from __future__ import annotations

@@ -28,16 +28,16 @@ from etcdtui.ops.maintenance.executors import voter
 from etcdtui.providers.base import Authenticated, Provider
 
 ROOT = "root"
-"""etcd's name for the user, and the role, with all permissions."""
+"""Name of etcd's superuser and of its role."""
 ACCESS = ("readwrite", "read", "write")
 SETTLE_TIMEOUT = 60.0
 
 
 def root_step(secret_id: str) -> Step:
-    """Return the step that creates the user root with the role root.
+    """Return the step that creates the root user with the root role.
 
     Args:
-        secret_id: name of its password, from `executors.put_secret`.
+        secret_id: ID of the password, from `executors.put_secret`.
     """
     return Step(
         verb="auth.root",
@@ -72,7 +72,7 @@ def disable_step(secret_id: str) -> Step:
     """Return the step that disables authentication.
 
     Args:
-        secret_id: name of root's password, with which undoing enables authentication again.
+        secret_id: ID of the root password, which the undo step needs to enable authentication again.
     """
     enable = Step("auth.enable", {"kept": secret_id}, "enable authentication", "Auth.AuthEnable()")
     return _switch_step(_DISABLE, undo=enable)
@@ -88,7 +88,7 @@ def _switch_step(step: Step, undo: Step) -> Step:
 
 @guard("voters-decide")
 def _voters_decide(_args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that there is a quorum, which changes of users need like other writes."""
+    """Check that the cluster has a quorum. User changes go through Raft like any other write."""
     figures = quorum_status(snapshot)
     if figures.has_quorum:
         return Answer(True, figures.sentence())
@@ -96,7 +96,7 @@ def _voters_decide(_args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def authenticated(context: Context) -> Authenticated:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Authenticated`. Raises NotOffered if it lacks that capability."""
     if not isinstance(context.provider, Authenticated):
         raise NotOffered(f"{context.provider.name}: a {context.provider.kind} provider has no users")
     return context.provider
@@ -104,10 +104,11 @@ def authenticated(context: Context) -> Authenticated:
 
 @executor("auth.root")
 def _root(args: Args, context: Context) -> str:
-    """Create the user root. Args: ``kept``."""
+    """Create the root user. Args: ``kept`` (ID of the password)."""
     api, root = voter(context), Credentials(ROOT, executors.get_secret(args["kept"]))
     if api.auth_is_on(CALL_TIMEOUT):
-        if ROOT not in api.user_names(CALL_TIMEOUT):  # pragma: no cover - etcd refuses to be without it
+        # etcd requires root when auth is enabled
+        if ROOT not in api.user_names(CALL_TIMEOUT):  # pragma: no cover
             raise Refused("authentication is already enabled, and there is no user root")
         return "authentication is already enabled: root is not changed"
     result = "created root"
@@ -125,12 +126,13 @@ def _root(args: Args, context: Context) -> str:
 
 @executor("auth.user")
 def _user(args: Args, context: Context) -> str:
-    """Create another user. Args: ``user``, ``kept``, ``access``, ``prefix``."""
+    """Create an additional user. Args: ``user``, ``kept`` (ID of the password), ``access``, ``prefix``."""
     api, name = voter(context), args["user"]
     user = Credentials(name, executors.get_secret(args["kept"]))
     exists = name in api.user_names(CALL_TIMEOUT)
     roles = api.user_roles(name, CALL_TIMEOUT) if exists else ()
-    # Before authentication is enabled, a user with its own role or none was created by an interrupted plan.
+    # While authentication is disabled, an existing user with no role or only its own role is assumed to be
+    # left over from an interrupted plan, and is reused.
     if exists and (api.auth_is_on(CALL_TIMEOUT) or set(roles) - {name}):
         raise Refused(f"a user {sanitize(name)} already exists", "choose another name")
     if name not in api.role_names(CALL_TIMEOUT):
@@ -148,7 +150,7 @@ def _user(args: Args, context: Context) -> str:
 
 @executor("auth.enable")
 def _enable(args: Args, context: Context) -> str:
-    """Enable authentication and log in as root, which verifies it. Args: ``kept``."""
+    """Enable authentication and verify it by logging in as root. Args: ``kept`` (ID of the password)."""
     api, provider = voter(context), authenticated(context)
     before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args["kept"]))
     was_on = api.auth_is_on(CALL_TIMEOUT)
@@ -159,7 +161,7 @@ def _enable(args: Args, context: Context) -> str:
         api.user_names(CALL_TIMEOUT)
     except NotPermitted as error:
         if was_on:
-            # Others have enabled authentication, with another password for root.
+            # Authentication was enabled earlier with a different root password. Restore the previous login.
             provider.log_in(before)
         raise Refused(f"root cannot log in: {error.message}") from None
     result = "logged in as root"
@@ -167,9 +169,10 @@ def _enable(args: Args, context: Context) -> str:
 
 
 def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> None:
-    """Enable or disable authentication once; if the answer is lost, check whether it took effect.
+    """Send one enable or disable request. If the response is lost, check whether it took effect.
 
-    Raises OutcomeUnknown: the answer was lost, as during an election, and it has not taken effect yet.
+    Raises OutcomeUnknown if the response was lost (e.g. during an election) and the change is not visible
+    yet.
     """
     try:
         call(CALL_TIMEOUT)
@@ -197,7 +200,7 @@ def has_users(provider: Provider) -> bool:
 
 
 def plan_auth_enable(request: Request) -> Plan:
-    """Plan to create root and, if given, another user, and to enable authentication."""
+    """Plan to create the root user and an optional additional user, then enable authentication."""
     options = request.options
     password = str(options["password"])
     if password != str(options.get("again", "")):
@@ -258,7 +261,7 @@ AUTH_ENABLE = Action(
 
 
 def plan_auth_disable(request: Request) -> Plan:
-    """Plan to disable authentication; undoing enables it with root's password."""
+    """Plan to disable authentication. Undo enables it again using the root password."""
     user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
     if user is None or user.user != ROOT:
         who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"

@@ -24,20 +24,20 @@ from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
 _OTHERS = "no-other-cluster"
 FAILED_FOR = 30.0
-"""Seconds a node must be down before waiting for it is hopeless."""
+"""Time in seconds that a node must stay down before the bootstrap stops waiting for it."""
 HEALTHY_TIMEOUT = 180.0
-"""Seconds from the start of all members until the cluster must be healthy."""
+"""Timeout in seconds for the cluster to become healthy after all members are started."""
 
 
 def bootstrappable(provider: Provider) -> Bootstrappable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Bootstrappable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Bootstrappable):
         raise NotOffered(f"{provider.name}: the profile has no `bootstrap` section")
     return provider
 
 
 def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
-    """Return a bootstrap step of the provider as a step of a plan."""
+    """Convert a provider's bootstrap step to a plan step."""
     own = {"peers": list(provider.peer_urls())}
     return Step(
         verb="found.look" if step.read_only else "found.do",
@@ -53,18 +53,18 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
 
 
 def _refuse_other_clusters(step: Step, snapshot: ClusterSnapshot) -> None:
-    """Refuse to plan if another cluster, or an unknown member, is running there. Raises GuardRefused."""
+    """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
     for check in step.guards:
         if check.name == _OTHERS and not (verdict := evaluate(check, snapshot)).ok:
             raise GuardRefused(verdict.reason)
 
 
 def _removal_step(step: BootstrapStep, own: Args, gate: str) -> Step:
-    """Return a step of a teardown, or the undo of a bootstrap step, as a step of a plan.
+    """Convert a provider's teardown step or bootstrap undo step to a plan step.
 
     Args:
-        own: arguments of the guard against other clusters.
-        gate: name of the guard before the step that stops all members.
+        own: arguments for the ``no-other-cluster`` guard.
+        gate: name of the additional guard for the step that stops all members.
     """
     return Step(
         verb="found.do",
@@ -79,7 +79,7 @@ def _removal_step(step: BootstrapStep, own: Args, gate: str) -> Step:
 
 @guard("name-typed")
 def _name_required(_args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Always refuse, so that the operator must type the cluster's name: a teardown cannot be undone."""
+    """Always refuse, so that the operator has to confirm the irreversible teardown by typing the name."""
     return Answer(
         False, f"cannot be undone: type the cluster name, {sanitize(snapshot.name)}, to confirm", True
     )
@@ -87,12 +87,12 @@ def _name_required(_args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("serves-nobody")
 def _serves_nobody(_args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the new cluster does not serve yet, as it may after an interrupted bootstrap."""
+    """Check that the new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
     figures, name = quorum_status(snapshot), sanitize(snapshot.name)
     if snapshot.members_known and figures.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
         return Answer(False, f"{name} is already serving ({figures.sentence()}): {remedy}", True)
-    # There may be an election, or this console lacks a permission.
+    # The cluster may still be serving if an election is in progress or this console lacks a permission.
     answering = sum(row.reading.answered for row in snapshot.voters)
     unseen = not snapshot.members_known and any(is_unknown(row) for row in snapshot.rows)
     if unseen or (figures.voters and answering + figures.unknown >= figures.quorum):
@@ -102,7 +102,7 @@ def _serves_nobody(_args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def resized_steps(provider: Provider, members: int) -> list[Step]:
-    """Return the step that updates the number of members in the settings; none if no profile defines them."""
+    """Return the step that updates the member count in the node settings, if the profile defines them."""
     call = provider.describe_resize(members) if isinstance(provider, Orchestrated) else ""
     if not call:
         return []
@@ -119,11 +119,11 @@ def _resize(args: Args, context: Context) -> str:
 @executor("found.look")
 @executor("found.do")
 def _run_step(args: Args, context: Context) -> str:
-    """Run one of the provider's steps. Args: ``piece``, its ID."""
+    """Run one of the provider's bootstrap steps. Args: ``piece`` (the step ID)."""
     provider, here = bootstrappable(context.provider), contextvars.copy_context()
 
     def report(text: str) -> None:
-        # The provider calls it from threads of its own, which lack the listener of this thread.
+        # The provider calls this from its own threads, which do not inherit this thread's progress listener.
         here.copy().run(report_progress, text)
 
     return provider.run_step(args["piece"], report)
@@ -131,9 +131,9 @@ def _run_step(args: Args, context: Context) -> str:
 
 @guard(_OTHERS)
 def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that no other cluster than that of the plan is running there.
+    """Check that no cluster other than the planned one is running on the nodes.
 
-    Args: ``peers``, its peer URLs; ``grown``, patterns for those of members that were added later.
+    Args: ``peers`` (the planned peer URLs), ``grown`` (URL patterns of members that were added later).
     """
     if not snapshot.members_known:
         return Answer(True, "no cluster is running there")
@@ -151,7 +151,7 @@ def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
-    """Return why a member prevents a teardown, which would leave it running without a quorum."""
+    """Explain why a member blocks the teardown: it would be left running without a quorum."""
     name, urls = sanitize(member.label), sanitize(", ".join(member.peer_urls))
     row = snapshot.row_of_member(member.id)
     theirs = {each.node.name for each in snapshot.rows if each.node and each.member and each is not row}
@@ -165,16 +165,16 @@ def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
 
 
 def _like(url: str, patterns: list[str]) -> bool:
-    # To fnmatch, the brackets of an IPv6 address would be a pattern.
+    # Only use fnmatch for wildcards, because it treats the brackets of an IPv6 address as a character class.
     return any(url == each or ("*" in each and fnmatchcase(url, each)) for each in patterns)
 
 
 @verification("founded")
 def _bootstrapped(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that all planned members are healthy. Args: ``members``, their names."""
+    """Check that all planned members are healthy. Args: ``members`` (their names)."""
     ended = [n for n in snapshot.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
     if ended:
-        # A member that ends because the others have not started yet is restarted within that time.
+        # A member that exits because its peers are not up yet is restarted within the grace period.
         return CheckResult(False, _reasons(ended), lost=True, stable_for=FAILED_FOR)
     starting = [n for n in snapshot.nodes if n.run_state is RunState.STARTING and n.detail]
     members = {member.name for member in snapshot.members}
@@ -187,12 +187,12 @@ def _bootstrapped(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def _is_stopped(node: Node, args: Args) -> bool:
-    """Return whether the node of a planned member is stopped, not just an available host."""
+    """Return whether a node is stopped and belongs to a planned member, as opposed to being a spare host."""
     return node.run_state is RunState.STOPPED and node.member_name in args["members"]
 
 
 def _reasons(nodes: Sequence[Node]) -> str:
-    """Return what the service manager reports of these nodes, grouped by reason."""
+    """Return the service manager's status for the nodes, grouping nodes that have the same status."""
     alike: dict[str, list[Node]] = {}
     for node in nodes:
         alike.setdefault(node.detail.replace(node.name, ""), []).append(node)
@@ -208,7 +208,7 @@ def can_bootstrap(provider: Provider) -> bool:
 
 
 def plan_bootstrap(request: Request) -> Plan:
-    """Plan the provider's bootstrap steps, which can be repeated: each skips what is done already."""
+    """Plan the provider's bootstrap steps. They are idempotent: each skips work that is already done."""
     provider = bootstrappable(request.provider)
     steps = tuple(_bootstrap_step(provider, step) for step in provider.bootstrap_steps())
     _refuse_other_clusters(steps[0], request.snapshot)
@@ -220,7 +220,7 @@ def plan_bootstrap(request: Request) -> Plan:
         "existing files and data are never overwritten",
         *provider.advice(),
     )
-    # The new cluster gets its own: the snapshot may still have those of an earlier one.
+    # Clear the cluster identity. The snapshot may still hold the identity of a previous cluster.
     return replace(
         make_plan(request, BOOTSTRAP.id, title, steps, consequences, ()), place="", cluster_id=None
     )
@@ -278,7 +278,7 @@ def plan_destroy(request: Request) -> Plan:
 
 
 def _unknown_nodes(snapshot: ClusterSnapshot) -> tuple[str, ...]:
-    """Return a note about nodes that may run further members, but cannot be checked."""
+    """Return a warning about unreachable nodes, which may run additional members."""
     silent = [node.name for node in snapshot.nodes if node.run_state is RunState.UNKNOWN]
     if snapshot.members_known or not silent:
         return ()

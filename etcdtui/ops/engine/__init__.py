@@ -1,1 +1,1 @@
-"""How plans are checked, executed and recorded, whatever the action."""
+"""The engine that checks, executes and records the plans of all actions."""

@@ -1,4 +1,4 @@
-"""The audit log: one JSON line before and after every step, fsynced, never a secret."""
+"""The audit log. A JSON line is written and fsynced before and after every step, with secrets removed."""
 
 from __future__ import annotations
 
@@ -21,27 +21,27 @@ from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterSnapshot
 
 LOCK_TIMEOUT = 3.0
-"""Seconds to wait for another writer of the same file."""
+"""Timeout in seconds for acquiring the file lock from another writer."""
 
 
 class Phase(StrEnum):
-    """What a line of the log reports."""
+    """The type of an audit record."""
 
     PLAN = "plan"
     LOCK = "lock"
-    """Whether the change lock protects the plan from a second console, or why not."""
+    """Records whether the plan holds the change lock, and the reason if it does not."""
     OVERRIDE = "override"
     BEGIN = "begin"
-    """A step is about to run. Without a later `END` the console has ended in the middle of it."""
+    """A step is about to run. If no `END` follows, the console exited during the step."""
     END = "end"
     REFUSED = "refused"
     CANCELLED = "cancelled"
 
 
 def who() -> dict[str, str | None]:
-    """Return the operator: the user of this process, and where sudo and ssh say that they come from.
+    """Identify the operator: the process's user, the sudo user, the terminal and the SSH client address.
 
-    A user without a passwd entry, as in a container with an arbitrary user ID, is given by number.
+    A user without a passwd entry, as in a container with an arbitrary user ID, is recorded by UID.
     """
     try:
         user = getpass.getuser()
@@ -77,7 +77,7 @@ def members_of(snapshot: ClusterSnapshot | None) -> list[dict[str, Any]] | None:
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """One line of the log; nothing else is ever written."""
+    """One line of the audit log. No other data is written to the log."""
 
     phase: Phase
     profile: str
@@ -92,11 +92,11 @@ class Record:
     """1-based; 0 for the plan as a whole."""
     call: str = ""
     outcome: str | None = None
-    """A value of `etcdtui.ops.engine.plan.Outcome`, at an end."""
+    """An `etcdtui.ops.engine.plan.Outcome` value. Only set when a step or plan has finished."""
     result: str = ""
-    """What happened, or why nothing did, in words."""
+    """Description of the result, or the reason why nothing was done."""
     duration: float | None = None
-    """Seconds from the start of the step to the end of its verification."""
+    """Time in seconds from the start of the step to the end of its verification."""
     origin: str = ""
     """ID of the plan that this one resumes or undoes."""
     members_before: list[dict[str, Any]] | None = None
@@ -137,16 +137,16 @@ _SECRETS = (
 
 
 def without_secrets(text: str) -> str:
-    """Return the text without anything that looks like a secret, as a URL or an error message may have it."""
+    """Mask anything that looks like a secret, for example in a URL or an error message."""
     for pattern, instead in _SECRETS:
         text = pattern.sub(instead, text)
     return text
 
 
 class AuditLog:
-    """An append-only file of JSON lines, safe against several writers.
+    """An append-only file of JSON lines that supports concurrent writers.
 
-    The file is created with mode 0600, its directory, where missing, with 0700.
+    The file is created with mode 0600, and a missing directory with mode 0700.
     """
 
     def __init__(self, path: Path) -> None:
@@ -173,7 +173,7 @@ class AuditLog:
     def _append(self, handle: int, line: bytes) -> None:
         _lock(handle)
         size = os.fstat(handle).st_size
-        # A writer that died in the middle of a line must not spoil ours.
+        # If a previous writer crashed mid-line, start a new line so that our record stays parsable.
         if size and os.pread(handle, 1, size - 1) != b"\n":
             line = b"\n" + line
         if os.write(handle, line) != len(line):

@@ -1,4 +1,4 @@
-"""Where a cancelled plan ends: at the next point at which no node stays stopped that ran before."""
+"""Determines where a cancelled plan stops: at the next step that leaves no previously running node down."""
 
 from __future__ import annotations
 
@@ -10,22 +10,22 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan, Step
 
 _STOPS = ("node.stop", "nodes.stop", "member.remove")
-"""Steps after which nodes are stopped; the etcd of a removed member ends by itself."""
+"""Verbs that leave a node stopped. The etcd of a removed member exits on its own."""
 _STARTS = ("node.start", "nodes.start", "node.force-new", "node.empty")
 _ALL = ""
-"""Stands for all nodes."""
+"""Placeholder node name for steps that apply to all nodes."""
 
 
 class End(NamedTuple):
-    """The point at which a cancelled plan ends."""
+    """The point at which a cancelled plan stops."""
 
     steps: int
-    """Number of steps that are done by then."""
+    """Number of steps completed at that point."""
     down: str = ""
-    """The nodes that would stay stopped if it ended earlier; empty if it ends as soon as possible."""
+    """The nodes that would stay down if the plan stopped earlier. Empty if it can stop right away."""
 
     def sentence(self, plan: Plan, *, why: bool = True) -> str:
-        """Return when the plan ends, and why not earlier."""
+        """Describe when the plan stops and why it cannot stop earlier."""
         reason = f", as {self.down} would stay stopped" if self.down and why else ""
         return (
             f"after step {self.steps} of {len(plan.steps)}{reason}" if self.steps else "before the first step"
@@ -33,19 +33,19 @@ class End(NamedTuple):
 
 
 FIRST = End(0)
-"""The end of a plan of which no step has begun."""
+"""The stopping point of a plan that has not started any step."""
 
 
 def stopped_nodes(snapshot: ClusterSnapshot) -> frozenset[str]:
-    """Return the nodes that do not run; those that are stopped before a plan, it need not start again."""
+    """Return the nodes that are not running. A plan need not restart nodes that were already stopped."""
     return frozenset(n.name for n in snapshot.nodes if n.run_state.has_ended)
 
 
 def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]:
-    """Return the nodes that so many steps of a plan stop, and later ones start again.
+    """Return the nodes that are down after the first `count` steps and that later steps start again.
 
     Args:
-        idle: see `stopped_nodes`.
+        idle: nodes that were already stopped before the plan.
     """
     down: list[str] = []
     for step in plan.steps[:count]:
@@ -59,13 +59,13 @@ def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]
 
 
 def end_if_cancelled(plan: Plan, begun: int, idle: Collection[str]) -> End:
-    """Return where a plan ends if it is cancelled after so many of its steps have begun."""
+    """Return the stopping point of a plan that is cancelled after `begun` steps have started."""
     count = next(n for n in range(begun, len(plan.steps) + 1) if not down_after(plan, n, idle))
     return End(count, ", ".join(sanitize(name) or "all nodes" for name in down_after(plan, begun, idle)))
 
 
 def can_end_wait(plan: Plan, index: int) -> bool:
-    """Return whether a step that only waits may be cancelled: it does not wait for nodes to serve again."""
+    """Return whether a step is a wait that can be cancelled, because no earlier step has stopped a node."""
     return plan.steps[index].verb == "wait" and not any(s.verb in _STOPS for s in plan.steps[:index])
 
 

@@ -1,6 +1,6 @@
-"""Checks the data of a stopped node before it starts: a voter that has lost its data must not vote again.
+"""Checks a stopped node's data before it starts. A voter that has lost its data must not vote again.
 
-It would vote for any candidate, also for one that lacks writes which it had acknowledged itself.
+Such a voter would vote for any candidate, even one that lacks writes the voter had acknowledged.
 """
 
 from __future__ import annotations
@@ -21,16 +21,16 @@ from etcdtui.providers.capabilities import DataInspectable
 from etcdtui.providers.data_dir import StoredData, find_gap, newest
 
 _ON_DATA = ("data.shelve", "data.copy", "node.force-new")
-"""Steps on the data of one of the plan's clusters."""
+"""Verbs that require the node's data to belong to one of the plan's clusters."""
 _OF_MEMBER = ("node.retire", "node.set-aside")
-"""Steps on the data of one member."""
+"""Verbs that require the node's data to belong to a specific member."""
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies everything"
 UNDO = "if a restore or recovery was interrupted, finish or undo it where it was begun"
 START_OTHERS = "start the others first; if they are too few for a quorum, recover it from one of them"
 
 
 def stored_data(provider: Provider, node: str) -> StoredData | None:
-    """Return what a stopped node holds; None if it cannot be read."""
+    """Inspect a stopped node's data. Returns None if it cannot be read."""
     try:
         return provider.inspect_data(node) if isinstance(provider, DataInspectable) else None
     except (ProviderError, OutcomeUnknown):
@@ -38,16 +38,16 @@ def stored_data(provider: Provider, node: str) -> StoredData | None:
 
 
 def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]:
-    """Return what these nodes hold, as far as it can be read."""
+    """Inspect the data of several nodes in parallel, omitting the nodes that cannot be read."""
     with ThreadPoolExecutor() as pool:
         found = pool.map(lambda name: (name, stored_data(provider, name)), names)
         return {name: data for name, data in found if data is not None}
 
 
 def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterSnapshot) -> str:
-    """Return why a step must not touch the data of its node; empty when it may.
+    """Return the reason why a step must not touch its node's data, or an empty string if it may.
 
-    While a cluster is down, only the data shows that another cluster or member uses the node by now.
+    While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
     """
     member = step.args.get("member") if step.verb in _OF_MEMBER and not snapshot.answers else None
     clusters = plan.clusters if step.verb in _ON_DATA else ()
@@ -57,7 +57,7 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterSn
     try:
         held = provider.inspect_data(name)
     except ProviderError:
-        # Damaged data is a reason for the restore, and of unreadable data nothing is known.
+        # Do not block the step: damaged data is a reason to restore, and unreadable data proves nothing.
         return ""
     if held.empty:
         return ""
@@ -75,21 +75,21 @@ class StartCheck:
 
     node: str
     held: StoredData | None = None
-    """Its data; None where that was not read."""
+    """The node's data, or None if it was not inspected."""
     problem: str = ""
-    """Why it should not start, in one sentence; empty if it may."""
+    """The reason why the node should not start, or an empty string if it may."""
     hint: str = REPLACE
-    """What to do instead."""
+    """The recommended alternative."""
     overridable: bool = False
 
     def sentence(self) -> str:
-        """Return what data the node holds; empty where that is unknown."""
+        """Describe the node's data, or return an empty string if it is unknown."""
         return f"{sanitize(self.node)}: {self.held.sentence()}" if self.held is not None else ""
 
     def guards(self) -> tuple[Check, ...]:
-        """Return the guard that refuses to start the node unless the operator overrides it.
+        """Return a guard that blocks the start unless the operator overrides it, if there is a problem.
 
-        Raises GuardRefused: the node must not start in any case.
+        Raises GuardRefused if the problem cannot be overridden.
         """
         if self.problem and not self.overridable:
             raise GuardRefused(self.problem, self.hint)
@@ -97,19 +97,19 @@ class StartCheck:
         return (Check("data-is-older", args),) if self.problem else ()
 
     def accepted(self) -> Args:
-        """Return the arguments by which the start step accepts this data, once the operator has."""
+        """Return the step arguments that record the operator's acceptance of this data."""
         return {"raft_index": self.held.raft_index} if self.held is not None and self.problem else {}
 
 
 @guard("data-is-older")
 def _data_is_older(args: Args, _snapshot: ClusterSnapshot) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``node``; ``reason``, found when the plan was made."""
+    """Refuse unless the operator overrides. Args: ``node``, ``reason`` (determined at planning time)."""
     return Answer(False, args["reason"], True)
 
 
 @guard("data-is-newer")
 def _data_is_newer(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the leader has all that a member had. Args: ``node``, its ``raft_index``, ``reason``."""
+    """Check that the leader has caught up with a member. Args: ``node``, its ``raft_index``, ``reason``."""
     status = _leader_status(snapshot)
     if status is not None and status.raft_index >= args["raft_index"]:
         return Answer(True, f"the leader has all that {sanitize(args['node'])} had")
@@ -122,15 +122,15 @@ def _leader_status(snapshot: ClusterSnapshot) -> EndpointStatus | None:
 
 
 def check_removal(snapshot: ClusterSnapshot, row: EndpointRow) -> tuple[Check, ...]:
-    """Return a guard against removing a member that was seen with newer data than the leader has; else none.
+    """Return a guard against removing a member that was last seen with newer data than the leader has.
 
-    It may have the only copy left, if the others have lost their data and elected a leader among themselves.
+    That member may hold the only remaining copy, if the others lost their data and elected a new leader.
     """
     now = _leader_status(snapshot)
     if now is None or snapshot.cluster_id is None or row.member_id is None:
         return ()
     last = last_seen(snapshot.cluster_id, snapshot).get(row.member_id)
-    # While it answers, its index and the leader's were read at different moments.
+    # A responding member gets some tolerance, because its index and the leader's are not read simultaneously.
     if last is None or last.raft_index <= now.raft_index + (TRANSFER_LAG if row.reading.answered else 0):
         return ()
     name = sanitize(row.name)
@@ -140,9 +140,9 @@ def check_removal(snapshot: ClusterSnapshot, row: EndpointRow) -> tuple[Check, .
 
 
 def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> StartCheck:
-    """Return whether a node may start as the member that it was. Raises ProviderError.
+    """Check whether a node can safely start as its previous member. Raises ProviderError.
 
-    Nothing is checked on a running node, or where the provider cannot read data.
+    The check is skipped for a running node and for providers that cannot inspect data.
     """
     node = snapshot.node(name)
     if not isinstance(provider, DataInspectable) or node is None:
@@ -153,7 +153,7 @@ def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> Sta
     try:
         held = provider.inspect_data(name)
     except (ProviderError, OutcomeUnknown) as error:
-        # It may be running and change its files while they are read, or its host may hang.
+        # A node in an unknown state may be running and modifying its files, or its host may hang.
         if unknown or isinstance(error, NotOffered):
             return StartCheck(name)
         raise
@@ -169,9 +169,9 @@ def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> Sta
 
 
 def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck) -> StartCheck:
-    """Return the check, with a problem if this start lets nodes lead that lack what another one has.
+    """Add a problem to the check if this start lets nodes with missing writes elect a leader.
 
-    So it is if the disks of a quorum were set back. While there is a leader, nobody else can lead.
+    That happens if the disks of a majority were rolled back. The check is skipped while there is a leader.
     """
     if check.problem or check.held is None or snapshot.leader_id is not None:
         return check
@@ -189,14 +189,14 @@ def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck
 
 
 def quorum_to_elect(snapshot: ClusterSnapshot) -> int:
-    """Return how many members elect a leader; without a member list, every node counts."""
+    """Return the number of votes needed to elect a leader. Without a member list, all nodes are counted."""
     return quorum_of(len(snapshot.voters if snapshot.members_known else snapshot.nodes))
 
 
 def data_without_leader(
     provider: Provider, snapshot: ClusterSnapshot, known: Mapping[str, StoredData]
 ) -> dict[str, StoredData]:
-    """Return what the nodes of all voters hold: from `known`, from their disks, or what their members say."""
+    """Return the data of every voter's node, taken from `known`, else its disk, else its etcd status."""
     rows = [row for row in snapshot.rows if row.node and (row.is_voter or not snapshot.members_known)]
     said = {
         row.node.name: StoredData(
@@ -212,9 +212,9 @@ def data_without_leader(
 
 
 def _is_outdated(snapshot: ClusterSnapshot, last: LastSeen) -> bool:
-    """Return whether a member was last seen in an earlier cluster with the same IDs, as after a recreation.
+    """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a recreation.
 
-    Within one cluster the raft index of the leader never decreases.
+    This is detectable because the leader's raft index never decreases within one cluster.
     """
     status = _leader_status(snapshot)
     return status is not None and status.raft_index < last.raft_index
@@ -223,16 +223,16 @@ def _is_outdated(snapshot: ClusterSnapshot, last: LastSeen) -> bool:
 def _check_empty(
     provider: DataInspectable, snapshot: ClusterSnapshot, node: Node, held: StoredData
 ) -> StartCheck:
-    """Return whether a node without data may start: only if it certainly has never run."""
+    """Check whether a node without data may start. It may only if it has certainly never run."""
     name = sanitize(node.name)
     row = snapshot.row_of_node(node.name)
     member = row.member if row is not None else None
     if member is not None and member.client_urls:
         text = f"{name} has lost its data: {held.sentence()}, and member {member.hex_id} has run"
         return StartCheck(node.name, held, text)
-    # Unless it comes from a quorum, the member list may be older than the first start of this member. Of two
-    # voters each has all committed writes, and an empty one cannot outvote the other. In a new cluster that
-    # is started node by node nothing can be lost: no key was written yet.
+    # A member list that does not come from a quorum may predate this member's first start, so it is not
+    # trusted. There are two exceptions. With two voters, each has all committed writes and an empty one
+    # cannot outvote the other. In a new cluster that is started node by node, no key has been written yet.
     if snapshot.members_known and snapshot.answers:
         count = len(snapshot.voters)
         enough = count == 2 or sum(map(is_responding, snapshot.voters)) >= quorum_of(count)
@@ -252,7 +252,7 @@ def _check_empty(
 def _data_of_others(
     provider: DataInspectable, snapshot: ClusterSnapshot, node: Node
 ) -> tuple[dict[str, StoredData], list[str]]:
-    """Return the data of the other nodes, by name, and the names of those whose data is unknown."""
+    """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
     found: dict[str, StoredData] = {}
     unread: list[str] = []
     for other in snapshot.nodes:
@@ -264,6 +264,6 @@ def _data_of_others(
             else:
                 found[other.name] = provider.inspect_data(other.name)
         except ProviderError:
-            # On a running node, files may change while they are read: that says nothing.
+            # Ignore errors from a running node, because its files can change while they are read.
             unread += [other.name] if other.run_state.has_ended else []
     return found, unread

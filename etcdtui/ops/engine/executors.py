@@ -1,8 +1,8 @@
-"""How a step is executed; in-memory secrets.
+"""Executes plan steps, and stores secrets in memory.
 
-A new verb is one function with `@executor` on it. An executor makes its change once, never retries,
-and raises an `EtcdtuiError`: `OutcomeUnknown` or `DeadlineExceeded` where a change was sent and its
-result was not seen.
+To add a verb, decorate a function with `@executor`. An executor makes its change once and never retries. On
+failure it raises an `EtcdtuiError`, which must be `OutcomeUnknown` or `DeadlineExceeded` if the change was
+sent but its result was not observed.
 """
 
 from __future__ import annotations
@@ -28,27 +28,27 @@ from etcdtui.providers.orchestrated import orchestrated
 
 
 class Context(Protocol):
-    """The session, as the runner and the executors see it."""
+    """The part of the session that the runner and the executors use."""
 
     @property
     def provider(self) -> Provider:
-        """Where the members run."""
+        """The provider that manages the cluster's nodes."""
 
     @property
     def audit(self) -> AuditLog:
-        """Where every step is written down."""
+        """The audit log that records every step."""
 
     @property
     def profile(self) -> str:
         """Name of the profile, for the audit log."""
 
     def snapshot(self) -> ClusterSnapshot:
-        """Return the latest snapshot, of whatever age."""
+        """Return the latest snapshot, however old it is."""
 
     def fresh(self, timeout: float) -> ClusterSnapshot:
-        """Return a snapshot whose every reading (status, members, nodes) began after this call.
+        """Return a snapshot in which status, members and nodes were all polled after this call.
 
-        Blocks for at most `timeout` seconds; an endpoint that does not answer is down in it.
+        Blocks for at most `timeout` seconds. Endpoints that do not respond in time are reported as down.
         """
 
     def reader(self, url: str) -> EtcdReader:
@@ -59,23 +59,23 @@ class Context(Protocol):
 
 
 Executor = Callable[[Args, Context], str]
-"""Executes a step and returns what was done, in words (untrusted text)."""
+"""Executes a step and returns a result message (untrusted text)."""
 
 
 class Changed(str):
-    """The result of an executor that knows more by now than its step did.
+    """An executor result that also updates the arguments of its step.
 
-    By default that is the argument ``own``: it is planned as False for a change that others could have made
-    before, so that undoing the step does not undo their work.
+    By default it sets ``own`` to True. A step plans ``own`` as False if someone else may already have made
+    the change, so that undoing the step does not revert their work.
     """
 
     args: Args
 
     def __new__(cls, text: str, args: Args | None = None) -> Self:
-        """Return the result.
+        """Create the result.
 
         Args:
-            args: for the step, also when it is undone later.
+            args: new arguments for the step, which also apply to its undo.
         """
         result = super().__new__(cls, text)
         result.args = {"own": True} if args is None else args
@@ -83,9 +83,9 @@ class Changed(str):
 
 
 FRESH = 6.0
-"""Seconds that reading a fresh snapshot may take."""
+"""Timeout in seconds for getting a fresh snapshot."""
 CALL_TIMEOUT = 8.0
-"""Seconds a call to etcd may take; etcd itself gives up after 5 s and two election timeouts."""
+"""Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
 EXECUTORS: dict[str, Executor] = {}
 
@@ -101,13 +101,13 @@ READS = frozenset(
         "keys.count",
     }
 )
-"""The verbs that change nothing in the cluster: a plan of these alone needs no lock."""
+"""Verbs that do not modify the cluster. A plan that uses only these verbs needs no lock."""
 
 SLOW_STOP = 2.0
-"""Seconds after which the reason for a slow stop is reported; without watching clients etcd needs one."""
+"""Delay in seconds before a slow stop is explained. Without watching clients, etcd stops within 1 s."""
 
 REPORT_INTERVAL = 0.5
-"""Seconds between two progress reports of a step."""
+"""Minimum interval in seconds between progress reports of a step."""
 
 
 def executor(verb: str) -> Callable[[Executor], Executor]:
@@ -121,7 +121,7 @@ def executor(verb: str) -> Callable[[Executor], Executor]:
 
 
 def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> str:
-    """Execute a step and return the result in words."""
+    """Execute a step and return its result message."""
     if step.verb not in table:
         raise UsageError(f"this version of etcdtui has no step {step.verb!r}")
     if other := other_member(step, context.snapshot()):
@@ -131,9 +131,9 @@ def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUT
 
 
 def other_member(step: Step, snapshot: ClusterSnapshot) -> Member | None:
-    """Return the member that runs on a step's node now, if it is not the one that the step was planned for.
+    """Return the member now running on a step's node if it differs from the planned member.
 
-    Names are used again, member IDs never are.
+    Members are compared by ID, because names can be reused and IDs cannot.
     """
     if not step.verb.startswith(("node.", "release.")) or (member := step.args.get("member")) is None:
         return None
@@ -142,7 +142,7 @@ def other_member(step: Step, snapshot: ClusterSnapshot) -> Member | None:
 
 
 def only_reads(steps: Iterable[Step]) -> bool:
-    """Return whether these steps leave the cluster as it is."""
+    """Return whether none of the steps modifies the cluster."""
     return all(step.verb in READS for step in steps)
 
 
@@ -154,10 +154,10 @@ _registrar: ContextVar[Callable[[Sequence[str], int], None] | None] = ContextVar
 def reporting_to(
     listener: Callable[[str], None], registrar: Callable[[Sequence[str], int], None] | None = None
 ) -> Iterator[None]:
-    """Pass the progress of this thread's executors to `listener` within the block.
+    """Within the block, send the progress reports of this thread's executors to `listener`.
 
     Args:
-        registrar: called with the peer URLs and the ID of each member that they add.
+        registrar: called with the peer URLs and the ID of each member that an executor adds.
     """
     last = 0.0
 
@@ -183,21 +183,21 @@ def report_progress(text: str) -> None:
 
 
 def report_member(peer_urls: Sequence[str], member: int) -> None:
-    """Report the ID of the member with these peer URLs, so that the plan uses it from then on."""
+    """Report the ID of a newly added member, so that later steps of the plan can use it."""
     registrar = _registrar.get()
     if registrar is not None:
         registrar(peer_urls, member)
 
 
 def startable(provider: Provider) -> StartStop:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `StartStop`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, StartStop):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot start or stop nodes")
     return provider
 
 
 def killable(provider: Provider) -> Killable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Killable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Killable):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot kill nodes")
     return provider
@@ -205,13 +205,13 @@ def killable(provider: Provider) -> Killable:
 
 @executor("node.start")
 def _start(args: Args, context: Context) -> str:
-    """Start a node. Args: ``node``; ``raft_index`` of older data that the operator has accepted."""
+    """Start a node. Args: ``node``, ``raft_index`` (of outdated data that the operator has accepted)."""
     check = check_start(context.provider, context.snapshot(), args["node"])
     accepted = check.overridable and check.accepted().get("raft_index") == args.get("raft_index", -1)
     if check.problem and not accepted:
         raise GuardRefused(check.problem, check.hint)
     if check.problem and check.held is not None:
-        # So that the next start does not ask again.
+        # Remember the operator's decision, so that the next start does not ask again.
         accept(args["node"], check.held)
     return startable(context.provider).start_node(args["node"])
 
@@ -223,7 +223,7 @@ def _stop(args: Args, context: Context) -> str:
 
 
 def stop(provider: StartStop, node: str, timeout: float) -> str:
-    """Stop a node gracefully, and report why where that takes long. Raises ProviderError."""
+    """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
     reason = "while clients watch it, etcd waits for them, usually 7 s, 28 s in OpenShift's build"
     report = (report_progress, f"stopping {sanitize(node)}: {reason}")
     timer = threading.Timer(SLOW_STOP, copy_context().run, report)
@@ -237,7 +237,7 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
 
 @executor("node.restart")
 def _restart(args: Args, context: Context) -> str:
-    """Restart a node unless that was done already. Args: ``node``; ``run``, its `Node.run` when planned."""
+    """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
     provider = orchestrated(context.provider)
     snapshot = context.fresh(FRESH)
     node = snapshot.node(args["node"])
@@ -248,13 +248,13 @@ def _restart(args: Args, context: Context) -> str:
 
 @executor("nodes.stop")
 def _stop_all(_args: Args, context: Context) -> str:
-    """Stop all nodes by one call."""
+    """Stop all nodes with a single provider call."""
     return orchestrated(context.provider).stop_all()
 
 
 @executor("nodes.start")
 def _start_all(_args: Args, context: Context) -> str:
-    """Start all nodes by one call."""
+    """Start all nodes with a single provider call."""
     return orchestrated(context.provider).start_all()
 
 
@@ -266,7 +266,7 @@ def _kill(args: Args, context: Context) -> str:
 
 @executor("wait")
 def _wait(_args: Args, _context: Context) -> str:
-    """Do nothing: the step consists of its verification."""
+    """Do nothing. The waiting happens in the step's verification."""
     return ""
 
 
@@ -274,14 +274,14 @@ _secrets: dict[str, str] = {}
 
 
 def put_secret(secret: str) -> str:
-    """Keep a secret in memory until this process ends; return a random name for it."""
+    """Store a secret in memory until this process exits, and return a random ID for it."""
     name = f"kept-{secrets.token_hex(8)}"
     _secrets[name] = secret
     return name
 
 
 def get_secret(name: str) -> str:
-    """Return a secret by its name. Raises UsageError in any other process than the one that it was put in."""
+    """Return a secret by its ID. Raises UsageError if it was stored by a different process."""
     if name not in _secrets:
         raise UsageError(
             "passwords and values are only kept in the memory of the console that made the plan",

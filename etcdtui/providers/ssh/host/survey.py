@@ -1,11 +1,11 @@
-"""The part of a full probe that finds out how etcd is run: what is above and beside it, what could start it.
+"""The part of a full probe that detects the etcd service: parent processes, containers, units and manifests.
 
-Nothing that it finds is executed.
+The script never executes anything that it finds.
 """
 
 from __future__ import annotations
 
-# Its variables are those of the probe that it follows.
+# This script is appended to the probe script and uses its variables.
 SURVEY = r"""
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
@@ -188,4 +188,4 @@ for folder; do
         2>/dev/null | while read -r file; do line pod "$folder/$(basename "$file" .stopped-by-etcdtui)"; done
 done
 """
-"""Shell script; its arguments are those of `etcdtui.providers.ssh.host.probe.PROBE`."""
+"""Shell script that takes the same arguments as `etcdtui.providers.ssh.host.probe.PROBE`."""

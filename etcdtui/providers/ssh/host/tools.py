@@ -1,4 +1,4 @@
-"""Finds the programs of a host's etcd release: etcd itself, and the one that restores snapshots."""
+"""Finds the etcd binary on a host and the matching snapshot restore tool."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from etcdtui.providers.ssh.host.new_host_files import image_of
 from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.settings import read
 
-# A static pod's programs are in its image, whose files container runtimes keep unpacked. From 3.6 on, only
-# etcdutl restores.
+# A static pod's binaries are in its image, so search the layers that the container runtime has unpacked.
+# Since etcd 3.6, only etcdutl can restore snapshots.
 FIND_TOOL = (
     PROGRAM
     + r"""
@@ -36,14 +36,14 @@ for each in "$(dirname "$program")/etcdutl" "$(dirname "$real")/etcdutl" "$(dirn
 done
 """
 )
-"""Begins a script: sets `program`, `tool` (empty if there is none) and `why` there is none.
+"""Shell prelude that sets `program` (etcd), `tool` (empty if none is usable) and `why` (the reason for that).
 
-Arguments: those of `tool_arguments`.
+Its arguments come from `tool_arguments`.
 """
 
 
 def tool_arguments(host: Host) -> tuple[str, str]:
-    """Return a host's etcd, and the release that its static pod's image is said to have; empty for none."""
+    """Return the host's etcd binary and, for a static pod, the version in its image tag (else empty)."""
     argv = host.etcd.argv
     program = host.etcd.binary.removesuffix(" (deleted)") or (argv[0] if argv else "") or "etcd"
     if host.etcd.manager is not ServiceManager.STATIC_POD:

@@ -1,4 +1,4 @@
-"""What systemd would start for a unit, and with which settings: read from its properties, nothing is run."""
+"""Derives the command and environment of a systemd unit from its properties, without running anything."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from etcdtui.providers.ssh.host.flags import ReadFile, read_environment_file
 from etcdtui.providers.ssh.host.shell_command import SHELLS, is_server, look_through
 
 BUS = "bus "
-"""Begins the names of properties as busctl prints them: exactly, unlike ``systemctl show``."""
+"""Prefix of properties read with busctl. Unlike ``systemctl show``, busctl preserves quoting."""
 SCRIPTS = "scripts"
-"""The programs of a unit that are scripts, one a line; no property of systemd."""
+"""Pseudo-property that lists the unit's executables that are scripts, one per line."""
 PATTERN = "files of "
-"""Begins the name under which the files are that match the pattern of an environment file."""
+"""Prefix of pseudo-properties that list the files matching an ``EnvironmentFile`` glob."""
 _WORD = re.compile(r'"((?:[^"\\]|\\.)*)"|(\S+)', re.DOTALL)
 _ESCAPE = re.compile(r"\\(?:x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})|(.))", re.DOTALL)
 _NAMED = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "s": " "}
@@ -30,24 +30,24 @@ class Start:
     """The command of a unit that starts etcd."""
 
     written: tuple[str, ...] = ()
-    """Its words as a unit has them, with ``$VARIABLES``; a shell's ``-c`` is not looked through."""
+    """The command as written in the unit, with ``$VARIABLES`` unexpanded and shell wrappers intact."""
     argv: tuple[str, ...] = ()
-    """etcd's own command line, as systemd and the shell would give it."""
+    """etcd's own command line after expansion by systemd and the shell."""
     env: Mapping[str, str] = field(default_factory=dict)
 
     wrapped: bool = False
-    """Whether a shell or another program starts etcd."""
+    """Whether etcd is started through a shell or another wrapper."""
     contained: bool = False
     """Whether etcd is started in a container."""
 
     @property
     def program(self) -> str:
-        """The program; it may be another one than etcd."""
+        """The executable, which is not necessarily etcd."""
         return self.argv[0] if self.argv else ""
 
 
 def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
-    """Return how a unit starts etcd, from its properties: of several commands the one that does."""
+    """Return the unit's start command. If there are several, return the one that starts etcd."""
     env = {**unit_variables(unit)}
     for path in environment_files(unit):
         env |= read_environment_file(read(path))
@@ -61,7 +61,7 @@ def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
 
 
 def _commands(unit: Mapping[str, str]) -> Iterator[tuple[tuple[str, ...], bool]]:
-    """Yield the words of each ``ExecStart``, and whether systemd replaces variables in them."""
+    """Yield the words of each ``ExecStart`` and whether systemd expands variables in them."""
     exact = bus_words(unit.get(f"{BUS}ExecStartEx", "")) or bus_words(unit.get(f"{BUS}ExecStart", ""))
     if exact:
         extended, rest = exact[0] == "a(sasasttttuii)", exact[2:]
@@ -82,7 +82,7 @@ def _commands(unit: Mapping[str, str]) -> Iterator[tuple[tuple[str, ...], bool]]
 def shown_commands(text: str) -> Iterator[tuple[str, ...]]:
     """Yield the words of each command in an ``ExecStart`` as ``systemctl show`` prints it."""
     for path, command in _SHOWN.findall(text):
-        # Quotes are lost there: what follows a shell's -c is one word.
+        # ``systemctl show`` drops quotes, so treat everything after a shell's -c as one word.
         words = re.split(r"\s+", command.strip())
         script = re.match(r"\S+((?:\s+\S+)*?\s+-\w*c)\s+(.*)", command, re.DOTALL)
         if script and PurePosixPath(path).name in SHELLS | {"su", "runuser"}:
@@ -91,7 +91,7 @@ def shown_commands(text: str) -> Iterator[tuple[str, ...]]:
 
 
 def bus_words(text: str) -> list[str]:
-    """Return the type and the values that busctl prints for a property, without quotes; empty for none."""
+    """Parse a busctl property into its type signature followed by its unquoted values."""
     return [plain or _unescaped(quoted) for quoted, plain in _WORD.findall(text)]
 
 
@@ -102,7 +102,7 @@ def _unescaped(text: str) -> str:
             return _NAMED.get(name, name)
         return chr(int(code or point, 16) if code or point else int(octal, 8))
 
-    # What is no ASCII may come as the bytes of UTF-8.
+    # Non-ASCII characters may be escaped as individual UTF-8 bytes.
     out = _ESCAPE.sub(character, text)
     try:
         return out.encode("latin-1").decode("utf-8")
@@ -111,7 +111,7 @@ def _unescaped(text: str) -> str:
 
 
 def _expanded(words: Sequence[str], env: Mapping[str, str]) -> Iterator[str]:
-    """Yield the words with their variables replaced, as ``systemd.service(5)`` has it."""
+    """Yield the words with variables expanded as described in ``systemd.service(5)``."""
     for number, word in enumerate(words):
         if number and re.match(r"\$[^{$]", word):
             yield from split_words(env.get(word[1:], ""))
@@ -120,7 +120,7 @@ def _expanded(words: Sequence[str], env: Mapping[str, str]) -> Iterator[str]:
 
 
 def split_words(text: str) -> list[str]:
-    """Split a text at blanks; quotes hold words together, and one without an end lasts to the end."""
+    """Split a text at whitespace, respecting quotes. An unclosed quote extends to the end of the text."""
     out, word, quote, escaped = [], None, "", False
     for ch in text:
         if escaped:
@@ -141,7 +141,7 @@ def split_words(text: str) -> list[str]:
 
 
 def unit_variables(unit: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables that a unit sets itself."""
+    """Return the variables from the unit's ``Environment`` setting."""
     exact = bus_words(unit.get(f"{BUS}Environment", ""))
     words = exact[2:] if exact else split_words(unit.get("Environment", ""))
     return {key: value for key, _, value in (word.partition("=") for word in words)}
@@ -160,9 +160,9 @@ def environment_files(unit: Mapping[str, str]) -> list[str]:
 
 
 def working_directory(unit: Mapping[str, str]) -> str:
-    """Return where a unit starts its program; empty if that is unknown, as for the home of an account."""
+    """Return the unit's working directory, or an empty string if it is unknown (such as ``~``)."""
     if "WorkingDirectory" not in unit:
         return ""
-    # An exclamation mark stands before one that may be missing.
+    # systemd prefixes the directory with "!" if it is allowed to be missing.
     path = unit["WorkingDirectory"].removeprefix("!") or "/"
     return path if path.startswith("/") else ""
