@@ -89,10 +89,10 @@ def _switch_step(step: Step, undo: Step) -> Step:
 @guard("voters-decide")
 def _voters_decide(_args: Args, snapshot: ClusterSnapshot) -> Answer:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
-    figures = quorum_status(snapshot)
-    if figures.has_quorum:
-        return Answer(True, figures.sentence())
-    return Answer(False, f"users cannot be changed without a quorum: {figures.sentence()}")
+    status = quorum_status(snapshot)
+    if status.has_quorum:
+        return Answer(True, status.sentence())
+    return Answer(False, f"users cannot be changed without a quorum: {status.sentence()}")
 
 
 def authenticated(context: Context) -> Authenticated:

@@ -88,15 +88,15 @@ def _name_required(_args: Args, snapshot: ClusterSnapshot) -> Answer:
 @guard("serves-nobody")
 def _serves_nobody(_args: Args, snapshot: ClusterSnapshot) -> Answer:
     """Check that the new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
-    figures, name = quorum_status(snapshot), sanitize(snapshot.name)
-    if snapshot.members_known and figures.has_quorum:
+    status, name = quorum_status(snapshot), sanitize(snapshot.name)
+    if snapshot.members_known and status.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
-        return Answer(False, f"{name} is already serving ({figures.sentence()}): {remedy}", True)
+        return Answer(False, f"{name} is already serving ({status.sentence()}): {remedy}", True)
     # The cluster may still be serving if an election is in progress or this console lacks a permission.
     answering = sum(row.reading.answered for row in snapshot.voters)
     unseen = not snapshot.members_known and any(is_unknown(row) for row in snapshot.rows)
-    if unseen or (figures.voters and answering + figures.unknown >= figures.quorum):
-        report = f"whether {name} is already serving is unknown ({figures.sentence()})"
+    if unseen or (status.voters and answering + status.unknown >= status.quorum):
+        report = f"whether {name} is already serving is unknown ({status.sentence()})"
         return Answer(False, f"{report}: try again, or type {name} to remove it", True)
     return Answer(True, "no cluster is serving there yet")
 
@@ -138,14 +138,14 @@ def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if not snapshot.members_known:
         return Answer(True, "no cluster is running there")
     known = [*args["peers"], *args.get("grown", ())]
-    strange = [m for m in snapshot.members if not any(_like(url, known) for url in m.peer_urls)]
-    if not strange:
+    unknown = [m for m in snapshot.members if not any(_matches_any(url, known) for url in m.peer_urls)]
+    if not unknown:
         return Answer(True, "the cluster that is running there is that of this plan")
-    if "grown" in args and len(strange) < len(snapshot.members):
-        return Answer(False, "; ".join(_unmanaged(member, snapshot) for member in strange))
-    names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in strange)
+    if "grown" in args and len(unknown) < len(snapshot.members):
+        return Answer(False, "; ".join(_unmanaged(member, snapshot) for member in unknown))
+    names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
     text = f"another cluster is already running there, with unknown members {names}"
-    if len(strange) < len(snapshot.members):
+    if len(unknown) < len(snapshot.members):
         text += "; if they were added later, add them to `members` in the profile"
     return Answer(False, text)
 
@@ -154,8 +154,10 @@ def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
     """Explain why a member blocks the teardown: it would be left running without a quorum."""
     name, urls = sanitize(member.label), sanitize(", ".join(member.peer_urls))
     row = snapshot.row_of_member(member.id)
-    theirs = {each.node.name for each in snapshot.rows if each.node and each.member and each is not row}
-    silent = [n.name for n in snapshot.nodes if n.run_state is RunState.UNKNOWN and n.name not in theirs]
+    occupied = {
+        other.node.name for other in snapshot.rows if other.node and other.member and other is not row
+    }
+    silent = [n.name for n in snapshot.nodes if n.run_state is RunState.UNKNOWN and n.name not in occupied]
     where = "its node is not managed by this profile"
     remedy = "remove it first, or add its host to the profile"
     if silent and (row is None or row.node is None or row.node.name in silent):
@@ -164,18 +166,18 @@ def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
     return f"{name} ({urls}) is a member too, and {where}: it would run on without a quorum: {remedy}"
 
 
-def _like(url: str, patterns: list[str]) -> bool:
+def _matches_any(url: str, patterns: list[str]) -> bool:
     # Only use fnmatch for wildcards, because it treats the brackets of an IPv6 address as a character class.
-    return any(url == each or ("*" in each and fnmatchcase(url, each)) for each in patterns)
+    return any(url == pattern or ("*" in pattern and fnmatchcase(url, pattern)) for pattern in patterns)
 
 
 @verification("founded")
 def _bootstrapped(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     """Check that all planned members are healthy. Args: ``members`` (their names)."""
-    ended = [n for n in snapshot.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
-    if ended:
+    down = [n for n in snapshot.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
+    if down:
         # A member that exits because its peers are not up yet is restarted within the grace period.
-        return CheckResult(False, _reasons(ended), lost=True, stable_for=FAILED_FOR)
+        return CheckResult(False, _reasons(down), lost=True, stable_for=FAILED_FOR)
     starting = [n for n in snapshot.nodes if n.run_state is RunState.STARTING and n.detail]
     members = {member.name for member in snapshot.members}
     if snapshot.members_known and (missing := [n for n in args["members"] if n not in members]):

@@ -20,9 +20,9 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import DataInspectable
 from etcdtui.providers.data_dir import StoredData, find_gap, newest
 
-_ON_DATA = ("data.shelve", "data.copy", "node.force-new")
+_CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
 """Verbs that require the node's data to belong to one of the plan's clusters."""
-_OF_MEMBER = ("node.retire", "node.set-aside")
+_MEMBER_DATA_VERBS = ("node.retire", "node.set-aside")
 """Verbs that require the node's data to belong to a specific member."""
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies everything"
 UNDO = "if a restore or recovery was interrupted, finish or undo it where it was begun"
@@ -40,8 +40,8 @@ def stored_data(provider: Provider, node: str) -> StoredData | None:
 def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]:
     """Inspect the data of several nodes in parallel, omitting the nodes that cannot be read."""
     with ThreadPoolExecutor() as pool:
-        found = pool.map(lambda name: (name, stored_data(provider, name)), names)
-        return {name: data for name, data in found if data is not None}
+        results = pool.map(lambda name: (name, stored_data(provider, name)), names)
+        return {name: data for name, data in results if data is not None}
 
 
 def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterSnapshot) -> str:
@@ -49,23 +49,23 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterSn
 
     While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
     """
-    member = step.args.get("member") if step.verb in _OF_MEMBER and not snapshot.answers else None
-    clusters = plan.clusters if step.verb in _ON_DATA else ()
+    member = step.args.get("member") if step.verb in _MEMBER_DATA_VERBS and not snapshot.answers else None
+    clusters = plan.clusters if step.verb in _CLUSTER_DATA_VERBS else ()
     if not isinstance(provider, DataInspectable) or (member is None and not clusters):
         return ""
     name = step.args["node"]
     try:
-        held = provider.inspect_data(name)
+        data = provider.inspect_data(name)
     except ProviderError:
         # Do not block the step: damaged data is a reason to restore, and unreadable data proves nothing.
         return ""
-    if held.empty:
+    if data.empty:
         return ""
-    if member is not None and held.member_id != member:
-        return f"{sanitize(name)} now holds the data of member {held.member_id:x}, not of {member:x}"
-    if clusters and held.cluster_id not in (*clusters, plan.founds):
-        text = f"{sanitize(name)} now holds the data of another cluster ({held.cluster_id:x})"
-        return f"{text}: {held.sentence()}"
+    if member is not None and data.member_id != member:
+        return f"{sanitize(name)} now holds the data of member {data.member_id:x}, not of {member:x}"
+    if clusters and data.cluster_id not in (*clusters, plan.founds):
+        text = f"{sanitize(name)} now holds the data of another cluster ({data.cluster_id:x})"
+        return f"{text}: {data.sentence()}"
     return ""
 
 
@@ -176,14 +176,14 @@ def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck
     if check.problem or check.held is None or snapshot.leader_id is not None:
         return check
     quorum = quorum_to_elect(snapshot)
-    run = {check.node, *(node.name for node in snapshot.nodes if not node.run_state.has_ended)}
-    if len(run) < quorum:
+    running = {check.node, *(node.name for node in snapshot.nodes if not node.run_state.has_ended)}
+    if len(running) < quorum:
         return check
     gap = find_gap(data_without_leader(provider, snapshot, {check.node: check.held}), quorum)
-    if gap is None or len(run & gap.lacks.keys()) < quorum:
+    if gap is None or len(running & gap.lacks.keys()) < quorum:
         return check
-    way = f"recover the quorum from {sanitize(gap.keeper)}"
-    hint = f"start {sanitize(gap.keeper)} first, or {way}" if gap.can_lead else way
+    recover = f"recover the quorum from {sanitize(gap.keeper)}"
+    hint = f"start {sanitize(gap.keeper)} first, or {recover}" if gap.can_lead else recover
     text = f"{sanitize(check.node)} could elect a leader without acknowledged writes: {gap.sentence()}"
     return replace(check, problem=text, hint=hint, overridable=True)
 
@@ -198,7 +198,7 @@ def data_without_leader(
 ) -> dict[str, StoredData]:
     """Return the data of every voter's node, taken from `known`, else its disk, else its etcd status."""
     rows = [row for row in snapshot.rows if row.node and (row.is_voter or not snapshot.members_known)]
-    said = {
+    reported = {
         row.node.name: StoredData(
             "", status.cluster_id, status.member_id, status.raft_term, status.raft_index,
             committed=status.raft_index,
@@ -207,7 +207,7 @@ def data_without_leader(
         if row.node and row.reading.answered and (status := row.reading.status)
     }  # fmt: skip
     names = [row.node.name for row in rows if row.node]
-    held = {**said, **read_data(provider, [name for name in names if name not in known]), **known}
+    held = {**reported, **read_data(provider, [name for name in names if name not in known]), **known}
     return {name: held[name] for name in names if name in held}
 
 
@@ -236,14 +236,14 @@ def _check_empty(
     if snapshot.members_known and snapshot.answers:
         count = len(snapshot.voters)
         enough = count == 2 or sum(map(is_responding, snapshot.voters)) >= quorum_of(count)
-        known = enough or all(status.revision <= 1 for status in snapshot.answers)
+        safe = enough or all(status.revision <= 1 for status in snapshot.answers)
         text = f"{name} holds no data, and too few members run to tell whether it had any"
-        return StartCheck(node.name, held, "" if known else text, START_OTHERS)
-    found, unread = _data_of_others(provider, snapshot, node)
-    best = newest(found.values())
+        return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
+    others, unread = _data_of_others(provider, snapshot, node)
+    best = newest(others.values())
     if best is not None and best.members != 2 and best.revision > 1:
-        has = next(sanitize(other) for other, data in found.items() if data is best)
-        text = f"{name} holds no data, and {has} has some: {best.sentence()}"
+        holder = next(sanitize(other) for other, data in others.items() if data is best)
+        text = f"{name} holds no data, and {holder} has some: {best.sentence()}"
         return StartCheck(node.name, held, text, START_OTHERS)
     text = f"{name} holds no data, and the data on {', '.join(map(sanitize, unread))} is unknown"
     return StartCheck(node.name, held, text if unread else "", START_OTHERS, overridable=True)
@@ -253,7 +253,7 @@ def _data_of_others(
     provider: DataInspectable, snapshot: ClusterSnapshot, node: Node
 ) -> tuple[dict[str, StoredData], list[str]]:
     """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
-    found: dict[str, StoredData] = {}
+    data: dict[str, StoredData] = {}
     unread: list[str] = []
     for other in snapshot.nodes:
         if other.name == node.name:
@@ -262,8 +262,8 @@ def _data_of_others(
             if other.run_state is RunState.UNKNOWN:
                 unread.append(other.name)
             else:
-                found[other.name] = provider.inspect_data(other.name)
+                data[other.name] = provider.inspect_data(other.name)
         except ProviderError:
             # Ignore errors from a running node, because its files can change while they are read.
             unread += [other.name] if other.run_state.has_ended else []
-    return found, unread
+    return data, unread

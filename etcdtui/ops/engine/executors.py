@@ -103,7 +103,7 @@ READS = frozenset(
 )
 """Verbs that do not modify the cluster. A plan that uses only these verbs needs no lock."""
 
-SLOW_STOP = 2.0
+SLOW_STOP_THRESHOLD = 2.0
 """Delay in seconds before a slow stop is explained. Without watching clients, etcd stops within 1 s."""
 
 REPORT_INTERVAL = 0.5
@@ -226,7 +226,7 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
     """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
     reason = "while clients watch it, etcd waits for them, usually 7 s, 28 s in OpenShift's build"
     report = (report_progress, f"stopping {sanitize(node)}: {reason}")
-    timer = threading.Timer(SLOW_STOP, copy_context().run, report)
+    timer = threading.Timer(SLOW_STOP_THRESHOLD, copy_context().run, report)
     timer.daemon = True
     timer.start()
     try:

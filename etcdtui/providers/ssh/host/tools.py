@@ -49,7 +49,7 @@ def tool_arguments(host: Host) -> tuple[str, str]:
     if host.etcd.manager is not ServiceManager.STATIC_POD:
         return program, ""
     try:
-        found = re.search(r":v?(\d+\.\d+\.\d+)", image_of(read(host), host.name))
+        match = re.search(r":v?(\d+\.\d+\.\d+)", image_of(read(host), host.name))
     except NodeError:
-        found = None
-    return program, found[1] if found else ""
+        match = None
+    return program, match[1] if match else ""

@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 from etcdtui.providers.ssh.host.flags import ReadFile, read_environment_file
 from etcdtui.providers.ssh.host.shell_command import SHELLS, is_server, look_through
 
-BUS = "bus "
+BUSCTL_PREFIX = "bus "
 """Prefix of properties read with busctl. Unlike ``systemctl show``, busctl preserves quoting."""
 SCRIPTS = "scripts"
 """Pseudo-property that lists the unit's executables that are scripts, one per line."""
@@ -18,8 +18,8 @@ PATTERN = "files of "
 """Prefix of pseudo-properties that list the files matching an ``EnvironmentFile`` glob."""
 _WORD = re.compile(r'"((?:[^"\\]|\\.)*)"|(\S+)', re.DOTALL)
 _ESCAPE = re.compile(r"\\(?:x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})|(.))", re.DOTALL)
-_NAMED = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "s": " "}
-_SHOWN = re.compile(
+_NAMED_ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "s": " "}
+_SHOWN_COMMAND = re.compile(
     r"path=(.*?) ; argv\[\]=(.*?)(?: ; (?:ignore_errors|flags)=| ;? ?\}(?:\n|$)|$)", re.DOTALL
 )
 _VARIABLE = re.compile(r"\$\$|\$\{(\w*)\}")
@@ -51,18 +51,20 @@ def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
     env = {**unit_variables(unit)}
     for path in environment_files(unit):
         env |= read_environment_file(read(path))
-    made = []
+    starts = []
     for words, expands in _commands(unit):
         given = tuple(_expanded(words, env)) if expands else words
-        found = look_through(given, env, read, unit.get(SCRIPTS, "").split("\n"))
-        wrapped = found.argv != given or not is_server(given[0])
-        made.append(Start(words, found.argv, found.env, wrapped, found.contained))
-    return next((start for start in made if is_server(start.program)), made[-1] if made else Start())
+        inner = look_through(given, env, read, unit.get(SCRIPTS, "").split("\n"))
+        wrapped = inner.argv != given or not is_server(given[0])
+        starts.append(Start(words, inner.argv, inner.env, wrapped, inner.contained))
+    return next((start for start in starts if is_server(start.program)), starts[-1] if starts else Start())
 
 
 def _commands(unit: Mapping[str, str]) -> Iterator[tuple[tuple[str, ...], bool]]:
     """Yield the words of each ``ExecStart`` and whether systemd expands variables in them."""
-    exact = bus_words(unit.get(f"{BUS}ExecStartEx", "")) or bus_words(unit.get(f"{BUS}ExecStart", ""))
+    exact = bus_words(unit.get(f"{BUSCTL_PREFIX}ExecStartEx", "")) or bus_words(
+        unit.get(f"{BUSCTL_PREFIX}ExecStart", "")
+    )
     if exact:
         extended, rest = exact[0] == "a(sasasttttuii)", exact[2:]
         while len(rest) > 1:
@@ -81,7 +83,7 @@ def _commands(unit: Mapping[str, str]) -> Iterator[tuple[tuple[str, ...], bool]]
 
 def shown_commands(text: str) -> Iterator[tuple[str, ...]]:
     """Yield the words of each command in an ``ExecStart`` as ``systemctl show`` prints it."""
-    for path, command in _SHOWN.findall(text):
+    for path, command in _SHOWN_COMMAND.findall(text):
         # ``systemctl show`` drops quotes, so treat everything after a shell's -c as one word.
         words = re.split(r"\s+", command.strip())
         script = re.match(r"\S+((?:\s+\S+)*?\s+-\w*c)\s+(.*)", command, re.DOTALL)
@@ -96,10 +98,10 @@ def bus_words(text: str) -> list[str]:
 
 
 def _unescaped(text: str) -> str:
-    def character(found: re.Match[str]) -> str:
-        code, octal, point, name = found.groups()
+    def character(match: re.Match[str]) -> str:
+        code, octal, point, name = match.groups()
         if name is not None:
-            return _NAMED.get(name, name)
+            return _NAMED_ESCAPES.get(name, name)
         return chr(int(code or point, 16) if code or point else int(octal, 8))
 
     # Non-ASCII characters may be escaped as individual UTF-8 bytes.
@@ -116,7 +118,7 @@ def _expanded(words: Sequence[str], env: Mapping[str, str]) -> Iterator[str]:
         if number and re.match(r"\$[^{$]", word):
             yield from split_words(env.get(word[1:], ""))
         else:
-            yield _VARIABLE.sub(lambda found: "$" if found[1] is None else env.get(found[1], ""), word)
+            yield _VARIABLE.sub(lambda match: "$" if match[1] is None else env.get(match[1], ""), word)
 
 
 def split_words(text: str) -> list[str]:
@@ -142,21 +144,21 @@ def split_words(text: str) -> list[str]:
 
 def unit_variables(unit: Mapping[str, str]) -> dict[str, str]:
     """Return the variables from the unit's ``Environment`` setting."""
-    exact = bus_words(unit.get(f"{BUS}Environment", ""))
+    exact = bus_words(unit.get(f"{BUSCTL_PREFIX}Environment", ""))
     words = exact[2:] if exact else split_words(unit.get("Environment", ""))
     return {key: value for key, _, value in (word.partition("=") for word in words)}
 
 
 def environment_files(unit: Mapping[str, str]) -> list[str]:
     """Return the paths of a unit's environment files, in the order they are read."""
-    paths = bus_words(unit.get(f"{BUS}EnvironmentFiles", ""))[2::2] or [
+    paths = bus_words(unit.get(f"{BUSCTL_PREFIX}EnvironmentFiles", ""))[2::2] or [
         line.partition(" (")[0].strip() for line in unit.get("EnvironmentFiles", "").split("\n")
     ]
-    found = (
+    groups = (
         unit.get(f"{PATTERN}{path}", "").split("\n") if re.search(r"[*?[]", path) else [path]
         for path in paths
     )
-    return [path for group in found for path in group if path]
+    return [path for group in groups for path in group if path]
 
 
 def working_directory(unit: Mapping[str, str]) -> str:
