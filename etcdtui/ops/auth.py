@@ -242,14 +242,14 @@ AUTH_ENABLE = Action(
     plan=plan_auth_enable,
     fields=(
         Field("password", "Root's password", Kind.SECRET, "root has all permissions", required=True),
-        Field("again", "Confirm password", Kind.SECRET, "the same again", required=True),
+        Field("again", "Confirm password", Kind.SECRET, "type the password again", required=True),
         Field("new_user", "Additional user", Kind.TEXT, "gets a role of the same name; empty: none"),
         Field("new_password", "Its password", Kind.SECRET, beside="new_user"),
         Field(
             "access",
             "Access",
             Kind.CHOICE,
-            "for the keys below",
+            "applies to the key prefix below",
             default=ACCESS[0],
             choices=ACCESS,
         ),

@@ -140,7 +140,7 @@ def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
     known = [*args["peers"], *args.get("grown", ())]
     unknown = [m for m in snapshot.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
-        return Answer(True, "the cluster that is running there is that of this plan")
+        return Answer(True, "the running cluster belongs to this plan")
     if "grown" in args and len(unknown) < len(snapshot.members):
         return Answer(False, "; ".join(_unmanaged(member, snapshot) for member in unknown))
     names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
@@ -162,8 +162,8 @@ def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
     remedy = "remove it first, or add its host to the profile"
     if silent and (row is None or row.node is None or row.node.name in silent):
         where = f"may run on {sanitize(', '.join(silent))}, whose state is unknown"
-        remedy = "make that reachable, or remove the member first"
-    return f"{name} ({urls}) is a member too, and {where}: it would run on without a quorum: {remedy}"
+        remedy = "make that host reachable, or remove the member first"
+    return f"{name} ({urls}) is also a member, and {where}: it would keep running without a quorum: {remedy}"
 
 
 def _matches_any(url: str, patterns: list[str]) -> bool:
@@ -233,8 +233,8 @@ def _users(request: Request) -> tuple[Step, ...]:
     user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
     if user is None or user.user != auth.ROOT:
         who = f"the etcd user {sanitize(user.user)}" if user else "no etcd user"
-        text = f"auth: the bootstrap creates the user root, and the profile has {who}"
-        raise UsageError(text, "set the user root there; auth-enable creates others")
+        text = f"auth: the bootstrap creates the user root, but the profile has {who}"
+        raise UsageError(text, "set the user to root in the profile; use auth-enable to create other users")
     kept = executors.put_secret(user.password)
     return auth.root_step(kept), auth.enable_step(kept)
 
@@ -291,7 +291,7 @@ def _unknown_nodes(snapshot: ClusterSnapshot) -> tuple[str, ...]:
 DESTROY = Action(
     id="destroy",
     title="Tear down",
-    help="Stop all members and remove what the bootstrap installed; data is archived by default",
+    help="Stop all members and remove the files that the bootstrap installed; data is archived by default",
     scope=Scope.CLUSTER,
     offered=can_bootstrap,
     plan=plan_destroy,

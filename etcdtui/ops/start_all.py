@@ -126,7 +126,7 @@ def _may_lead_without(held: Mapping[str, StoredData], quorum: int) -> str:
 
 def _asked(step: Step, gap: Gap) -> Step:
     """Return the step with a guard that the operator must override."""
-    text = f"a leader could be elected without acknowledged writes: {gap.sentence()}"
+    text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
     reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"
     check = Check("data-is-older", {"node": gap.keeper, "reason": reason})
     return replace(step, guards=(*step.guards, check))

@@ -112,7 +112,7 @@ def test_data_that_is_older_than_it_was_is_told(tmp_path: Path) -> None:
             result = session.execute(plan)
             assert result.outcome is Outcome.REFUSED
             assert result.overridable
-            assert "n2 holds older data than it had: revision" in result.message
+            assert "n2 holds older data than before: revision" in result.message
             assert "it was at revision" in result.message
             # An operator who insists is let through; here etcd itself sees what is missing.
             assert "tocommit" in session.execute(plan, override="demo").message

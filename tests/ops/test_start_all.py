@@ -110,7 +110,9 @@ def test_what_can_lead_no_more_is_not_given_up_unasked() -> None:
     """Two old disks were started by somebody, and have elected a leader since."""
     plan = planned(ALL_DOWN, Disks(**disks(100, 90, 700, term=4)))
     (reason,) = refusals(plan, ALL_DOWN)
-    assert reason.startswith("a leader could be elected without acknowledged writes: of the raft log entries")
+    assert reason.startswith(
+        "a leader that lacks acknowledged writes could be elected: of the raft log entries"
+    )
     assert reason.endswith("n1 lacks 599, n2 lacks 609; recover the quorum from n3")
 
 
@@ -157,7 +159,7 @@ def test_a_single_start_does_not_let_old_disks_lead(
     assert bool(found.problem) == bool(problem)
     if problem:
         assert found.problem.startswith(
-            "n2 could elect a leader without acknowledged writes: of the raft log"
+            "n2 could elect a leader that lacks acknowledged writes: of the raft log"
         )
         assert (found.hint, found.overridable) == (problem, True)
 

@@ -245,7 +245,7 @@ def test_a_stop_that_waits_for_clients_says_so(tmp_path: Path) -> None:
                 plan = session.prepare("stop-node", row)
                 result = session.execute(plan, progress=lambda p: told.append(p.text))
             assert result.outcome is Outcome.DONE, result.message
-            assert any("while clients watch it, etcd waits for them" in text for text in told)
+            assert any("etcd waits for clients with open watches" in text for text in told)
     finally:
         provider.shutdown(everything=True)
 

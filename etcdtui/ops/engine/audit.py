@@ -199,7 +199,8 @@ class AuditLog:
 
     def _error(self, what: str, error: OSError) -> AuditError:
         return AuditError(
-            f"the audit log {self.path} {what}: {error.strerror or error}", "nothing is done without it"
+            f"the audit log {self.path} {what}: {error.strerror or error}",
+            "changes are refused until the audit log works",
         )
 
 

@@ -24,9 +24,9 @@ _CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
 """Verbs that require the node's data to belong to one of the plan's clusters."""
 _MEMBER_DATA_VERBS = ("node.retire", "node.set-aside")
 """Verbs that require the node's data to belong to a specific member."""
-REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies everything"
-UNDO = "if a restore or recovery was interrupted, finish or undo it where it was begun"
-START_OTHERS = "start the others first; if they are too few for a quorum, recover it from one of them"
+REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
+UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
+START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
 
 
 def stored_data(provider: Provider, node: str) -> StoredData | None:
@@ -112,7 +112,7 @@ def _data_is_newer(args: Args, snapshot: ClusterSnapshot) -> Answer:
     """Check that the leader has caught up with a member. Args: ``node``, its ``raft_index``, ``reason``."""
     status = _leader_status(snapshot)
     if status is not None and status.raft_index >= args["raft_index"]:
-        return Answer(True, f"the leader has all that {sanitize(args['node'])} had")
+        return Answer(True, f"the leader has all the data that {sanitize(args['node'])} had")
     return Answer(False, args["reason"], True)
 
 
@@ -163,7 +163,7 @@ def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> Sta
     last = last_seen(held.cluster_id, snapshot).get(held.member_id)
     if last is None or held.raft_index >= last.raft_index or _is_outdated(snapshot, last):
         return StartCheck(name, held)
-    text = f"{sanitize(name)} holds older data than it had: {held.sentence()}"
+    text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
     return StartCheck(name, held, f"{text}; {was}", overridable=True)
 
@@ -184,7 +184,7 @@ def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck
         return check
     recover = f"recover the quorum from {sanitize(gap.keeper)}"
     hint = f"start {sanitize(gap.keeper)} first, or {recover}" if gap.can_lead else recover
-    text = f"{sanitize(check.node)} could elect a leader without acknowledged writes: {gap.sentence()}"
+    text = f"{sanitize(check.node)} could elect a leader that lacks acknowledged writes: {gap.sentence()}"
     return replace(check, problem=text, hint=hint, overridable=True)
 
 
@@ -228,7 +228,7 @@ def _check_empty(
     row = snapshot.row_of_node(node.name)
     member = row.member if row is not None else None
     if member is not None and member.client_urls:
-        text = f"{name} has lost its data: {held.sentence()}, and member {member.hex_id} has run"
+        text = f"{name} has lost its data: {held.sentence()}, and member {member.hex_id} has run before"
         return StartCheck(node.name, held, text)
     # A member list that does not come from a quorum may predate this member's first start, so it is not
     # trusted. There are two exceptions. With two voters, each has all committed writes and an empty one
@@ -237,7 +237,7 @@ def _check_empty(
         count = len(snapshot.voters)
         enough = count == 2 or sum(map(is_responding, snapshot.voters)) >= quorum_of(count)
         safe = enough or all(status.revision <= 1 for status in snapshot.answers)
-        text = f"{name} holds no data, and too few members run to tell whether it had any"
+        text = f"{name} holds no data, and too few members are running to tell whether it had any"
         return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
     others, unread = _data_of_others(provider, snapshot, node)
     best = newest(others.values())

@@ -224,7 +224,7 @@ def _stop(args: Args, context: Context) -> str:
 
 def stop(provider: StartStop, node: str, timeout: float) -> str:
     """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
-    reason = "while clients watch it, etcd waits for them, usually 7 s, 28 s in OpenShift's build"
+    reason = "etcd waits for clients with open watches, usually 7 s (28 s in OpenShift's build)"
     report = (report_progress, f"stopping {sanitize(node)}: {reason}")
     timer = threading.Timer(SLOW_STOP_THRESHOLD, copy_context().run, report)
     timer.daemon = True

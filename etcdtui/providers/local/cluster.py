@@ -287,7 +287,7 @@ class LocalCluster:
             return {}
         spare = max(0, quorum - (len(self.nodes) - len(gap.lacks))) if gap.can_lead else 0
         hint = "start it once there is a leader" if gap.can_lead else f"recover the quorum from {gap.keeper}"
-        text = f"could elect a leader without acknowledged writes: {gap.sentence()}"
+        text = f"could elect a leader that lacks acknowledged writes: {gap.sentence()}"
         must_wait = sorted(gap.lacks, key=lambda name: name not in run)[spare:]
         return {name: NodeError(f"{name} {text}", hint) for name in must_wait if name not in run}
 

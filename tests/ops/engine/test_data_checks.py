@@ -85,7 +85,8 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
         (simple(3), Disks(), "", []),
         (ALL_DOWN, Disks(n1=full(1), n2=full(2), n3=full(3)), "", ["n3"]),
         # Too few answer to tell whether a member that has published nothing has run.
-        (never_started(simple(3, down=(2, 3))), Disks(n3=EMPTY), f"{NONE}too few members run", ["n3"]),
+        (never_started(simple(3, down=(2, 3))), Disks(n3=EMPTY), f"{NONE}too few members are running",
+         ["n3"]),
         (never_started(simple(5, down=(3, 4))), Disks(n3=EMPTY), "", ["n3"]),
         (never_started(ALL_DOWN), Disks(n1=full(1), n2=full(2), n3=EMPTY), f"{NONE}n1 has some", None),
         # Nobody answers: what the others hold tells.
@@ -138,7 +139,7 @@ def test_older_data_than_was_seen_needs_the_clusters_name() -> None:
     last_seen.remember(simple(3))
     assert check_start(Disks(n3=full(3, 99)), ONE_DOWN, "n3").problem == ""
     found = check_start(Disks(n3=full(3, 98)), ONE_DOWN, "n3")
-    assert found.problem.startswith("n3 holds older data than it had: revision 10, raft index 98 in term 5")
+    assert found.problem.startswith("n3 holds older data than before: revision 10, raft index 98 in term 5")
     assert "it was at revision 10, raft index 99" in found.problem
     (guard,) = found.guards()
     verdict = evaluate(guard, ONE_DOWN)

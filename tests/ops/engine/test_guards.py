@@ -314,14 +314,14 @@ def test_a_tear_down_names_whoever_it_would_leave() -> None:
 
     foreign = "another cluster is already running there, with unknown members {}"
     later = f"{foreign.format('n3')}; if they were added later, add them to `members` in the profile"
-    left = f"n3 ({peers[2]}) is a member too, and {{}}: it would run on without a quorum: {{}}"
+    left = f"n3 ({peers[2]}) is also a member, and {{}}: it would keep running without a quorum: {{}}"
     unknown, remove = (
         "its node is not managed by this profile",
         "remove it first, or add its host to the profile",
     )
     silent, bring = (
         "may run on n3, whose state is unknown",
-        "make that reachable, or remove the member first",
+        "make that host reachable, or remove the member first",
     )
     none: list[str] = []
     for args, nodes, reason in (

@@ -41,4 +41,6 @@ def test_old_disks_are_no_quorum(
     open_demo(tmp_path, launch=False)
     found = cluster.LocalCluster(tmp_path, None)._old_data((), run.split())
     assert {name: error.hint for name, error in found.items()} == left
-    assert all("could elect a leader without acknowledged writes" in str(error) for error in found.values())
+    assert all(
+        "could elect a leader that lacks acknowledged writes" in str(error) for error in found.values()
+    )
