@@ -1,7 +1,7 @@
-"""What must hold before a step: named guards, pure functions of a snapshot.
+"""Guards: named preconditions of a step, implemented as pure functions of the cluster state.
 
-A step names its guards with their arguments; they are evaluated for the review and again, on a
-fresh snapshot, right before the step. A new guard is one function with `@guard` on it.
+A step lists its guards with their arguments. They are evaluated for the review, and again on a fresh state
+right before the step. To add a guard, write a function and decorate it with `@guard`.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 
 STALE = 5.0
-"""Seconds (or two refreshes, if longer) after which a status no longer proves that a member is healthy."""
+"""A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,16 +25,16 @@ class Verdict:
     check: Check
     ok: bool
     reason: str
-    """One sentence: why it refuses, or what it has found to be in order."""
+    """One sentence: the reason for a refusal, or the condition that was confirmed."""
     overridable: bool = False
     """Whether the operator may override a refusal by typing the cluster's name."""
     warning: bool = False
-    """Whether it passes and still has something to warn of."""
+    """Whether the guard passes with a warning."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What the function of a guard returns; the fields mean the same as those of `Verdict`."""
+    """The return value of a guard function. See `Verdict` for the fields."""
 
     ok: bool
     reason: str
@@ -57,7 +57,7 @@ def guard(name: str) -> Callable[[Guard], Guard]:
 
 
 def evaluate(check: Check, snapshot: ClusterSnapshot) -> Verdict:
-    """Evaluate a guard on a snapshot. One that this version does not know refuses."""
+    """Evaluate a guard on the cluster state. An unknown guard always refuses."""
     function = GUARDS.get(check.name)
     if function is None:
         return Verdict(
@@ -70,10 +70,12 @@ def evaluate(check: Check, snapshot: ClusterSnapshot) -> Verdict:
 
 
 def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:
-    """Return the checks that bind a plan to its cluster; evaluated before every step, never overridable.
+    """Return the checks that tie a plan to its cluster.
+
+    They run before every step and cannot be overridden.
 
     Args:
-        done: number of completed steps; the members that they removed need not exist any more.
+        done: the number of completed steps. Members that those steps removed need not exist.
     """
     gone = removed_by(plan.steps[:done])
     checks = (
@@ -89,7 +91,7 @@ _MEMBERSHIP = (
     "member.add", "member.remove", "member.promote", "node.prepare", "node.retire", "node.set-aside",
     "node.empty", "node.discard", "nodes.size",
 )  # fmt: skip
-"""Steps that are only safe while the cluster has the members that it had when they were planned."""
+"""Steps that are only safe if the membership has not changed since planning."""
 
 
 def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
@@ -102,11 +104,11 @@ def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
 
 
 _FORESEEN = frozenset({"data-is-older", "keeps-data"})
-"""Guards that no earlier step can change: they refuse before the first one, so that none is done in vain."""
+"""Guards whose result no earlier step can change. They also run before the first step, to fail early."""
 
 
 def step_checks(plan: Plan, index: int) -> tuple[Check, ...]:
-    """Return the guards of a step, before the first one also what is foreseen of later ones."""
+    """Return the guards of a step. The first step also gets the upfront guards of later steps."""
     if index or not plan.steps:
         return plan.steps[index].guards if plan.steps else ()
     later = (check for step in plan.steps[1:] for check in step.guards if check.name in _FORESEEN)
@@ -115,12 +117,12 @@ def step_checks(plan: Plan, index: int) -> tuple[Check, ...]:
 
 
 def initial_checks(plan: Plan) -> tuple[Check, ...]:
-    """Return all checks before the first step: those of the cluster, and the guards."""
+    """Return all checks that run before the first step: the cluster checks and the step's guards."""
     return (*cluster_checks(plan), *step_checks(plan, 0))
 
 
 def review(plan: Plan, snapshot: ClusterSnapshot) -> tuple[Verdict, ...]:
-    """Return the verdicts to show with a plan, refusals first, without those that have nothing to report."""
+    """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
     verdicts = (evaluate(check, snapshot) for check in initial_checks(plan))
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
 
@@ -129,7 +131,7 @@ def review(plan: Plan, snapshot: ClusterSnapshot) -> tuple[Verdict, ...]:
 
 
 def is_elsewhere(place: str, snapshot: ClusterSnapshot) -> bool:
-    """Return whether a plan was made for another `ClusterSnapshot.place`, as far as both are known."""
+    """Return whether a plan was created for a different `ClusterSnapshot.place`, if both are known."""
     return bool(place and snapshot.place) and place != snapshot.place
 
 
@@ -164,7 +166,7 @@ def _member_present(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("same-members")
 def _same_members(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the membership is as it was when the plan was made. Args: ``members``, the IDs of all."""
+    """Check that the membership has not changed since planning. Args: ``members``, all member IDs."""
     if not snapshot.members_known or snapshot.members_error:
         return Answer(True, "")
     before, now = set(args["members"]), {m.id for m in snapshot.members}
@@ -178,7 +180,7 @@ def _same_members(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def _node(args: Args, snapshot: ClusterSnapshot) -> Node | Answer:
-    """Return the node of a check, or a refusal where it does not exist."""
+    """Return the node that a check refers to, or a refusal if it does not exist."""
     name = args["node"]
     node = snapshot.node(name)
     if node is not None:
@@ -189,18 +191,18 @@ def _node(args: Args, snapshot: ClusterSnapshot) -> Node | Answer:
 
 
 def node_detail(node: Node) -> str:
-    """Return what the service manager reports of a node, in parentheses; empty where it reports nothing."""
+    """Return the service manager's details for a node in parentheses; empty if there are none."""
     return f" ({sanitize(node.detail)})" if node.detail else ""
 
 
 def describe_node(node: Node) -> str:
-    """Return the state of a node, such as ``n1 is failed (exited with 1)``."""
+    """Describe a node's state, for example ``n1 is failed (exited with 1)``."""
     return f"{sanitize(node.name)} is {node.run_state}{node_detail(node)}"
 
 
 @guard("node-running")
 def _node_running(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Refuse where the node's process has ended. Args: ``node``."""
+    """Refuse if the node's process has exited. Args: ``node``."""
     node = _node(args, snapshot)
     if isinstance(node, Answer):
         return node
@@ -211,7 +213,7 @@ def _node_running(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("node-stopped")
 def _node_stopped(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Refuse where the node has a process, even a frozen one. Args: ``node``."""
+    """Refuse if the node has a process, even a frozen one. Args: ``node``."""
     node = _node(args, snapshot)
     if isinstance(node, Answer):
         return node
@@ -224,9 +226,9 @@ def _node_stopped(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def lost_rows(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
-    """Return the rows that go down with the ``members`` (IDs) and ``nodes`` (names) of a check.
+    """Return the rows that go down with a check's ``members`` (IDs) and ``nodes`` (names).
 
-    Both count: another member may run on the node since the plan was made.
+    Both are matched, because a different member may have started on the node since planning.
     """
     members, nodes = set(args.get("members", ())), set(args.get("nodes", ()))
     return tuple(
@@ -237,20 +239,20 @@ def lost_rows(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
 
 
 def _has_ended(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether the provider currently reports that the process has ended or is frozen."""
+    """Return whether the provider currently reports that the process has exited or is frozen."""
     return not snapshot.provider_error and row.node is not None and row.node.run_state.cannot_answer
 
 
 def is_down(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether a voter certainly cannot vote now, so that stopping it costs no vote.
+    """Return whether a voter certainly cannot vote now, so that stopping it loses no vote.
 
-    That it looks unhealthy is not enough: members may well form a quorum during an election, or where only
-    this console cannot reach them or lacks a permission. A voter is down when
+    Looking unhealthy is not enough. Members can still form a quorum during an election, or when only this
+    console cannot reach them or lacks a permission. A voter is down if it does not respond and either:
 
-    - it does not respond and its node's process has ended or is frozen;
-    - or it did not respond to a request and too few processes are left for a quorum in any case.
+    - its process has exited or is frozen, or
+    - too few processes are left for a quorum anyway.
 
-    That the others know no leader proves nothing: with its vote they may be about to elect one.
+    That the other members have no leader proves nothing: they may be about to elect one with its vote.
     """
     if is_responding(row) or row.state is State.NOT_PERMITTED:
         return False
@@ -263,10 +265,10 @@ def is_down(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 
 def is_temporary(snapshot: ClusterSnapshot) -> bool:
-    """Return whether the cause of a refusal may pass within seconds, so that it is worth another look.
+    """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
-    A node runs but does not respond, the member list was not read in time, or there is an election: members
-    are read one after the other, and one read before it reports another leader than one read after it.
+    This is true if a node is running but not responding, the member list timed out, or an election is in
+    progress. Members are polled one after another, so during an election they can report different leaders.
     """
     unread = snapshot.members_error or not snapshot.members_known
     if snapshot.answers and unread and not snapshot.members_denied:
@@ -278,13 +280,13 @@ def is_temporary(snapshot: ClusterSnapshot) -> bool:
     )
     if silent or snapshot.leader_id is not None:
         return silent or any(_follows_another(snapshot, row) for row in snapshot.rows)
-    # With too few voters none can be elected: waiting would not help.
+    # With too few voters no leader can be elected, so waiting would not help.
     may_vote = sum(v.reading.answered or _may_run(snapshot, v) for v in snapshot.voters)
     return bool(snapshot.answers) and may_vote >= quorum_status(snapshot).quorum
 
 
 def _follows_another(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether a member follows no leader, or a newer one than the last known."""
+    """Return whether a member reports no leader, or a different leader or term than the cluster state."""
     status = row.reading.status
     if row.member is None or status is None or not is_responding(row):
         return False
@@ -293,13 +295,13 @@ def _follows_another(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 
 def _may_run(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether a voter that does not respond may still run: it has run before and not surely ended."""
+    """Return whether an unresponsive voter may be running: it has started and is not known to be stopped."""
     started = row.member is None or row.member.started
     return started and not _has_ended(snapshot, row)
 
 
 def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
-    """Refuse where a snapshot is too old or too incomplete to prove anything about quorum."""
+    """Return a refusal if the cluster state is too old or incomplete to judge quorum."""
     limit = max(STALE, 2 * snapshot.refresh)
     for row in snapshot.rows:
         read_at = row.reading.read_at
@@ -317,7 +319,7 @@ def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
 
 
 def _may_be_voter(snapshot: ClusterSnapshot, lost: tuple[EndpointRow, ...]) -> Answer | None:
-    """Refuse to lose a running node whose member is unknown while a voter's node is unknown."""
+    """Refuse to stop a running node with an unknown member if any voter's node is unknown."""
     strangers = [r for r in lost if r.member is None and r.node is not None and r.node.run_state.has_process]
     if not strangers or all(v.node is not None for v in snapshot.voters):
         return None
@@ -329,8 +331,8 @@ def _may_be_voter(snapshot: ClusterSnapshot, lost: tuple[EndpointRow, ...]) -> A
 def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
     """Check that enough voters stay healthy when some go down.
 
-    Args: ``members`` (IDs) and ``nodes`` (names) that go down together; ``doing``, such as ``stopping``,
-    for the sentence.
+    Args: ``members`` (IDs) and ``nodes`` (names) that go down together; ``doing``, the verb for the message,
+    for example ``stopping``.
     """
     if problem := quorum_unknown(snapshot):
         return problem
@@ -353,7 +355,7 @@ def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
 def _cost(
     doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, snapshot: ClusterSnapshot
 ) -> str:
-    """Return why a loss of these voters is refused, with the figures."""
+    """Explain, with the voter counts, why losing these voters is refused."""
     text = f"{doing} {names} would leave {after.healthy} of {after.voters} voters healthy"
     text += f", quorum is {after.quorum}"
     before = quorum_status(snapshot)

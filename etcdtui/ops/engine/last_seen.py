@@ -1,7 +1,7 @@
-"""The most that each member was seen to hold, stored for later consoles.
+"""Stores each member's highest observed revision and raft position, for use by later sessions.
 
-A member that returns with less data has lost writes that it had acknowledged. Clocks are set and differ, so
-they decide nothing here: of two readings the one with the higher raft term, then index, is the later one.
+A member that comes back with less data has lost writes that it acknowledged. Statuses are ordered by raft
+term and index, never by time, because clocks differ and can be changed.
 """
 
 from __future__ import annotations
@@ -32,13 +32,13 @@ class LastSeen:
     raft_index: int
     raft_term: int
     when: str
-    """UTC by this machine's clock, to be shown only."""
+    """The local clock's time in UTC, for display only."""
     accepted: float = 0.0
-    """When less data than before was last accepted, in monotonic seconds; 0 for never."""
+    """The monotonic time at which older data was last accepted; 0 if never."""
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> LastSeen:
-        """Return a stored status. Raises KeyError, TypeError or ValueError for anything else."""
+        """Parse a stored status. Raises KeyError, TypeError or ValueError if it is invalid."""
         return cls(
             name=str(data["name"]),
             revision=int(data["revision"]),
@@ -53,12 +53,13 @@ class LastSeen:
         return self.raft_term, self.raft_index
 
     def or_later(self, seen: LastSeen, read_at: float) -> LastSeen:
-        """Return a reading if it is later than this, else this.
+        """Return `seen` if it is later than this status, otherwise this status.
 
         Args:
-            read_at: when it was read, in monotonic seconds.
+            read_at: the monotonic time at which `seen` was polled.
         """
-        # After a reboot these seconds begin anew: then every reading is later.
+        # Ignore a status polled before older data was accepted. After a reboot the monotonic clock restarts,
+        # so an `accepted` in the future is disregarded.
         given_up = read_at <= self.accepted <= time.monotonic()
         if given_up or seen._progress < self._progress:
             return self
@@ -69,7 +70,7 @@ def last_seen(cluster_id: int, snapshot: ClusterSnapshot | None = None) -> dict[
     """Return the latest known status of each member of a cluster, by ID.
 
     Args:
-        snapshot: its readings replace earlier ones on disk.
+        snapshot: its statuses override earlier ones from disk.
     """
     known: dict[int, LastSeen] = {}
     with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
@@ -81,7 +82,7 @@ def last_seen(cluster_id: int, snapshot: ClusterSnapshot | None = None) -> dict[
 
 
 def remember(snapshot: ClusterSnapshot) -> None:
-    """Store the latest known status of all members; disk errors are ignored."""
+    """Store the latest known status of all members. Disk errors are ignored."""
     if snapshot.cluster_id is None:
         return
     known = last_seen(snapshot.cluster_id, snapshot)
@@ -98,7 +99,7 @@ def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:
 
 
 def accept(name: str, held: StoredData) -> None:
-    """Store what a stopped member holds as its latest status: older data was restored on purpose."""
+    """Record a stopped member's data as its latest status, after older data was restored on purpose."""
     figures = held.revision, held.raft_index, held.raft_term
     seen = LastSeen(name, *figures, _utc(time.time()), time.monotonic())
     _write(held.cluster_id, {**last_seen(held.cluster_id), held.member_id: seen})
@@ -109,7 +110,7 @@ def _file(cluster_id: int) -> Path:
 
 
 def _seen(snapshot: ClusterSnapshot, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
-    """Yield the ID and the status of each member, and when that was read, in monotonic seconds."""
+    """Yield each member's ID and status, and the monotonic time at which it was polled."""
     for row in snapshot.rows:
         status = row.reading.status
         if status is not None and status.cluster_id == cluster_id:

@@ -15,16 +15,16 @@ from etcdtui.ops.engine.store import Owner
 
 @dataclass(frozen=True, slots=True)
 class LockOwner:
-    """The console that holds the lock, or an unknown owner whose key is in its place."""
+    """The console that holds the lock, or an unknown client that wrote the lock's key."""
 
     who: str
-    """User and host, such as ``ops@bastion``."""
+    """User and host, for example ``ops@bastion``."""
     owner: Owner | None
-    """Its process; None where etcdtui did not write the value."""
+    """The owner's process; None if etcdtui did not write the value."""
     plan: str
     title: str
     since: float
-    """Unix seconds, by the owner's clock."""
+    """Unix time, by the owner's clock."""
 
     def encode(self) -> bytes:
         """Return the value of the lock's key."""
@@ -34,7 +34,7 @@ class LockOwner:
 
     @classmethod
     def decode(cls, value: bytes) -> LockOwner:
-        """Return the owner in the value of the lock's key, whoever has written it."""
+        """Parse the value of the lock's key. A value that etcdtui did not write gives an unknown owner."""
         try:
             data = json.loads(value)
             process, since = Owner.from_json(data["process"]), float(data["since"])
@@ -46,20 +46,20 @@ class LockOwner:
 
     @property
     def is_stale(self) -> bool:
-        """Return whether the owner is known to have ended.
+        """Return whether the owner is known to be gone.
 
-        Its process ran on this machine and has ended, or is this one: the runner executes one plan at a time,
-        so that an older plan of this process has ended.
+        This is true if its process ran on this machine and has exited, or is the current process. The runner
+        executes one plan at a time, so an earlier plan of this process has finished.
         """
         if self.owner is None or not self.owner.is_here:
             return False
         return not self.owner.alive or self.owner == store.current()
 
     def sentence(self, remaining: int | None = None) -> str:
-        """Return who holds the lock, why and since when.
+        """Describe the lock's owner, operation and start time.
 
         Args:
-            remaining: seconds until its lease ends, if known.
+            remaining: seconds until the lease expires, if known.
         """
         if self.owner is None:
             return f"{self.who} holds the cluster"

@@ -1,4 +1,4 @@
-"""Lock on the nodes themselves, against other consoles while etcd cannot hold the change lock."""
+"""A lock on the nodes themselves. It excludes other consoles while etcd cannot hold the change lock."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _ON_NODES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 
 
 class TakenOnNodes(GuardRefused):
-    """Another console has locked the nodes; if overridable, the operator may take the lock over."""
+    """Another console has locked the nodes. If `overridable`, the operator may take over the lock."""
 
     def __init__(self, taken: NodesLocked) -> None:
         hint = "if it has lost its connection, type the cluster's name to take over" if taken.forcible else ""
@@ -23,7 +23,7 @@ class TakenOnNodes(GuardRefused):
 
 
 class NodeLock:
-    """The lock of one plan.
+    """The node lock of one plan.
 
     Args:
         holder: the owner that other consoles see.
@@ -36,7 +36,7 @@ class NodeLock:
         self.wanted = any(step.verb.startswith(_ON_NODES) for step in plan.steps)
         """Whether the plan acts on nodes, so that etcd may go down while it runs."""
         self.problem = ""
-        """Why the nodes could not be locked; empty where they are, or the provider has no such lock."""
+        """The reason why locking failed; empty if it succeeded or the provider has no node lock."""
 
     @property
     def held(self) -> bool:
@@ -44,9 +44,9 @@ class NodeLock:
         return self._lock is not None and not self._lock.lost()
 
     def take(self, *, force: bool = False) -> None:
-        """Acquire the lock unless it is held; `problem` says why that failed.
+        """Acquire the lock unless it is already held. On failure, `problem` is set.
 
-        Raises TakenOnNodes: another console has it.
+        Raises TakenOnNodes if another console holds the lock.
         """
         if self._provider is None or self.held:
             return
@@ -59,7 +59,7 @@ class NodeLock:
             self.problem = error.message
 
     def release(self) -> None:
-        """Release the lock; if that fails, it ends with the connection or by itself."""
+        """Release the lock. If that fails, the lock expires or is dropped with the connection."""
         lock, self._lock = self._lock, None
         if lock is not None:
             with contextlib.suppress(ProviderError):

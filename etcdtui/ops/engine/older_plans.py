@@ -1,7 +1,7 @@
-"""Reads the plans of earlier releases: brings their JSON to today's form.
+"""Converts the JSON of plans from earlier releases to the current format.
 
-A plan that was saved for later is planned again from its action, its row and its options, and an interrupted
-one goes on with its own steps. `FORMAT` of `plan` and of `store` changes whenever the fields do.
+A saved plan is planned again from its action, row and options. An interrupted plan continues with its stored
+steps. `FORMAT` in `plan` and `store` changes whenever the fields change.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _ON_A_ROW = frozenset({
     "start-node", "stop-node", "restart-node", "kill-node", "move-leader", "promote", "remove-member",
     "replace-member", "update-peer-urls", "defrag-member",
 })  # fmt: skip
-"""The actions of format 1 on a single node or member."""
+"""The format 1 actions that apply to a single node or member."""
 _OPTIONS = {
     "add-member": {"node": ("node.prepare", "node"), "peer_urls": ("member.add", "peer_urls")},
     "update-peer-urls": {"peer_urls": ("member.update", "peer_urls")},
@@ -28,10 +28,10 @@ _OPTIONS = {
     "disarm-alarm": {"alarm": ("alarm.disarm", "kind")},
     "restore": {"snapshot": ("snapshot.check", "path"), "revision_bump": ("node.restore", "bump")},
 }
-"""Where the steps of format 1 tell the options of an action: the verb and its argument."""
+"""For each option of an action, the step verb and argument that contain its value in format 1."""
 
 _ADDED = re.compile(r" is (?:learner|voter) ([0-9a-f]+)")
-"""What a step of format 1 says about the member that it has added."""
+"""Extracts the added member's ID from the result of a format 1 step."""
 
 
 def saved_plan(data: Json) -> Json:
@@ -56,7 +56,7 @@ def _field(flag: str) -> str:
 
 
 def _target(plan: Json) -> str:
-    """Return what the plan was made for; empty for the cluster."""
+    """Return the node name or member ID that the plan targets; empty for the whole cluster."""
     if plan["action"] not in _ON_A_ROW:
         return ""
     nodes = [step["args"]["node"] for step in plan["steps"] if step["args"].get("node")]
@@ -64,14 +64,14 @@ def _target(plan: Json) -> str:
 
 
 def _options(plan: Json) -> dict[str, Any]:
-    """Return the options that the steps tell; the others have their defaults."""
+    """Recover the action's options from its steps. Other options keep their defaults."""
     found: dict[str, Any] = {}
     for name, (verb, key) in _OPTIONS.get(plan["action"], {}).items():
         values = [step["args"][key] for step in plan["steps"] if step["verb"] == verb]
         if values:
             found[name] = ",".join(values[0]) if isinstance(values[0], list) else values[0]
     if "node" in found:
-        # The node has its peer URLs.
+        # The node determines the peer URLs.
         del found["peer_urls"]
     if plan["action"] == "scale":
         verbs = [step["verb"] for step in plan["steps"]]
@@ -90,7 +90,7 @@ def interrupted_plan(data: Json) -> Json:
 
 
 def _added(steps: list[Json], states: list[Json]) -> dict[str, int]:
-    """Return the members that a plan has added, by peer URLs: format 1 has their IDs in the results alone."""
+    """Return the IDs of the added members by peer URLs. Format 1 has them only in the step results."""
     found = {}
     for step, state in zip(steps, states, strict=True):
         if step["verb"] == "member.add" and (match := _ADDED.search(state["result"])):
@@ -99,7 +99,7 @@ def _added(steps: list[Json], states: list[Json]) -> dict[str, int]:
 
 
 def _with_member(each: Json, added: Mapping[str, int]) -> Json:
-    """Return a step or check with the ID of the member that it knows by peer URLs; None if there is none."""
+    """Fill in the member ID of a step or check that has only peer URLs. The ID is None if unknown."""
     args = each["args"]
     if "peer_urls" in args and args.get("member") is None:
         args = {**args, "member": added.get(",".join(args["peer_urls"]))}

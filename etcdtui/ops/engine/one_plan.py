@@ -1,4 +1,4 @@
-"""Lets one plan at a time change a cluster within this process; `lock` keeps other consoles out."""
+"""Allows only one plan per cluster at a time within this process. `lock` excludes other consoles."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _holders: dict[str, Plan] = {}
 
 @contextmanager
 def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
-    """Reserve a cluster for a plan within this process. Raises GuardRefused while another plan runs there."""
+    """Reserve a cluster for a plan within this process. Raises GuardRefused if another plan is running."""
     keys = [f"name:{plan.cluster_name}"]
     if plan.cluster_id is not None:
         keys.append(f"id:{plan.cluster_id:x}")

@@ -1,20 +1,20 @@
 """Plans, their steps and checks, and their JSON form.
 
-The pure ``plan_...`` functions make plans, the operator reviews them, `engine.guards` checks them again and
+The pure ``plan_...`` functions create plans, the operator reviews them, `engine.guards` checks them again and
 `engine.runner` executes them.
 
-Stored plans and audit logs keep some words that the code and the documents no longer use:
+Stored plans and audit logs keep some terms that the code and the documentation no longer use:
 
-- ``found.*``, ``founds``, ``founded``: to create a cluster; ``found.look`` is a step that changes nothing, a
-  ``piece`` one of the provider's steps
-- ``data.shelve``, ``data.unshelve``: to archive a node's data for a restore or recovery, and to move it back;
-  a ``shelf`` is the ID of that archive
-- ``node.set-aside``: to archive the data of a node whose member is removed or replaced
-- ``node.discard``: to delete the data of a removed node
-- ``node.empty``: to replace the volumes of a pod; ``marks`` are their UIDs
-- ``node.renew``, ``renewed``: to restart a node with another release of etcd
+- ``found.*``, ``founds``, ``founded``: create a cluster. ``found.look`` is a read-only step.
+- ``piece``: one of the provider's bootstrap steps
+- ``data.shelve``, ``data.unshelve``: archive a node's data for a restore or recovery, and move it back
+- ``shelf``: the ID of that archive
+- ``node.set-aside``: archive the data of a node whose member is removed or replaced
+- ``node.discard``: delete the data of a removed node
+- ``node.empty``: replace the volumes of a pod. ``marks`` are their UIDs.
+- ``node.renew``, ``renewed``: restart a node with another etcd version
 - ``node-retired``: decommissioned, so that the provider no longer lists the node
-- ``data.salvage``: to save the database of a stopped node as a snapshot
+- ``data.salvage``: save the database of a stopped node as a snapshot
 """
 
 from __future__ import annotations
@@ -48,58 +48,59 @@ class Check:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One call or command."""
+    """One request or command in a plan."""
 
     verb: str
-    """Name of the executor that runs it, such as ``node.stop``."""
+    """The name of the step's executor, for example ``node.stop``."""
     args: Args
     title: str
-    """What it does, in words."""
+    """A short description for the operator."""
     call: str
-    """The exact call or command, as it will be sent."""
+    """The exact request or command that will be sent."""
     guards: tuple[Check, ...] = ()
-    """Evaluated on a fresh snapshot right before the step."""
+    """Evaluated on a fresh cluster state right before the step."""
     verify: Check | None = None
-    """Evaluated on fresh snapshots after the step, until it holds."""
+    """Evaluated on fresh cluster states after the step, until it passes."""
     verify_timeout: float = 30.0
-    """Seconds after which the step has failed if its verification does not hold."""
+    """The step fails if its verification does not pass within this many seconds."""
     undo: Step | None = None
-    """The step that undoes it; None where nothing does."""
+    """The step that reverses this step; None if there is none."""
     final: bool = False
-    """Whether it is irreversible: neither it nor the steps before it can be undone afterwards."""
+    """Whether the step is irreversible. After it, neither it nor earlier steps can be undone."""
     again: bool = False
-    """Whether to repeat it after an interruption although its verification holds: it may hold without it."""
+    """Whether to repeat the step after an interruption even if its verification passes, which it may anyway.
+    """
 
     @property
     def own_undo(self) -> Step | None:
-        """The step that undoes it, unless others may have made the change; see `executors.Changed`."""
+        """The undo step, or None if another client may have made the change; see `executors.Changed`."""
         return self.undo if self.args.get("own", True) else None
 
 
 WAIT_CALL = "Maintenance.Status of every endpoint"
-"""`Step.call` of a step that only waits until its verification holds."""
+"""The `Step.call` of a step that only waits for its verification."""
 
 
 def wait_step(title: str, check: Check, timeout: float, guards: tuple[Check, ...] = ()) -> Step:
-    """Return a step that only waits until its verification holds."""
+    """Return a step that only waits until its verification passes."""
     return Step("wait", {}, title, WAIT_CALL, guards, check, timeout)
 
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """What an action will do to one cluster."""
+    """The steps that an action will run on one cluster."""
 
     id: str
-    """Unique; part of each of its lines in the audit log."""
+    """A unique ID, included in each of the plan's audit log lines."""
     action: str
     """ID of the action in the registry."""
     title: str
     cluster_name: str
     cluster_id: int | None
-    """The plan stops if the endpoints belong to another cluster. None where it was unknown."""
+    """The plan stops if the endpoints belong to another cluster. None if the ID was unknown."""
     steps: tuple[Step, ...]
     consequences: tuple[str, ...] = ()
-    """What the plan means for the cluster, in sentences, the most important first."""
+    """The effects on the cluster, as sentences for the review, most important first."""
     member_ids: tuple[int, ...] = ()
     """The affected members; each must still be in the member list."""
     dangerous: bool = False
@@ -107,17 +108,17 @@ class Plan:
     founds: int | None = None
     """ID of the new cluster that the plan creates in place of the old one."""
     origin: str = ""
-    """ID of the plan that this one resumes or undoes; empty for none."""
+    """ID of the plan that this plan resumes or undoes; empty if there is none."""
     undoes: bool = False
-    """Whether it undoes the steps of `origin`."""
+    """Whether this plan undoes the steps of `origin`."""
     undone_before: int = 0
-    """Number of first steps that are undone at once if one of them fails, so that no node stays stopped."""
+    """If one of the first N steps fails, they are undone immediately, so that no node stays stopped."""
     members: tuple[int, ...] | None = None
-    """IDs of all members when the plan was made; None where the member list was unknown."""
+    """IDs of all members at planning time; None if the member list was unknown."""
     place: str = ""
-    """`ClusterSnapshot.place`, which tells clusters of one name apart even while they are down."""
+    """`ClusterSnapshot.place`, which distinguishes clusters with the same name even while they are down."""
     clusters: tuple[int, ...] = ()
-    """IDs of the clusters whose data the nodes held when the plan was made: it touches no data of others."""
+    """IDs of the clusters whose data the nodes held at planning time. The plan touches no other data."""
     target: str = ""
     """`EndpointRow.key` of the row that the action applies to; empty for the cluster."""
     options: Args = field(default_factory=dict)
@@ -129,14 +130,14 @@ class Plan:
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
-        """Return a plan from its JSON values. Raises KeyError or TypeError for anything else."""
+        """Parse a plan from JSON values. Raises KeyError or TypeError if they are invalid."""
         fields = dict(data)
         fields["steps"] = tuple(_step(s) for s in data["steps"])
         fields["consequences"] = tuple(data.get("consequences", ()))
         fields["member_ids"] = tuple(data.get("member_ids", ()))
         fields["members"] = None if data.get("members") is None else tuple(data["members"])
         fields["clusters"] = tuple(data.get("clusters", ()))
-        # In plans that were stored before this field existed only the title tells.
+        # In plans stored before this field existed, only the title shows that they are undo plans.
         fields.setdefault("undoes", str(data["title"]).startswith("undo: "))
         return cls(**fields)
 
@@ -154,9 +155,9 @@ def _step(data: Mapping[str, Any]) -> Step:
 
 
 def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) -> tuple[Step, ...]:
-    """Return the steps with the ID of a member that they only knew by its peer URLs.
+    """Fill in the member ID in all steps that identify the member only by its peer URLs.
 
-    The next member on the same node gets the same peer URLs and name, but never the same ID.
+    A later member on the same node gets the same peer URLs and name, but never the same ID.
     """
 
     def bound(args: Args) -> Args:
@@ -179,7 +180,7 @@ def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) ->
 
 
 class Outcome(StrEnum):
-    """How a plan ended."""
+    """The outcome of a plan."""
 
     DONE = "done"
     FAILED = "failed"
@@ -198,28 +199,28 @@ class Result:
     plan: Plan
     outcome: Outcome
     message: str
-    """One sentence: what happened, or why nothing did."""
+    """One sentence that describes the outcome, or the reason for a refusal."""
     steps_done: int = 0
     overridable: bool = False
     """For REFUSED: whether the operator may override it by typing the cluster's name."""
 
 
 FORMAT = 2
-"""Raise it when the fields of a plan change, and read the old ones in `older_plans`."""
+"""Increment this when the fields of a plan change, and convert the old format in `older_plans`."""
 MAX_BYTES = 4_000_000
-"""More than any plan needs; protects from reading a device or a log named by mistake."""
+"""A size limit for plan files, in case a device or log file is given by mistake."""
 
 
 def plan_object(plan: Plan, profile: str) -> dict[str, Any]:
-    """Return the content of a plan file, from which `read_file` reads the plan."""
+    """Return the contents of a plan file, in the format that `read_file` reads."""
     made = datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="seconds")
     return {"format": FORMAT, "made": made, "profile": profile, "plan": plan.to_json()}
 
 
 def read_file(path: Path) -> Plan:
-    """Return the plan in a file. Its steps are never run, only compared with those of a new plan.
+    """Read a plan file. Its steps are never run, only compared with the steps of a new plan.
 
-    Raises UsageError: the file is missing, damaged, no plan, or of another format.
+    Raises UsageError if the file is missing, damaged, not a plan, or in a newer format.
     """
     try:
         raw = read_private(path, MAX_BYTES + 1)
@@ -241,7 +242,7 @@ def read_file(path: Path) -> Plan:
 
 
 def check_plan(plan: Plan, snapshot: ClusterSnapshot) -> None:
-    """Raise PlanStale if the plan was made for another cluster, or for other members."""
+    """Raise PlanStale if the plan was created for another cluster or another membership."""
     if plan.cluster_name != snapshot.name:
         name = sanitize(plan.cluster_name)
         raise PlanStale(f"the plan is for cluster {name}, not {sanitize(snapshot.name)}")
@@ -263,7 +264,7 @@ def check_plan(plan: Plan, snapshot: ClusterSnapshot) -> None:
 
 
 def damaged(error: Exception) -> str:
-    """Return what is wrong with the file of a plan, in a few words."""
+    """Briefly describe why a plan file cannot be parsed."""
     if isinstance(error, json.JSONDecodeError):
         return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
     what = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)

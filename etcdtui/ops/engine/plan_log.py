@@ -1,4 +1,4 @@
-"""What is recorded of a running plan: its lines in the audit log and its file in the plan store."""
+"""Records a running plan in the audit log and the plan store."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class PlanLog:
     """Records a running plan.
 
     Args:
-        store: keeps the plan from its first step to its end; None to store nothing.
+        store: stores the plan from its first step until it finishes; None to store nothing.
     """
 
     def __init__(self, plan: Plan, context: Context, store: PlanStore | None = None) -> None:
@@ -39,10 +39,10 @@ class PlanLog:
         before: ClusterSnapshot | None = None,
         after: ClusterSnapshot | None = None,
     ) -> None:
-        """Write a line to the audit log and force it to disk. Raises AuditError.
+        """Write a line to the audit log and fsync it. Raises AuditError.
 
         Args:
-            index: of the step, from 0; None for the plan as a whole.
+            index: the zero-based index of the step; None for the plan as a whole.
         """
         if index is not None:
             self._store_status(phase, index, outcome, result)
@@ -76,12 +76,12 @@ class PlanLog:
         )
 
     def update(self, plan: Plan) -> None:
-        """Store the plan with more details of its steps. Raises StoreError."""
+        """Store the plan again after its steps have gained details, such as a member ID. Raises StoreError."""
         if self._file is not None:
             self._file.update(plan)
 
     def end(self, result: Result) -> Result:
-        """Store how the plan ended; return the result, with the error if that fails."""
+        """Store the plan's outcome and return the result. If storing fails, the error is appended to it."""
         store, plan = self._store, self._plan
         try:
             if self._file is not None:

@@ -1,8 +1,8 @@
-"""Finds interrupted plans, and makes the plans that resume or undo them.
+"""Finds interrupted plans and creates the plans that resume or undo them.
 
-These are ordinary plans, with review, guards and lines in the audit log; `Plan.origin` names the interrupted
-one. If a step was running when its console ended, its verification tells whether it took effect. If it does
-not hold, the step is repeated, which is safe because every executor checks the cluster before it acts.
+These are ordinary plans with a review, guards and audit log lines. `Plan.origin` names the interrupted plan.
+If a step was running when its console exited, its verification shows whether it took effect. If not, the step
+is repeated. That is safe because every executor checks the cluster before it acts.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ _SAVES = {"snapshot.save", "backup.save"}
 _READ_ONLY_VERBS = executors.READS - _SAVES | {"restore.rehearse", "node.require-data"}
 """Steps that leave nothing to undo."""
 _ON_STOPPED = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
-"""Steps that need a stopped node; before ``node.prepare`` the node is stopped again in any case."""
+"""Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
 _ABOUT_THE_NODE = ("node-running", "node-stopped", "no-member")
-"""Guards that a step would fail if it has already taken effect; a repeated step goes without them."""
+"""Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,31 +36,30 @@ class InterruptedPlan:
 
     entry: StoredPlan
     why: str
-    """One sentence: at which step it was interrupted, and why."""
+    """One sentence that names the step at which the plan was interrupted, and the cause."""
 
     @property
     def id(self) -> str:
-        """The plan's ID."""
         return self.entry.id
 
     @property
     def title(self) -> str:
-        """What the plan does."""
+        """The plan's title."""
         return self.entry.plan.title
 
     @property
     def started(self) -> str:
-        """When it started, RFC 3339 in UTC."""
+        """The start time, in RFC 3339 format and UTC."""
         return self.entry.saved
 
     @property
     def progress(self) -> tuple[tuple[str, str], ...]:
-        """Title and status of each step."""
+        """The title and status of each step."""
         return tuple((step.title, str(mark)) for step, mark in self._marked)
 
     @property
     def done(self) -> tuple[Step, ...]:
-        """The completed steps, including those of the plans that it resumed."""
+        """The completed steps, including the steps of earlier plans that this plan resumed."""
         return (*self.entry.before, *(step for step, mark in self._marked if mark is StepStatus.DONE))
 
     @property
@@ -70,12 +69,12 @@ class InterruptedPlan:
 
     @property
     def executed(self) -> tuple[Step, ...]:
-        """The completed steps, then those that may have taken effect."""
+        """The completed steps, followed by the steps that may have taken effect."""
         return (*self.done, *(step for step, mark in self.open if mark is not StepStatus.PENDING))
 
     @property
     def archived(self) -> tuple[str, ...]:
-        """Where its steps have put data that nothing else brings back, in words."""
+        """Descriptions of the data archives that the plan created and that only this plan can move back."""
         pairs = zip(self.entry.plan.steps, self.entry.states, strict=True)
         moved = (state for step, state in pairs if step.verb == "data.shelve")
         return tuple(state.result for state in moved if state.mark is StepStatus.DONE)
@@ -87,7 +86,7 @@ class InterruptedPlan:
 
 
 def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
-    """Return the completed steps of the plan that this one resumes. Raises StoreError."""
+    """Return the completed steps of the plan that `plan` resumes. Raises StoreError."""
     if not plan.origin or plan.undoes:
         return ()
     entry = store.get(plan.origin)
@@ -95,10 +94,10 @@ def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
 
 
 def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[InterruptedPlan, ...]:
-    """Return the interrupted plans of a cluster, oldest first; `store.problems` lists damaged files.
+    """Return a cluster's interrupted plans, oldest first. `store.problems` lists damaged files.
 
-    A plan with only completed steps, whose console ended before it could store that, is moved to the finished
-    ones.
+    If all steps of a plan completed but its console exited before recording that, the plan is marked as
+    finished.
     """
     found = []
     for entry in store.entries():
@@ -135,8 +134,8 @@ def _why(entry: StoredPlan) -> str:
 def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
     """Return the plan with the ID of the member that it was adding when it was interrupted.
 
-    A plan stores the ID before it starts the member's node. So if the plan only knows the peer URLs, and the
-    member with these URLs has started, then somebody else has added it later.
+    A plan stores the ID before it starts the member's node. So if the plan has only the peer URLs and the
+    member with these URLs has started, another client added that member later.
     """
     entry = interrupted.entry
     for step, mark in interrupted.open:
@@ -157,7 +156,7 @@ def _is_gone(step: Step, snapshot: ClusterSnapshot) -> bool:
 
 
 def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> None:
-    """Refuse to resume if others have removed an added member or use its node. Raises UsageError."""
+    """Raise UsageError if another client has removed an added member or taken over its node."""
     if not snapshot.members_known or snapshot.members_error:
         return
     hint = f"etcdtui forget {interrupted.id}, and start over"
@@ -175,7 +174,7 @@ def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) ->
 
 
 def serves_again(plan: Plan, snapshot: ClusterSnapshot) -> bool:
-    """Return whether the cluster that a plan was to replace has quorum again, so that clients may write."""
+    """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
     if not snapshot.members_known or snapshot.cluster_id == plan.founds:
         return False
     alone = ("data.copy", "node.force-new")
@@ -185,7 +184,7 @@ def serves_again(plan: Plan, snapshot: ClusterSnapshot) -> bool:
 
 
 def _up_to_date(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
-    """Return the plan with all steps that lead to a new cluster marked as done, if it serves already."""
+    """If the new cluster is already serving, mark all steps that create it as done."""
     steps, states = interrupted.entry.plan.steps, interrupted.entry.states
     for number, step in enumerate(steps):
         if step.verify is not None and step.verify.name == "cluster-founded":
@@ -197,7 +196,10 @@ def _up_to_date(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> Inte
 
 
 def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: str) -> Plan:
-    """Return a plan of the remaining steps. Raises UsageError if there are none, or others interfered."""
+    """Return a plan of the remaining steps.
+
+    Raises UsageError if no steps remain or another client has interfered.
+    """
     interrupted = _up_to_date(with_member_id(interrupted, snapshot), snapshot)
     _check_additions(interrupted, snapshot)
     plan, steps = interrupted.entry.plan, []
@@ -226,13 +228,13 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id
         members=member_ids(snapshot),
         origin=interrupted.id,
         undoes=False,
-        # The steps that were done before are not part of this plan.
+        # Steps that were completed earlier are not part of this plan.
         undone_before=max(0, plan.undone_before - len(plan.steps) + len(steps)),
     )
 
 
 def _start_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list[Step]:
-    """Return the steps that start nodes which the plan had started, and which have ended since."""
+    """Return steps to restart the nodes that the plan had started and that have stopped since."""
     last: dict[str, Step] = {}
     for step in interrupted.done:
         if step.verb.startswith("node."):
@@ -242,7 +244,7 @@ def _start_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> lis
 
 
 def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list[Step]:
-    """Return the steps that stop nodes which run again, but must be stopped for the remaining steps."""
+    """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
     last = {step.args["node"]: step for step in interrupted.done if step.verb in ("node.stop", "node.start")}
     needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _ON_STOPPED}
     running = {n.name for n in snapshot.nodes if n.run_state.has_process}
@@ -250,7 +252,7 @@ def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list
 
 
 def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
-    """Return the steps that archive the data of a node again before it is prepared: it may have run since."""
+    """Return steps to archive a node's data again before it is prepared, because it may have run since."""
     if step.verb != "node.prepare":
         return []
     own = [done for done in interrupted.done if done.args.get("node") == step.args["node"]]
@@ -262,7 +264,7 @@ def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
 
 
 def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: str) -> Plan:
-    """Return a plan that undoes the steps that were, or may have been, executed; the last one first.
+    """Return a plan that undoes the steps that were or may have been executed, in reverse order.
 
     Raises UsageError if none of them can be undone.
     """
@@ -275,7 +277,7 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
     steps: tuple[Step, ...] = ()
     unadded = [s.args["peer_urls"] for s in did if s.verb == "member.add" and s.args.get("member", 0) is None]
     undone = [step.own_undo for step in reversed(did) if step.own_undo is not None]
-    # Once the old cluster serves again, a member that runs on a copy has newer data than the archived one.
+    # If the old cluster is serving again, a member that runs on a copy has newer data than the archive.
     in_use = serves_again(interrupted.entry.plan, snapshot) and any(step.verb == "data.copy" for step in did)
     for step in undone:
         if executors.other_member(step, snapshot) or _is_gone(step, snapshot):
@@ -284,11 +286,11 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
             continue
         if "member" in step.args and step.args.get("peer_urls") in unadded:
             continue
-        # Several steps may have the same undo, such as removing a member: it runs once, at the first place.
+        # Several steps can share an undo step, such as removing a member. Run it only the first time.
         if all(_call(step) != _call(other) for other in steps):
             steps += (_repeat(step),)
     if not steps and (gone := next((s for s in undone if s.verb == "member.remove"), None)):
-        # The member was never added, or is gone already: the plan only checks that.
+        # The member was never added or is already gone, so the plan only verifies that.
         check = Check("member-gone", {**gone.args, "member": gone.args["member"] or 0})
         steps = (wait_step(f"check: {gone.title}", check, 30.0),)
     lasting = [step for step in did if step.own_undo is None and step.verb not in _READ_ONLY_VERBS]
@@ -319,7 +321,7 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
 
 
 def _without_repeats(steps: Sequence[Step]) -> list[Step]:
-    """Return the steps without those that a resumed plan has repeated: the first of each kind is kept."""
+    """Remove the steps that a resumed plan repeated, keeping the first occurrence of each."""
     out: list[Step] = []
     for step in steps:
         same = (_call(step), step.undo and _call(step.undo))
@@ -338,10 +340,10 @@ def _so_far(interrupted: InterruptedPlan) -> tuple[str, ...]:
 
 
 def _verify_only(step: Step) -> Step:
-    """Return a step that only waits for the verification of one that has taken effect."""
+    """Return a step that only waits for the verification of a step that has already taken effect."""
     return replace(step, verb="wait", args={}, title=f"check: {step.title}", call=WAIT_CALL, guards=())
 
 
 def _repeat(step: Step) -> Step:
-    """Return a step that may have taken effect already, without the guards that would then refuse it."""
+    """Return a step for repeating, without the guards that would refuse if it already took effect."""
     return replace(step, guards=tuple(g for g in step.guards if g.name not in _ABOUT_THE_NODE))
