@@ -14,7 +14,7 @@ from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quor
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 
-STALE = 5.0
+MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
 
 
@@ -82,12 +82,12 @@ def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:
         Check("same-cluster", {"cluster_id": plan.cluster_id, "founds": plan.founds, "place": plan.place}),
         Check("member-present", {"members": [mid for mid in plan.member_ids if mid not in gone]}),
     )
-    if done or plan.members is None or not any(step.verb in _MEMBERSHIP for step in plan.steps):
+    if done or plan.members is None or not any(step.verb in _MEMBERSHIP_VERBS for step in plan.steps):
         return checks
     return (*checks, Check("same-members", {"members": list(plan.members)}))
 
 
-_MEMBERSHIP = (
+_MEMBERSHIP_VERBS = (
     "member.add", "member.remove", "member.promote", "node.prepare", "node.retire", "node.set-aside",
     "node.empty", "node.discard", "nodes.size",
 )  # fmt: skip
@@ -103,7 +103,7 @@ def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
     )
 
 
-_FORESEEN = frozenset({"data-is-older", "keeps-data"})
+_UPFRONT_GUARDS = frozenset({"data-is-older", "keeps-data"})
 """Guards whose result no earlier step can change. They also run before the first step, to fail early."""
 
 
@@ -111,7 +111,7 @@ def step_checks(plan: Plan, index: int) -> tuple[Check, ...]:
     """Return the guards of a step. The first step also gets the upfront guards of later steps."""
     if index or not plan.steps:
         return plan.steps[index].guards if plan.steps else ()
-    later = (check for step in plan.steps[1:] for check in step.guards if check.name in _FORESEEN)
+    later = (check for step in plan.steps[1:] for check in step.guards if check.name in _UPFRONT_GUARDS)
     first = plan.steps[0].guards
     return (*first, *(check for check in later if check not in first))
 
@@ -302,19 +302,19 @@ def _may_run(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
     """Return a refusal if the cluster state is too old or incomplete to judge quorum."""
-    limit = max(STALE, 2 * snapshot.refresh)
+    limit = max(MAX_STATUS_AGE, 2 * snapshot.refresh)
     for row in snapshot.rows:
         read_at = row.reading.read_at
         if row.reading.answered and read_at is not None and snapshot.taken_at - read_at > limit:
             age = f"{snapshot.taken_at - read_at:.0f} s old"
-            why = "updates are paused" if snapshot.paused else "no endpoint was read since"
-            return Answer(False, f"quorum unknown: the last status is {age}, {why}")
+            reason = "updates are paused" if snapshot.paused else "no endpoint was read since"
+            return Answer(False, f"quorum unknown: the last status is {age}, {reason}")
     if not snapshot.members_known:
-        why = sanitize(snapshot.members_error) or "no endpoint has given it"
-        return Answer(False, f"quorum unknown: the member list could not be read: {why}", True)
+        reason = sanitize(snapshot.members_error) or "no endpoint has given it"
+        return Answer(False, f"quorum unknown: the member list could not be read: {reason}", True)
     if snapshot.members_error and snapshot.answers:
-        why = sanitize(snapshot.members_error)
-        return Answer(False, f"quorum unknown: the member list is outdated: {why}", True)
+        reason = sanitize(snapshot.members_error)
+        return Answer(False, f"quorum unknown: the member list is outdated: {reason}", True)
     return None
 
 
@@ -343,16 +343,18 @@ def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
     after = after_losing(snapshot, lost)
     if not voting:
         return Answer(True, f"no voter is affected: {quorum_status(snapshot).sentence()}")
-    names = _and([sanitize(row.name) for row in voting])
+    names = _join_with_and([sanitize(row.name) for row in voting])
     if after.has_quorum:
         text = f"without {names}, {after.healthy} of {after.voters} voters are healthy"
         return Answer(True, f"{text}, failure tolerance {after.failure_tolerance}")
     if all(is_down(snapshot, row) for row in voting):
         return Answer(True, f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
-    return Answer(False, _cost(args.get("doing", "losing"), names, voting, after, snapshot), True)
+    return Answer(
+        False, _describe_quorum_loss(args.get("doing", "losing"), names, voting, after, snapshot), True
+    )
 
 
-def _cost(
+def _describe_quorum_loss(
     doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, snapshot: ClusterSnapshot
 ) -> str:
     """Explain, with the voter counts, why losing these voters is refused."""
@@ -363,10 +365,10 @@ def _cost(
         text += f" (already lost: {before.healthy} of {before.voters} are healthy now)"
     doubtful = [r for r in voting if not r.reading.answered and not is_down(snapshot, r)]
     if doubtful:
-        who = _and([sanitize(r.name) for r in doubtful])
+        who = _join_with_and([sanitize(r.name) for r in doubtful])
         text += f"; {who} {'is' if len(doubtful) == 1 else 'are'} {doubtful[0].state} but may still vote"
     return text
 
 
-def _and(items: list[str]) -> str:
+def _join_with_and(items: list[str]) -> str:
     return items[0] if len(items) == 1 else f"{', '.join(items[:-1])} and {items[-1]}"

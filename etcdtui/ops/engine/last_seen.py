@@ -72,22 +72,22 @@ def last_seen(cluster_id: int, snapshot: ClusterSnapshot | None = None) -> dict[
     Args:
         snapshot: its statuses override earlier ones from disk.
     """
-    known: dict[int, LastSeen] = {}
+    statuses: dict[int, LastSeen] = {}
     with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
         raw = read_json(_file(cluster_id).read_bytes())
-        known = {int(key, 16): LastSeen.from_json(value) for key, value in raw.items()}
+        statuses = {int(key, 16): LastSeen.from_json(value) for key, value in raw.items()}
     for member, seen, read_at in _seen(snapshot, cluster_id) if snapshot is not None else ():
-        known[member] = known[member].or_later(seen, read_at) if member in known else seen
-    return known
+        statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
+    return statuses
 
 
 def remember(snapshot: ClusterSnapshot) -> None:
     """Store the latest known status of all members. Disk errors are ignored."""
     if snapshot.cluster_id is None:
         return
-    known = last_seen(snapshot.cluster_id, snapshot)
-    if known != last_seen(snapshot.cluster_id):
-        _write(snapshot.cluster_id, known)
+    statuses = last_seen(snapshot.cluster_id, snapshot)
+    if statuses != last_seen(snapshot.cluster_id):
+        _write(snapshot.cluster_id, statuses)
 
 
 def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:

@@ -10,7 +10,7 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers import base
 from etcdtui.providers.base import Lockable, Provider
 
-_ON_NODES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
+_NODE_VERB_PREFIXES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 
 
 class TakenOnNodes(GuardRefused):
@@ -33,7 +33,7 @@ class NodeLock:
         self._provider = provider if isinstance(provider, Lockable) else None
         self._holder = holder.encode().decode()
         self._lock: base.NodeLock | None = None
-        self.wanted = any(step.verb.startswith(_ON_NODES) for step in plan.steps)
+        self.wanted = any(step.verb.startswith(_NODE_VERB_PREFIXES) for step in plan.steps)
         """Whether the plan acts on nodes, so that etcd may go down while it runs."""
         self.problem = ""
         """The reason why locking failed; empty if it succeeded or the provider has no node lock."""

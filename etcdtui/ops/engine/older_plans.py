@@ -65,18 +65,18 @@ def _target(plan: Json) -> str:
 
 def _options(plan: Json) -> dict[str, Any]:
     """Recover the action's options from its steps. Other options keep their defaults."""
-    found: dict[str, Any] = {}
+    options: dict[str, Any] = {}
     for name, (verb, key) in _OPTIONS.get(plan["action"], {}).items():
         values = [step["args"][key] for step in plan["steps"] if step["verb"] == verb]
         if values:
-            found[name] = ",".join(values[0]) if isinstance(values[0], list) else values[0]
-    if "node" in found:
+            options[name] = ",".join(values[0]) if isinstance(values[0], list) else values[0]
+    if "node" in options:
         # The node determines the peer URLs.
-        del found["peer_urls"]
+        del options["peer_urls"]
     if plan["action"] == "scale":
         verbs = [step["verb"] for step in plan["steps"]]
-        found["voters"] = len(plan["members"]) + verbs.count("member.add") - verbs.count("member.remove")
-    return found
+        options["voters"] = len(plan["members"]) + verbs.count("member.add") - verbs.count("member.remove")
+    return options
 
 
 def interrupted_plan(data: Json) -> Json:
@@ -91,22 +91,22 @@ def interrupted_plan(data: Json) -> Json:
 
 def _added(steps: list[Json], states: list[Json]) -> dict[str, int]:
     """Return the IDs of the added members by peer URLs. Format 1 has them only in the step results."""
-    found = {}
+    member_ids = {}
     for step, state in zip(steps, states, strict=True):
         if step["verb"] == "member.add" and (match := _ADDED.search(state["result"])):
-            found[",".join(step["args"]["peer_urls"])] = int(match[1], 16)
-    return found
+            member_ids[",".join(step["args"]["peer_urls"])] = int(match[1], 16)
+    return member_ids
 
 
-def _with_member(each: Json, added: Mapping[str, int]) -> Json:
+def _with_member(item: Json, added: Mapping[str, int]) -> Json:
     """Fill in the member ID of a step or check that has only peer URLs. The ID is None if unknown."""
-    args = each["args"]
+    args = item["args"]
     if "peer_urls" in args and args.get("member") is None:
         args = {**args, "member": added.get(",".join(args["peer_urls"]))}
-    changed = {**each, "args": args}
-    if each.get("guards"):
-        changed["guards"] = [_with_member(check, added) for check in each["guards"]]
+    changed = {**item, "args": args}
+    if item.get("guards"):
+        changed["guards"] = [_with_member(check, added) for check in item["guards"]]
     for key in ("verify", "undo"):
-        if each.get(key):
-            changed[key] = _with_member(each[key], added)
+        if item.get(key):
+            changed[key] = _with_member(item[key], added)
     return changed

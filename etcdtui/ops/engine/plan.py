@@ -213,8 +213,8 @@ MAX_BYTES = 4_000_000
 
 def plan_object(plan: Plan, profile: str) -> dict[str, Any]:
     """Return the contents of a plan file, in the format that `read_file` reads."""
-    made = datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="seconds")
-    return {"format": FORMAT, "made": made, "profile": profile, "plan": plan.to_json()}
+    created = datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="seconds")
+    return {"format": FORMAT, "made": created, "profile": profile, "plan": plan.to_json()}
 
 
 def read_file(path: Path) -> Plan:
@@ -254,11 +254,11 @@ def check_plan(plan: Plan, snapshot: ClusterSnapshot) -> None:
     if plan.members is None or not snapshot.members_known:
         return
     before, now = set(plan.members), {m.id for m in snapshot.members}
-    came = ", ".join(f"{mid:x} is new" for mid in sorted(now - before))
-    went = ", ".join(f"{mid:x} is gone" for mid in sorted(before - now))
+    added = ", ".join(f"{mid:x} is new" for mid in sorted(now - before))
+    removed = ", ".join(f"{mid:x} is gone" for mid in sorted(before - now))
     if before != now:
         raise PlanStale(
-            f"the membership has changed since the plan was made: {', '.join(t for t in (came, went) if t)}",
+            f"the membership has changed since the plan was made: {', '.join(t for t in (added, removed) if t)}",
             "make a new plan",
         )
 
@@ -267,9 +267,9 @@ def damaged(error: Exception) -> str:
     """Briefly describe why a plan file cannot be parsed."""
     if isinstance(error, json.JSONDecodeError):
         return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
-    what = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
-    what = what.rpartition("() got an ")[2]
-    return f"damaged: {sanitize(what, 160) or 'nested too deeply'}"
+    detail = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
+    detail = detail.rpartition("() got an ")[2]
+    return f"damaged: {sanitize(detail, 160) or 'nested too deeply'}"
 
 
 def read_plan(data: Mapping[str, Any]) -> Plan:
@@ -320,6 +320,6 @@ def _check_check(check: Check) -> None:
 
 
 def _expect(value: object, kind: type | tuple[type, ...], name: str) -> None:
-    wanted = kind if isinstance(kind, tuple) else (kind,)
-    if not isinstance(value, kind) or (isinstance(value, bool) and bool not in wanted):
+    types = kind if isinstance(kind, tuple) else (kind,)
+    if not isinstance(value, kind) or (isinstance(value, bool) and bool not in types):
         raise TypeError(f"{name} has a wrong type")

@@ -24,9 +24,9 @@ from etcdtui.ops.engine.verifications import run_check
 _SAVES = {"snapshot.save", "backup.save"}
 _READ_ONLY_VERBS = executors.READS - _SAVES | {"restore.rehearse", "node.require-data"}
 """Steps that leave nothing to undo."""
-_ON_STOPPED = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
+_NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
-_ABOUT_THE_NODE = ("node-running", "node-stopped", "no-member")
+_SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
 """Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
 
 
@@ -99,7 +99,7 @@ def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[Inte
     If all steps of a plan completed but its console exited before recording that, the plan is marked as
     finished.
     """
-    found = []
+    plans = []
     for entry in store.entries():
         if entry.running or not _same_cluster(entry.plan, snapshot):
             continue
@@ -109,8 +109,8 @@ def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[Inte
             except StoreError as error:
                 store.problems.append(str(error))
         else:
-            found.append(InterruptedPlan(entry, _why(entry)))
-    return tuple(found)
+            plans.append(InterruptedPlan(entry, _why(entry)))
+    return tuple(plans)
 
 
 def _same_cluster(plan: Plan, snapshot: ClusterSnapshot) -> bool:
@@ -183,7 +183,7 @@ def serves_again(plan: Plan, snapshot: ClusterSnapshot) -> bool:
     return old and snapshot.leader_id is not None and quorum_status(snapshot).has_quorum
 
 
-def _up_to_date(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
+def _skip_to_new_cluster(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
     """If the new cluster is already serving, mark all steps that create it as done."""
     steps, states = interrupted.entry.plan.steps, interrupted.entry.states
     for number, step in enumerate(steps):
@@ -200,7 +200,7 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id
 
     Raises UsageError if no steps remain or another client has interfered.
     """
-    interrupted = _up_to_date(with_member_id(interrupted, snapshot), snapshot)
+    interrupted = _skip_to_new_cluster(with_member_id(interrupted, snapshot), snapshot)
     _check_additions(interrupted, snapshot)
     plan, steps = interrupted.entry.plan, []
     happened: list[Step] = []
@@ -223,7 +223,7 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id
         id=plan_id,
         title=f"finish: {plan.title.removeprefix('finish: ')}",
         steps=tuple(steps),
-        consequences=(*_so_far(interrupted), *plan.consequences),
+        consequences=(*_progress_summary(interrupted), *plan.consequences),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(snapshot),
         origin=interrupted.id,
@@ -246,7 +246,7 @@ def _start_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> lis
 def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list[Step]:
     """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
     last = {step.args["node"]: step for step in interrupted.done if step.verb in ("node.stop", "node.start")}
-    needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _ON_STOPPED}
+    needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _NEED_STOPPED_NODE}
     running = {n.name for n in snapshot.nodes if n.run_state.has_process}
     return [_repeat(s) for name, s in last.items() if s.verb == "node.stop" and name in needed & running]
 
@@ -269,16 +269,20 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
     Raises UsageError if none of them can be undone.
     """
     interrupted = with_member_id(interrupted, snapshot)
-    did = _without_repeats(interrupted.executed)
-    if final := next((step for step in did if step.final), None):
+    executed = _without_repeats(interrupted.executed)
+    if final := next((step for step in executed if step.final), None):
         raise UsageError(
             f"cannot undo: {sanitize(final.title)!r} is irreversible", f"etcdtui resume {interrupted.id}"
         )
     steps: tuple[Step, ...] = ()
-    unadded = [s.args["peer_urls"] for s in did if s.verb == "member.add" and s.args.get("member", 0) is None]
-    undone = [step.own_undo for step in reversed(did) if step.own_undo is not None]
+    unadded = [
+        s.args["peer_urls"] for s in executed if s.verb == "member.add" and s.args.get("member", 0) is None
+    ]
+    undone = [step.own_undo for step in reversed(executed) if step.own_undo is not None]
     # If the old cluster is serving again, a member that runs on a copy has newer data than the archive.
-    in_use = serves_again(interrupted.entry.plan, snapshot) and any(step.verb == "data.copy" for step in did)
+    in_use = serves_again(interrupted.entry.plan, snapshot) and any(
+        step.verb == "data.copy" for step in executed
+    )
     for step in undone:
         if executors.other_member(step, snapshot) or _is_gone(step, snapshot):
             continue
@@ -293,10 +297,10 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
         # The member was never added or is already gone, so the plan only verifies that.
         check = Check("member-gone", {**gone.args, "member": gone.args["member"] or 0})
         steps = (wait_step(f"check: {gone.title}", check, 30.0),)
-    lasting = [step for step in did if step.own_undo is None and step.verb not in _READ_ONLY_VERBS]
+    lasting = [step for step in executed if step.own_undo is None and step.verb not in _READ_ONLY_VERBS]
     plan = interrupted.entry.plan
     if not steps:
-        if all(step.verb in _READ_ONLY_VERBS for step in did):
+        if all(step.verb in _READ_ONLY_VERBS for step in executed):
             raise UsageError("nothing was changed yet", f"etcdtui forget {interrupted.id}, or resume it")
         raise UsageError(
             f"nothing of {sanitize(plan.title)!r} can be undone",
@@ -310,7 +314,7 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: 
         id=plan_id,
         title=f"undo: {plan.title.removeprefix('finish: ').removeprefix('undo: ')}",
         steps=steps,
-        consequences=(*_so_far(interrupted), *consequences),
+        consequences=(*_progress_summary(interrupted), *consequences),
         cluster_id=plan.cluster_id if plan.cluster_id is not None else snapshot.cluster_id,
         member_ids=(),
         members=member_ids(snapshot),
@@ -334,7 +338,7 @@ def _call(step: Step) -> tuple[str, Args]:
     return step.verb, step.args
 
 
-def _so_far(interrupted: InterruptedPlan) -> tuple[str, ...]:
+def _progress_summary(interrupted: InterruptedPlan) -> tuple[str, ...]:
     done = len(interrupted.done)
     return (f"{plural(done, 'step')} {'was' if done == 1 else 'were'} done before; {interrupted.why}",)
 
@@ -346,4 +350,4 @@ def _verify_only(step: Step) -> Step:
 
 def _repeat(step: Step) -> Step:
     """Return a step for repeating, without the guards that would refuse if it already took effect."""
-    return replace(step, guards=tuple(g for g in step.guards if g.name not in _ABOUT_THE_NODE))
+    return replace(step, guards=tuple(g for g in step.guards if g.name not in _SKIPPED_ON_REPEAT))
