@@ -218,7 +218,7 @@ def _node_stopped(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if isinstance(node, Answer):
         return node
     if node.run_state.has_process:
-        return Answer(False, f"{sanitize(node.name)} is {node.run_state} already{node_detail(node)}")
+        return Answer(False, f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
     return Answer(True, describe_node(node))
 
 
@@ -307,10 +307,10 @@ def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
         read_at = row.reading.read_at
         if row.reading.answered and read_at is not None and snapshot.taken_at - read_at > limit:
             age = f"{snapshot.taken_at - read_at:.0f} s old"
-            reason = "updates are paused" if snapshot.paused else "no endpoint was read since"
+            reason = "updates are paused" if snapshot.paused else "no endpoint was polled since"
             return Answer(False, f"quorum unknown: the last status is {age}, {reason}")
     if not snapshot.members_known:
-        reason = sanitize(snapshot.members_error) or "no endpoint has given it"
+        reason = sanitize(snapshot.members_error) or "no endpoint returned it"
         return Answer(False, f"quorum unknown: the member list could not be read: {reason}", True)
     if snapshot.members_error and snapshot.answers:
         reason = sanitize(snapshot.members_error)

@@ -64,7 +64,7 @@ class LockOwner:
         if self.owner is None:
             return f"{self.who} holds the cluster"
         since = time.strftime("%H:%M:%S", time.localtime(self.since))
-        ends = f" (lease ends in {remaining} s unless renewed)" if remaining and remaining > 0 else ""
+        ends = f" (lease expires in {remaining} s unless renewed)" if remaining and remaining > 0 else ""
         return f"{sanitize(self.who, 80)} holds the cluster: {sanitize(self.title, 120)}, since {since}{ends}"
 
 

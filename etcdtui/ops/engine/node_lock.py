@@ -18,7 +18,7 @@ class TakenOnNodes(GuardRefused):
 
     def __init__(self, taken: NodesLocked) -> None:
         hint = "if it has lost its connection, type the cluster's name to take over" if taken.forcible else ""
-        super().__init__(LockOwner.decode(taken.holder.encode()).sentence(), hint or "wait for its end")
+        super().__init__(LockOwner.decode(taken.holder.encode()).sentence(), hint or "wait until it finishes")
         self.overridable = taken.forcible
 
 

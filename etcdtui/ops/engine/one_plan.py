@@ -22,7 +22,9 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
     with _mutex:
         for key in keys:
             if (holder := _holders.get(key)) is not None:
-                raise GuardRefused(f"another operation is in progress: {holder.title}", "wait for its end")
+                raise GuardRefused(
+                    f"another operation is in progress: {holder.title}", "wait until it finishes"
+                )
         _holders.update(dict.fromkeys(keys, plan))
     try:
         yield

@@ -164,8 +164,8 @@ def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) ->
         same = args.get("member", 0) is None and list(args.get("peer_urls", ())) == list(peer_urls)
         return {**args, "member": member} if same else args
 
-    def check(each: Check) -> Check:
-        return Check(each.name, bound(each.args))
+    def check(original: Check) -> Check:
+        return Check(original.name, bound(original.args))
 
     return tuple(
         replace(
@@ -231,7 +231,7 @@ def read_file(path: Path) -> Plan:
     except (ValueError, RecursionError) as error:
         raise UsageError(f"{path}: {damaged(error)}") from None
     if not isinstance(data, dict) or "plan" not in data or not isinstance(data.get("format"), int):
-        raise UsageError(f"{path}: not a plan of etcdtui", "`etcdtui stop NODE --save FILE` writes one")
+        raise UsageError(f"{path}: not an etcdtui plan", "`etcdtui stop NODE --save FILE` writes one")
     if data["format"] > FORMAT:
         text = f"written by a newer etcdtui (format {data['format']}, this one reads up to {FORMAT})"
         raise UsageError(f"{path}: {text}", "create the plan again")
@@ -257,8 +257,9 @@ def check_plan(plan: Plan, snapshot: ClusterSnapshot) -> None:
     added = ", ".join(f"{mid:x} is new" for mid in sorted(now - before))
     removed = ", ".join(f"{mid:x} is gone" for mid in sorted(before - now))
     if before != now:
+        changes = ", ".join(text for text in (added, removed) if text)
         raise PlanStale(
-            f"the membership has changed since the plan was made: {', '.join(t for t in (added, removed) if t)}",
+            f"the membership has changed since the plan was made: {changes}",
             "make a new plan",
         )
 
@@ -322,4 +323,4 @@ def _check_check(check: Check) -> None:
 def _expect(value: object, kind: type | tuple[type, ...], name: str) -> None:
     types = kind if isinstance(kind, tuple) else (kind,)
     if not isinstance(value, kind) or (isinstance(value, bool) and bool not in types):
-        raise TypeError(f"{name} has a wrong type")
+        raise TypeError(f"{name} has the wrong type")

@@ -76,7 +76,7 @@ class PlanLog:
         )
 
     def update(self, plan: Plan) -> None:
-        """Store the plan again after its steps have gained details, such as a member ID. Raises StoreError."""
+        """Store the plan again after its steps gained details, such as a member ID. Raises StoreError."""
         if self._file is not None:
             self._file.update(plan)
 

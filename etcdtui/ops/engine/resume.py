@@ -32,7 +32,7 @@ _SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
 
 @dataclass(frozen=True, slots=True)
 class InterruptedPlan:
-    """An interrupted plan."""
+    """A stored plan that stopped before all of its steps were done."""
 
     entry: StoredPlan
     why: str
@@ -128,7 +128,7 @@ def _why(entry: StoredPlan) -> str:
     if entry.outcome is not None:
         return f"{entry.outcome} at {position}: {sanitize(entry.message, 300)}"
     when = "during" if mark is StepStatus.RUNNING else "before"
-    return f"its console ended {when} {position}"
+    return f"its console exited {when} {position}"
 
 
 def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
@@ -215,7 +215,7 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id
         else:
             steps += [*_archive_again(interrupted, step), _repeat(step)]
     if not steps:
-        raise UsageError(f"nothing remains of {sanitize(plan.title)!r}", f"etcdtui forget {interrupted.id}")
+        raise UsageError(f"no steps remain of {sanitize(plan.title)!r}", f"etcdtui forget {interrupted.id}")
     steps = [*_start_again(interrupted, snapshot), *_stop_again(interrupted, snapshot), *steps]
     gone = guards.removed_by((*interrupted.done, *happened))
     return replace(

@@ -136,7 +136,7 @@ STRANGER = picture(
         (loss("n2"), aged(20.0, 10.0), True, False, "without n2"),
         (loss("n2"), aged(21.0, 10.0), False, False, "quorum unknown: the last status is 21 s old"),
         (loss("n2"), changed(simple(3), members_known=False), False, True,
-         "quorum unknown: the member list could not be read: no endpoint has given it"),
+         "quorum unknown: the member list could not be read: no endpoint returned it"),
         (loss("n2"), changed(simple(3), members_known=False, members_error="refused"), False, True,
          "quorum unknown: the member list could not be read: refused"),
         (loss("x"), STRANGER, False, True, "x runs, but its member is unknown: it may be a voter"),

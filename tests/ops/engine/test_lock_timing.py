@@ -241,7 +241,7 @@ def test_without_space_the_lock_cannot_be_written(cluster: Cluster) -> None:
     ("script", "ok", "reason"),
     [
         (lambda c: None, True, "no other console"),
-        (taken, False, r"ops@bastion holds the cluster: restart n3, since .* \(lease ends in 15 s unless"),
+        (taken, False, r"ops@bastion holds the cluster: restart n3, since .* \(lease expires in 15 s unless"),
         (lambda c: taken(c, HERE), True, "taking over a stale lock"),
         (lambda c: taken(c, replace(HERE, pid=1)), True, "taking over a stale lock"),
         (lambda c: c.fail("get", ELECTION, times=5), True, "no other console"),

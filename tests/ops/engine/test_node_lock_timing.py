@@ -137,7 +137,7 @@ def test_the_review_says_who_has_the_nodes_where_etcd_cannot(nodes: Nodes) -> No
     assert "type the cluster's name to take over" in verdict.reason
     verdict = check_lock(LOCK, taken(nodes))
     assert (verdict.ok, verdict.overridable) == (False, False)
-    assert verdict.reason.endswith("(wait for its end)")
+    assert verdict.reason.endswith("(wait until it finishes)")
 
 
 def test_whoever_takes_the_nodes_in_mid_plan_ends_it(nodes: Nodes) -> None:

@@ -103,7 +103,7 @@ def test_a_resumed_plan_knows_where_it_comes_from() -> None:
     assert resume.finish_plan(left("dr-", STOP, START, STOP, undone_before=1), DOWN, "p2").undone_before == 0
     more = left("ddr", STOP, START, STOP)
     assert resume.finish_plan(more, UP, "p2").consequences[0].startswith("2 steps were done before")
-    with pytest.raises(UsageError, match="nothing remains of 'test'"):
+    with pytest.raises(UsageError, match="no steps remain of 'test'"):
         resume.finish_plan(left("r", node("stop", member=9)), UP, "p2")
     # A removal whose answer was lost, and which happened.
     gone = replace(member("remove", 7), verify=Check("member-gone", {"member": 7}))
@@ -246,12 +246,12 @@ def test_the_plans_of_this_cluster_are_offered(
     assert interrupted_plans(kept, snapshot) == ()
     monkeypatch.setattr(store, "_started", lambda pid: None)
     found = interrupted_plans(kept, snapshot)
-    assert [each.why for each in found] == ["its console ended during step 2 of 2 (start n3)"] * offered
+    assert [each.why for each in found] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
 
 def test_why_a_plan_was_left() -> None:
     entry = left("d-", STOP, START).entry
-    assert resume._why(entry) == "its console ended before step 2 of 2 (start n3)"
+    assert resume._why(entry) == "its console exited before step 2 of 2 (start n3)"
     failed = replace(left("df", STOP, START).entry, outcome=Outcome.FAILED, message="no route")
     assert resume._why(failed) == "failed at step 2 of 2 (start n3): no route"
 
