@@ -1,7 +1,7 @@
-"""Writes and deletes a key, unless it has been changed since it was read.
+"""Plans that write or delete a key only if it has not changed since it was read.
 
-The key browser makes these plans; there is no action for them. Values may be secret: they are only kept in
-memory, not in the stored plan or the audit log.
+The key browser creates these plans directly, without an action. Values may be secret, so they are kept only
+in memory and never written to the stored plan or the audit log.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ from etcdtui.ops.maintenance.executors import voter
 
 
 def to_text(key: bytes) -> str:
-    """Return a key as text for a stored plan; `to_bytes` reverses it."""
+    """Encode a key as text for a stored plan. `to_bytes` is the inverse."""
     return key.decode("utf-8", "surrogateescape")
 
 
 def to_bytes(text: str) -> bytes:
-    """Return a key from the text of `to_text`."""
+    """Decode a key that was encoded by `to_text`."""
     return text.encode("utf-8", "surrogateescape")
 
 
@@ -36,8 +36,8 @@ def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, k
     """Return a plan that writes a key.
 
     Args:
-        was: the key as it was read; None to create it.
-        kubernetes: a warning from `kubernetes_warning`, if Kubernetes uses the cluster.
+        was: the key as it was last read. None to create a new key.
+        kubernetes: the result of `kubernetes_warning`, if Kubernetes uses this cluster.
     """
     if not key:
         raise UsageError("name of the key required")
@@ -86,7 +86,7 @@ def _history(revision: int) -> str:
 
 
 def kubernetes_warning(key: bytes) -> str:
-    """Return a warning before a key is changed in a cluster that Kubernetes uses."""
+    """Return the warning to show before changing a key in a cluster that Kubernetes uses."""
     if key.startswith((b"/registry/", b"/kubernetes.io/")):
         return (
             "this key belongs to Kubernetes, whose API server does not validate what is written here and may "
@@ -97,7 +97,7 @@ def kubernetes_warning(key: bytes) -> str:
 
 @guard("writes-accepted")
 def _writes_accepted(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the cluster accepts writes. Args: ``grows``, whether they need space."""
+    """Check that the cluster accepts writes. Args: ``grows``, whether the write needs more space."""
     figures = quorum_status(snapshot)
     if not figures.has_quorum:
         return Answer(False, f"keys cannot be changed without a quorum: {figures.sentence()}")
@@ -108,7 +108,10 @@ def _writes_accepted(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @executor("key.put")
 def _put(args: Args, context: Context) -> str:
-    """Write a key. Args: ``key``; ``kept``, name of its value; ``mod_revision`` (0 if new); ``lease``."""
+    """Write a key.
+
+    Args: ``key``, ``kept`` (handle of the in-memory value), ``mod_revision`` (0 for a new key), ``lease``.
+    """
     api, key, value = voter(context), to_bytes(args["key"]), to_bytes(get_secret(args["kept"]))
     with _in_doubt("the key may have been written"):
         written = api.put_if(key, value, args["mod_revision"], CALL_TIMEOUT, lease=args["lease"])
@@ -136,7 +139,7 @@ def _delete(args: Args, context: Context) -> str:
 
 @contextlib.contextmanager
 def _in_doubt(what: str) -> Iterator[None]:
-    """Raise OutcomeUnknown with `what`, if a change may have been made although no answer came."""
+    """Raise OutcomeUnknown, prefixed with `what`, if a write got no response but may have been applied."""
     try:
         yield
     except EtcdError as error:

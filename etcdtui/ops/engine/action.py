@@ -1,4 +1,4 @@
-"""Actions: their form fields, and the request from which they make a plan."""
+"""Action definitions, their form fields, and the request from which an action builds its plan."""
 
 from __future__ import annotations
 
@@ -19,27 +19,28 @@ from etcdtui.providers.base import Provider
 
 
 class Scope(StrEnum):
-    """What an action applies to."""
+    """The target of an action: one node or the whole cluster."""
 
     NODE = "node"
-    """The selected row: found again by its member's ID and its node's name, never by its position."""
+    """The selected row. It is identified by member ID and node name, never by its position in the table."""
     CLUSTER = "cluster"
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """The input from which an action makes a plan."""
+    """The input from which an action builds a plan."""
 
     snapshot: ClusterSnapshot
     provider: Provider
     row: EndpointRow | None = None
-    """The target, for `Scope.NODE`."""
+    """The target row of a `Scope.NODE` action."""
     options: Mapping[str, Any] = field(default_factory=dict)
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)
-    """What the profile says of snapshots."""
+    """The profile's snapshot settings."""
     reader: Callable[[str], EtcdReader] | None = None
-    """Returns the API of an endpoint, for details of the review that are costly to read. None skips them."""
+    """Returns a client for an endpoint, used for review details that are expensive to read. None skips them.
+    """
 
 
 class Kind(StrEnum):
@@ -50,35 +51,35 @@ class Kind(StrEnum):
     CHOICE = "choice"
     BOOL = "bool"
     DURATION = "duration"
-    """Seconds; typed as ``90``, ``5m`` or ``24h``."""
+    """A duration in seconds, entered as ``90``, ``5m`` or ``24h``."""
     PATH = "path"
-    SECRET = "secret"  # noqa: S105  # the name of a kind
-    """Text that is never shown, and never taken from a command line."""
+    SECRET = "secret"  # noqa: S105  # a field type, not a password
+    """Text that is never displayed and never accepted on the command line."""
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """An option of an action: a line of its form in the console, a flag on the command line."""
+    """An option of an action. It is a form field in the console and a flag on the command line."""
 
     name: str
-    """Key in `Request.options`. The flag has dashes for its underscores."""
+    """Key in `Request.options`. The flag name is the same, with dashes instead of underscores."""
     label: str
     kind: Kind
     help: str = ""
     required: bool = False
     default: Any = None
-    """The proposed value, or a function that returns it for a request; None for no proposal."""
+    """The default value, or a function that computes it from the request. None for no default."""
     choices: Callable[[Request], tuple[str, ...]] | tuple[str, ...] = ()
-    """For `Kind.CHOICE`, or a function that returns them for a request."""
+    """The choices of a `Kind.CHOICE` field, or a function that computes them from the request."""
     beside: str = ""
-    """Name of the field without which this one has no meaning."""
+    """Name of another field that must be set for this field to apply."""
     offered: Callable[[Provider], bool] | None = None
-    """Returns whether the option applies to a provider; None where it applies to all."""
+    """Returns whether the option applies to a provider. None means that it applies to all providers."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
-    """Something that an operator can do: a key in the console, a command on the command line."""
+    """An operation that is available as a key in the console and as a command on the command line."""
 
     id: str
     title: str
@@ -89,19 +90,19 @@ class Action:
     offered: Callable[[Provider], bool] = lambda _provider: True
     """Returns whether a provider has the capabilities that the action needs."""
     plan: Callable[[Request], Plan]
-    """Returns the plan and changes nothing. Raises UsageError or GuardRefused if nothing can be planned."""
+    """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
     fields: tuple[Field, ...] = ()
-    """The form; its values are `Request.options`."""
+    """The form fields. Their values are passed in `Request.options`."""
     group: str = "node"
     """Heading in menus and help: ``node``, ``members``, ``maintenance``, ``rolling``, ``bootstrap``."""
     replanned: bool = False
-    """Whether an interrupted plan of it is resumed by planning again, not by running its remaining steps."""
+    """Whether an interrupted plan is resumed by planning again instead of running its remaining steps."""
     resumable: bool = False
-    """Whether running the action again takes the place of an interrupted plan of it."""
+    """Whether running the action again supersedes an interrupted plan of the same action."""
 
 
 def target(request: Request, action: str) -> tuple[EndpointRow, Node]:
-    """Return the row and node that an action applies to. Raises UsageError when there is none."""
+    """Return the row and node that an action applies to. Raises UsageError if either is missing."""
     row = request.row
     if row is None:
         raise UsageError(f"{action} needs a node", "name one")
@@ -111,7 +112,7 @@ def target(request: Request, action: str) -> tuple[EndpointRow, Node]:
 
 
 def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options of a request that may be stored and logged."""
+    """Return the options without secret fields, so that they can be stored and logged."""
     secret = {each.name for each in action.fields if each.kind is Kind.SECRET}
     return {name: value for name, value in options.items() if name not in secret}
 
@@ -126,10 +127,10 @@ def make_plan(
     *,
     dangerous: bool = False,
 ) -> Plan:
-    """Return a plan for the cluster of the request.
+    """Build a plan for the request's cluster.
 
     Args:
-        rows: of the affected members, which must still exist when the plan runs.
+        rows: rows of the affected members, which must still exist when the plan runs.
         dangerous: whether the review requires a second confirmation.
     """
     return Plan(
@@ -148,7 +149,7 @@ def make_plan(
 
 
 def member_ids(snapshot: ClusterSnapshot) -> tuple[int, ...] | None:
-    """Return the sorted IDs of all members; None when the member list is unknown."""
+    """Return the sorted IDs of all members, or None if the member list is unknown."""
     return tuple(sorted(m.id for m in snapshot.members)) if snapshot.members_known else None
 
 
@@ -159,7 +160,7 @@ _YES, _NO = ("yes", "true", "on", "1", "y"), ("no", "false", "off", "0", "n")
 
 @dataclass(frozen=True, slots=True)
 class Prompt:
-    """One line of a form."""
+    """One field of a form, ready for display."""
 
     name: str
     label: str
@@ -167,12 +168,12 @@ class Prompt:
     help: str
     required: bool
     proposal: str
-    """Its initial text; ``yes`` or ``no`` for `Kind.BOOL`."""
+    """The initial text of the field. For `Kind.BOOL` it is ``yes`` or ``no``."""
     choices: tuple[str, ...] = ()
 
 
 def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = None) -> tuple[Prompt, ...]:
-    """Return the form of an action; values in `typed` replace its proposals."""
+    """Return the form fields of an action. Values in `typed` replace the defaults."""
     typed = typed or {}
     return tuple(
         Prompt(
@@ -202,10 +203,9 @@ def _text(field: Field, value: Any) -> str:
 
 
 def values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options of a request, with text parsed by the kind of its field; empty text means no value.
+    """Parse and validate an action's options by field type. An empty string means that the option is unset.
 
-    Raises:
-        UsageError: an unknown option, a missing one, or an invalid value; the message names the field.
+    Raises UsageError, naming the field, for an unknown option, a missing option or an invalid value.
     """
     known = {each.name: each for each in action.fields}
     for name in options:
@@ -217,7 +217,7 @@ def values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
     for name, wanted in known.items():
         given = options.get(name)
         if isinstance(given, str) and wanted.kind is Kind.SECRET:
-            # Its spaces may be part of it.
+            # Do not strip a secret, because spaces may be part of it.
             given = given or None
         elif isinstance(given, str):
             given = _parsed(wanted, given.strip()) if given.strip() else None
@@ -246,7 +246,7 @@ def _parsed(field: Field, text: str) -> Any:
                 raise UsageError(f"{field.label}: expected yes or no, got {sanitize(text, 40)!r}")
             return text.lower() in _YES
         case Kind.PATH:
-            # An address in object storage is no path.
+            # An object storage URL must not be treated as a path.
             return text if "://" in text else str(Path(text).expanduser())
         case _:
             return text

@@ -1,7 +1,6 @@
-"""Executes a plan step by step; one plan per cluster.
+"""Executes a plan step by step. Only one plan runs per cluster at a time.
 
-Nothing is done before the audit log has the line that announces it. A step that may have happened is
-never sent again.
+Each step is written to the audit log before it runs. A step that may have taken effect is never sent again.
 """
 
 from __future__ import annotations
@@ -54,11 +53,13 @@ from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.providers.patience import patiently
 
 PAUSE = 0.1
-"""Seconds between two evaluations of guards or a verification."""
+"""Interval in seconds between evaluations of guards or of a verification."""
 GUARD_WAIT = 8.0
-"""Seconds to wait for guards that refuse for a reason that may pass, such as an election."""
+"""Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
-"""The same after the first step: a late plan is better than an incomplete one."""
+"""Like `GUARD_WAIT`, for steps after the first. It is longer because a slow plan is better than a half-done
+one.
+"""
 
 
 class StepPhase(StrEnum):
@@ -75,17 +76,17 @@ class Progress:
     """A progress report of a running plan."""
 
     step_index: int
-    """From 0."""
+    """Zero-based index of the current step."""
     total: int
     phase: StepPhase
     text: str
 
     end: End = FIRST
-    """Where the plan ends if it is cancelled now."""
+    """The point at which the plan would stop if it were cancelled now."""
 
 
 class _Ended(Exception):
-    """Ends the run from within a step."""
+    """Raised inside a step to stop the plan."""
 
     def __init__(self, outcome: Outcome, message: str, overridable: bool = False) -> None:
         super().__init__(message)
@@ -105,20 +106,20 @@ def run(
     lock: ChangeLock | None = None,
     store: PlanStore | None = None,
 ) -> Result:
-    """Execute a reviewed plan; blocks until it has ended.
+    """Execute a reviewed plan, blocking until it finishes.
 
-    A cancelled plan ends between two steps, but not while a node that ran before is stopped until a later
-    step starts it again: see `Progress.end`.
+    Cancellation takes effect between steps. It is deferred while the plan has stopped a node that a later
+    step restarts. See `Progress.end`.
 
     Args:
-        override: the cluster's name as the operator typed it, to override guards that allow it; is logged.
-        executors: the verbs that are available.
-        lock: keeps other consoles from changing the cluster meanwhile; None for no lock.
-        store: keeps the plan while it runs, and if it is interrupted; None to store nothing.
+        override: the cluster name as typed by the operator, to override guards that allow it. It is logged.
+        executors: the executor for each step verb.
+        lock: prevents other consoles from changing the cluster at the same time. None disables locking.
+        store: persists the plan so that it can be resumed after an interruption. None disables this.
 
     Raises:
-        PlanStale: the endpoints belong to another cluster, or a member is gone; nothing was done.
-        AuditError: the audit log cannot be written; nothing was done.
+        PlanStale: the endpoints belong to another cluster, or a member is gone. Nothing was changed.
+        AuditError: the audit log cannot be written. Nothing was changed.
     """
     for step in plan.steps:
         if step.verb not in executors:
@@ -135,7 +136,7 @@ def run(
 
 @dataclass
 class _Run:
-    """One run of one plan; the fields are the arguments of `run`."""
+    """One execution of a plan. The fields are the arguments of `run`."""
 
     plan: Plan
     context: Context
@@ -146,14 +147,14 @@ class _Run:
     executors: Mapping[str, Executor]
     lock: HeldLock | None = None
     index: int = 0
-    """Of the current step."""
+    """Index of the current step."""
 
     def __post_init__(self) -> None:
         self.snapshot = self.context.snapshot()
         self.idle = stopped_nodes(self.snapshot)
 
     def all(self, lock: ChangeLock | None) -> Result:
-        """Execute the steps until all are done or one ends the plan."""
+        """Execute the steps in order until all are done or one stops the plan."""
         message = "there was nothing to do"
         try:
             self._check_override()
@@ -162,7 +163,7 @@ class _Run:
             with held(lock, self.plan, self.context, self._note_lock, overridden=typed) as self.lock:
                 for index in range(len(self.plan.steps)):
                     self.index = index
-                    # From the current plan: an earlier step may have told the ID of the member.
+                    # Reread the step from self.plan, because an earlier step may have filled in a member ID.
                     message = self._step(self.plan.steps[index])
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
@@ -174,7 +175,7 @@ class _Run:
             message += self._stopped_now(message)
             return Result(self.plan, end.outcome, message, self.index, end.overridable)
         except AuditError as error:
-            # Once a step is done, the message must say which.
+            # If steps have already completed, return a result that lists them instead of raising.
             if not self.index:
                 raise
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
@@ -205,7 +206,7 @@ class _Run:
                 Phase.END, self.index, outcome=outcome, result=text, before=before, after=self.snapshot
             )
         except AuditError as error:
-            # The step was executed: the result must not say that nothing was done.
+            # The step has already run, so the result must not claim that nothing was done.
             outcome = outcome if outcome is not Outcome.DONE else Outcome.FAILED
             raise _Ended(outcome, f"{text}; then {error}") from error
         if outcome is not Outcome.DONE:
@@ -215,7 +216,7 @@ class _Run:
 
     @property
     def _ends(self) -> bool:
-        """Return whether the plan is cancelled and can end before the current step."""
+        """Return whether the plan was cancelled and can safely stop before the current step."""
         return self.cancel.is_set() and not down_after(self.plan, self.index, self.idle)
 
     def _check_cancel(self, step: Step) -> None:
@@ -225,7 +226,7 @@ class _Run:
             raise _Ended(Outcome.CANCELLED, text)
 
     def _guard(self, step: Step) -> None:
-        """Evaluate the guards until they allow the step, or refuse it for good."""
+        """Evaluate the guards until they pass, the retry time runs out, or the operator overrides them."""
         deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
@@ -239,7 +240,7 @@ class _Run:
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
 
     def _refused(self, step: Step) -> list[guards.Verdict]:
-        """Return the guards that refuse a step on a fresh snapshot. Raises if the plan cannot go on."""
+        """Return the guards that fail on a fresh snapshot. Raises if the plan cannot continue at all."""
         try:
             self.snapshot = self._fresh()
         except EtcdtuiError as error:
@@ -259,7 +260,7 @@ class _Run:
         return [v for c in checks if not (v := guards.evaluate(c, self.snapshot)).ok]
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
-        """End the plan, unless the operator has typed the cluster's name to override these guards."""
+        """Stop the plan, unless the operator typed the cluster name to override these guards."""
         reasons = "; ".join(v.reason for v in refused)
         overridable = all(v.overridable for v in refused)
         if self.override is None or not overridable:
@@ -279,7 +280,7 @@ class _Run:
         raise _Ended(Outcome.FAILED, text)
 
     def _run_step(self, step: Step) -> tuple[Outcome, str]:
-        """Execute a step and its verification; return its outcome and what happened, in words."""
+        """Execute a step and its verification, and return the outcome and a message."""
         self._report(StepPhase.RUN, step.call)
         try:
             with patiently(), reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register):
@@ -291,7 +292,7 @@ class _Run:
                 self._update((*self.plan.steps[: self.index], own, *self.plan.steps[self.index + 1 :]))
         except EtcdtuiError as error:
             if isinstance(error, PlanStale) and not self.index:
-                # Nothing was done, so that there is nothing to resume.
+                # Nothing was changed, so there is nothing to resume.
                 return Outcome.REFUSED, sanitize(str(error))
             sent = isinstance(error, OutcomeUnknown) or (
                 isinstance(error, EtcdError) and may_have_happened(error)
@@ -306,19 +307,19 @@ class _Run:
         return self._await(step, step.verify, did)
 
     def _update(self, steps: tuple[Step, ...]) -> None:
-        """Replace the steps of the plan, also on disk."""
+        """Replace the plan's steps, in memory and on disk."""
         self.plan = replace(self.plan, steps=steps)
         self.log.update(self.plan)
 
     def _register(self, peer_urls: Sequence[str], member: int) -> None:
-        """Replace the peer URLs of a member by its ID in all steps, also on disk."""
+        """In all steps, replace a new member's peer URLs with its ID, in memory and on disk."""
         self._update(bind_member(self.plan.steps, peer_urls, member))
 
     def _await(self, step: Step, check: Check, did: str) -> tuple[Outcome, str]:
-        """Evaluate a verification until it holds, is hopeless or times out.
+        """Evaluate a verification until it succeeds, fails permanently or times out.
 
         Args:
-            did: what the executor has done, in words.
+            did: the executor's result message.
         """
         deadline = time.monotonic() + step.verify_timeout
         but = f"{did}, but " if did else ""
@@ -347,7 +348,7 @@ class _Run:
     # -- helpers ---------------------------------------------------------------------------
 
     def _fresh(self) -> ClusterSnapshot:
-        """Return a fresh snapshot; members that were not read since this call count as unknown."""
+        """Return a fresh snapshot. Members that were not polled since this call began are marked unknown."""
         asked = time.monotonic()
         snapshot = self.context.fresh(FRESH)
         rows = tuple(
@@ -359,7 +360,7 @@ class _Run:
         return replace(snapshot, rows=rows)
 
     def _state_of(self, step: Step) -> str:
-        """Return the state of the step's node after a failure, to follow the message."""
+        """Return a suffix for a failure message that gives the current state of the step's node."""
         try:
             self.snapshot = self._fresh()
         except EtcdtuiError:
@@ -370,17 +371,17 @@ class _Run:
         return f"; {sanitize(node.name)} is {node.run_state} now{guards.node_detail(node)}"
 
     def _stopped_now(self, message: str) -> str:
-        """Return which nodes are stopped that ran before, unless the message says so already."""
+        """Return a message suffix that lists the nodes stopped since the plan began and not yet mentioned."""
         names = [sanitize(name) for name in sorted(stopped_nodes(self.snapshot) - self.idle)]
         names = [name for name in names if f"{name} is {RunState.STOPPED} now" not in message]
         return f"; {', '.join(names)} {'is' if len(names) == 1 else 'are'} stopped now" if names else ""
 
     def _completed_before(self) -> str:
-        """Return which steps are done, and which would undo them, to follow the message."""
+        """Return a message suffix that lists the completed steps and the steps that would undo them."""
         done = [step.title for step in self.plan.steps[: self.index]]
         text = f"; done before: {', '.join(done)}"
         undos = (step.own_undo for step in reversed(self.plan.steps[: self.index]))
-        # A node that was stopped may run again by now.
+        # Skip undo steps that the plan has already run, such as starting a node that it stopped.
         undo = [step.title for step in undos if step is not None and step.title not in done]
         return f"{text}; to undo: {', '.join(undo)}" if undo else text
 

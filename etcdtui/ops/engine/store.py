@@ -1,6 +1,6 @@
-"""Running and interrupted plans on disk, and the process that owns them.
+"""Stores running and interrupted plans on disk, together with the process that owns them.
 
-A console that is killed leaves the file of its plan behind, from which the next one reads what was done.
+If a console is killed, its plan file remains, and the next console reads from it which steps were done.
 """
 
 from __future__ import annotations
@@ -32,40 +32,39 @@ _BOOT = Path("/proc/sys/kernel/random/boot_id")
 
 @dataclass(frozen=True, slots=True)
 class Owner:
-    """A process, told apart from all others on any host and after any reboot."""
+    """Identifies a process uniquely across hosts and reboots."""
 
     host: str
     place: str
-    """Boot and PID namespace, within which a PID is unique. Empty where unknown."""
+    """Boot ID and PID namespace, within which a PID is unique. Empty if unknown."""
     pid: int
     started: str
-    """Start time as the system counts it; tells the process from a later one with the same PID."""
+    """Process start time, which distinguishes it from a later process with the same PID."""
 
     def to_json(self) -> dict[str, Any]:
-        """Return its JSON values."""
         return asdict(self)
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Owner:
-        """Return a process from JSON values. Raises KeyError, TypeError or ValueError for anything else."""
+        """Build an Owner from JSON. Raises KeyError, TypeError or ValueError if the data is invalid."""
         return cls(str(data["host"]), str(data["place"]), int(data["pid"]), str(data["started"]))
 
     @property
     def is_here(self) -> bool:
-        """Return whether it ran in this boot and PID namespace, so that `alive` is reliable."""
+        """Return whether the process ran in the current boot and PID namespace, so that `alive` is reliable."""
         return bool(self.place) and self.place == _place() and self.host == socket.gethostname()
 
     @property
     def alive(self) -> bool:
-        """Return whether this very process is running here; False also for another machine or boot.
+        """Return whether the process is still running. Always False if it is from another machine or boot.
 
-        If its start time is hidden from this user, any process with its PID counts.
+        If this user cannot read its start time, any process with the same PID is assumed to be it.
         """
         return self.is_here and _started(self.pid) in (self.started, HIDDEN)
 
 
 def current() -> Owner:
-    """Return this process."""
+    """Return the Owner for the current process."""
     return Owner(socket.gethostname(), _place(), os.getpid(), _started(os.getpid()) or "")
 
 
@@ -73,7 +72,7 @@ def _place() -> str:
     try:
         return f"{_BOOT.read_text().strip()} {Path('/proc/self/ns/pid').readlink()}"
     except OSError:
-        # Not Linux: the boot time identifies the boot.
+        # Not Linux, so use the boot time as the boot ID.
         return f"{psutil.boot_time():.0f}"
 
 
@@ -84,19 +83,19 @@ def _exists(pid: int) -> bool:
         return True
     except (ProcessLookupError, OverflowError):
         return False
-    # To kill(2), zero and negative numbers mean process groups.
+    # kill(2) treats zero and negative PIDs as process groups.
     return pid > 0
 
 
 HIDDEN = "hidden"
-"""The start time of a process that this user may not see."""
+"""Placeholder for the start time of a process that this user is not allowed to inspect."""
 
 
 def _started(pid: int) -> str | None:
-    """Return the start time of a process; None if there is none, or a zombie.
+    """Return a process's start time, or None if it does not exist or is a zombie.
 
-    On Linux it is the 22nd field of ``/proc/PID/stat``, which does not depend on the clock
-    (proc_pid_stat(5)). Processes of other users may be `HIDDEN` there (hidepid, proc(5)).
+    On Linux this is field 22 of ``/proc/PID/stat``, which is unaffected by clock changes (proc_pid_stat(5)).
+    With the hidepid mount option (proc(5)), the result for other users' processes is `HIDDEN`.
     """
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
@@ -112,9 +111,11 @@ def _started(pid: int) -> str | None:
 
 
 FORMAT = 2
-"""Raise it when the fields of a plan change, so that an older etcdtui calls the file newer, not damaged."""
+"""Plan file format version. Increment it when fields change, so that older versions report "newer", not
+"damaged".
+"""
 MAX_FINISHED = 50
-"""How many ended plans are kept in ``finished``."""
+"""Maximum number of plans kept in the ``finished`` directory."""
 _NAME = re.compile(r"[A-Za-z0-9][\w-]{0,80}")
 
 
@@ -123,19 +124,19 @@ class StepStatus(StrEnum):
 
     PENDING = "pending"
     RUNNING = "begun"
-    """It was about to run: whether it did can only be seen in the cluster."""
+    """The step was about to run. Only the cluster's state can show whether it took effect."""
     DONE = "done"
     FAILED = "failed"
 
 
 @dataclass(frozen=True, slots=True)
 class StepState:
-    """What is stored of a step."""
+    """The stored state of one step."""
 
     mark: StepStatus = StepStatus.PENDING
     result: str = ""
     time: str = ""
-    """When the status was set, RFC 3339 in UTC."""
+    """Time of the last status change, in RFC 3339 UTC."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,27 +150,26 @@ class StoredPlan:
     owner: Owner
     who: Mapping[str, str | None]
     saved: str
-    """When it started, RFC 3339 in UTC."""
+    """Start time of the plan, in RFC 3339 UTC."""
     before: tuple[Step, ...] = ()
-    """The completed steps of the plans that this one resumes, oldest first: undoing it undoes them too."""
+    """Completed steps of the earlier plans that this plan resumes, oldest first. An undo also reverts them.
+    """
     outcome: Outcome | None = None
-    """How it ended; None while it runs, and if its console was killed."""
+    """The plan's outcome. None while it is running, or if its console was killed."""
     message: str = ""
     began_at: tuple[int, int] | None = None
-    """Raft term and revision of the cluster when it started; None if nobody answered."""
+    """The cluster's raft term and revision when the plan started. None if no member responded."""
 
     @property
     def id(self) -> str:
-        """The plan's ID."""
         return self.plan.id
 
     @property
     def running(self) -> bool:
-        """Whether its console still runs it."""
+        """Whether the owning console is still running the plan."""
         return self.outcome is None and self.owner.alive
 
     def to_json(self) -> dict[str, Any]:
-        """Return its JSON values."""
         return {
             "format": FORMAT,
             "plan": self.plan.to_json(),
@@ -188,7 +188,7 @@ class StoredPlan:
 
 
 def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
-    """Return a stored plan from untrusted JSON. Raises the same errors as `read_plan`."""
+    """Build a stored plan from untrusted JSON. Raises the same errors as `read_plan`."""
     plan = read_plan(data["plan"])
     states = tuple(StepState(StepStatus(s["mark"]), str(s["result"]), str(s["time"])) for s in data["states"])
     if len(states) != len(plan.steps):
@@ -221,7 +221,7 @@ def _now() -> str:
 
 @dataclass(slots=True)
 class PlanFile:
-    """The file of a running plan. Every call forces its change to disk, or raises StoreError."""
+    """The file of a running plan. Every method syncs its change to disk or raises StoreError."""
 
     store: PlanStore
     entry: StoredPlan
@@ -233,11 +233,11 @@ class PlanFile:
         self._write(replace(self.entry, states=tuple(states)))
 
     def update(self, plan: Plan) -> None:
-        """Replace the plan by one with the same steps and more details."""
+        """Replace the plan with a version that has the same steps but more details, such as member IDs."""
         self._write(replace(self.entry, plan=plan))
 
     def end(self, outcome: Outcome, message: str) -> None:
-        """Store how the plan ended; keep it for the next console unless it is complete or did nothing."""
+        """Record the outcome. The plan stays resumable unless it completed or no step was started."""
         self._write(replace(self.entry, outcome=outcome, message=without_secrets(sanitize(message))))
         if outcome is Outcome.DONE or all(s.mark is StepStatus.PENDING for s in self.entry.states):
             self.store.retire(self.entry.id)
@@ -249,11 +249,11 @@ class PlanFile:
 
 @dataclass(frozen=True, slots=True)
 class PlanStore:
-    """A directory with one file per plan (mode 0600 in 0700); completed ones are moved to ``finished``."""
+    """A directory (mode 0700) with one file (mode 0600) per plan. Completed plans move to ``finished``."""
 
     directory: Path
     problems: list[str] = field(default_factory=list, compare=False)
-    """What the last call of `entries` could not read, one message each."""
+    """Error messages for the files that the last `entries` call could not read."""
 
     def begin(
         self,
@@ -263,15 +263,15 @@ class PlanStore:
         before: tuple[Step, ...] = (),
         began_at: tuple[int, int] | None = None,
     ) -> PlanFile:
-        """Store a plan that is about to run, in place of the one that it resumes or undoes.
+        """Store a plan that is about to run. It replaces the plan that it resumes or undoes, if any.
 
         Args:
             before: see `StoredPlan.before`.
-            began_at: see `StoredPlan.began_at`; if None, that of the resumed plan is kept.
+            began_at: see `StoredPlan.began_at`. If None, the resumed plan's value is kept.
 
         Raises:
-            StoreError: it cannot be stored, so that it must not run.
-            PlanStale: another console has resumed, undone or dismissed the old plan meanwhile.
+            StoreError: the plan cannot be stored, so it must not run.
+            PlanStale: another console has already resumed, undone or dismissed the old plan.
         """
         states = (StepState(),) * len(plan.steps)
         old = self.get(plan.origin) if plan.origin and not plan.undoes else None
@@ -280,7 +280,7 @@ class PlanStore:
             plan, states, profile, provider, current(), who(), _now(), before, began_at=began_at
         )
         self.write(entry)
-        # Of two consoles only one can move the file.
+        # The rename is atomic, so only one of two competing consoles succeeds.
         if plan.origin and not self.retire(plan.origin):
             self._path(plan.id).unlink(missing_ok=True)
             text = (
@@ -290,14 +290,14 @@ class PlanStore:
         return PlanFile(self, entry)
 
     def entries(self) -> tuple[StoredPlan, ...]:
-        """Return running and interrupted plans, oldest first; `problems` lists unreadable files."""
+        """Return running and interrupted plans, oldest first. Unreadable files are listed in `problems`."""
         self.problems.clear()
         found = []
         for path in self._files():
             try:
                 found.append(self._read(path))
             except StoreError as error:
-                # Its console may have moved it meanwhile.
+                # The owning console may have just moved the file.
                 if path.exists():
                     self.problems.append(str(error))
         return tuple(sorted(found, key=lambda entry: entry.saved))
@@ -308,17 +308,17 @@ class PlanStore:
         except FileNotFoundError:
             return []
         except OSError as error:
-            # As when a console under sudo has created the directory.
+            # This happens, for example, if a console run with sudo created the directory.
             self.problems.append(f"the stored plans in {self.directory} cannot be read: {error.strerror}")
             return []
 
     def get(self, plan_id: str) -> StoredPlan | None:
-        """Return a running or interrupted plan; None if there is none with that ID. Raises StoreError."""
+        """Return the running or interrupted plan with this ID, or None. Raises StoreError."""
         path = self._path(plan_id)
         return self._read(path) if path.exists() else None
 
     def retire(self, plan_id: str) -> bool:
-        """Move a plan's file to ``finished``; return whether there was one. Raises StoreError."""
+        """Move a plan's file to ``finished``, and return whether it existed. Raises StoreError."""
         path, finished = self._path(plan_id), self.directory / "finished"
         existed = False
         try:
@@ -327,7 +327,7 @@ class PlanStore:
                 path.replace(finished / path.name)
                 existed = True
             sync_directory(self.directory)
-            # This one last, however old the clock makes it look.
+            # Sort this plan last so that it is not pruned, even if the clock has gone backwards.
             files = sorted(finished.glob("*.json"), key=lambda file: (file.name == path.name, _written(file)))
             for old in files[:-MAX_FINISHED]:
                 old.unlink(missing_ok=True)
@@ -336,7 +336,7 @@ class PlanStore:
         return existed
 
     def write(self, entry: StoredPlan) -> None:
-        """Replace the file of a plan atomically and force it to disk. Raises StoreError."""
+        """Replace a plan's file atomically and sync it to disk. Raises StoreError."""
         path = self._path(entry.id)
         try:
             self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -363,7 +363,7 @@ class PlanStore:
 
 
 def _written(path: Path) -> float:
-    """Return when a file was last written; 0 if another console has just deleted it."""
+    """Return a file's modification time, or 0 if another console has just deleted it."""
     try:
         return path.stat().st_mtime
     except FileNotFoundError:

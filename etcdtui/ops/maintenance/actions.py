@@ -1,4 +1,4 @@
-"""Compacts and defragments, disarms alarms, resolves NOSPACE."""
+"""Actions that compact, defragment, disarm alarms and recover from NOSPACE."""
 
 from __future__ import annotations
 
@@ -21,7 +21,10 @@ KEEP = 1000
 
 
 def plan_compact(request: Request) -> Plan:
-    """Plan to compact to the revision of the options: by number, by time, or by how many to keep."""
+    """Plan a compaction.
+
+    The options give a revision, a time span to keep, or a number of revisions to keep.
+    """
     snapshot, options = request.snapshot, request.options
     now = maintenance_steps.current_revision(snapshot)
     revision, kept = _target(request, now)
@@ -59,9 +62,9 @@ _SNAPSHOT_FIELD = Field(
 
 
 def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
-    """Measure the history before a revision, on a follower if there is one."""
+    """Measure the history that compaction would discard, preferably on a follower."""
     rows = [row for row in defrag_order(request.snapshot) if row.reading.status is not None]
-    # A member that has not reached the revision cannot show the whole history before it.
+    # A member that has not reached the revision does not have the full history before it.
     row = max(rows, key=lambda row: status_of(row).revision >= revision, default=None)
     if request.reader is None or row is None:
         return DiscardedHistory(problem="the history was not read")
@@ -81,16 +84,17 @@ def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[st
 
 
 def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
-    """Return the compaction, preceded by a snapshot if the operator asked for one."""
+    """Return the compaction step, preceded by a snapshot step if the operator requested one."""
     if not request.options.get("snapshot"):
         return (compact,)
-    # The profile's location and encryption apply, but not its retention: no older snapshot is deleted.
+    # Use the profile's snapshot location and encryption, but not its retention, so no old snapshot is
+    # deleted.
     (save,) = plan_save(replace(request, options={"directory": request.kept.to})).steps
     return replace(save, guards=(*save.guards, *compact.guards)), compact
 
 
 def _target(request: Request, now: int) -> tuple[int, str]:
-    """Return the revision to compact to, and what is kept, in words."""
+    """Return the revision to compact to, and a description of the history that is kept."""
     options = request.options
     if (revision := options.get("revision")) is not None:
         return int(revision), f"{now - int(revision)} later ones are kept"
@@ -105,7 +109,7 @@ def _target(request: Request, now: int) -> tuple[int, str]:
 
 
 def _revision_before(snapshot: ClusterSnapshot, span: float) -> int:
-    """Return the revision that was current that many seconds ago. Raises UsageError if it is unknown."""
+    """Return the revision that was current `span` seconds ago. Raises UsageError if it is unknown."""
     found = revision_at(snapshot.history, snapshot.taken_at - span)
     if found is None:
         seen = snapshot.taken_at - snapshot.history[0][0] if snapshot.history else 0.0
@@ -152,7 +156,7 @@ COMPACT = Action(
 
 
 def plan_defrag(request: Request) -> Plan:
-    """Plan to defragment the followers, then move the leadership and defragment the former leader."""
+    """Plan to defragment the followers, then transfer leadership and defragment the former leader."""
     snapshot, options = request.snapshot, request.options
     if not snapshot.members_known:
         raise MembersUnknown(
@@ -226,7 +230,7 @@ DEFRAG = Action(
 
 
 def plan_defrag_member(request: Request) -> Plan:
-    """Plan to defragment one member, after moving leadership away from it."""
+    """Plan to defragment one member. If it is the leader, leadership is transferred first."""
     row, snapshot = request.row, request.snapshot
     if row is None or row.member_id is None:
         raise UsageError("defragmenting needs a member", "select or name one")
@@ -254,12 +258,12 @@ ALL = "all"
 
 
 def _raised(request: Request) -> tuple[str, ...]:
-    """Return the kinds of alarms that are raised."""
+    """Return the types of the active alarms."""
     return tuple(sorted({alarm.kind for alarm in request.snapshot.alarms or ()}))
 
 
 def plan_disarm_alarm(request: Request) -> Plan:
-    """Plan one step for each kind of alarm; the members' data is compared before CORRUPT is disarmed."""
+    """Plan one step per alarm type. Before CORRUPT is disarmed, the members' data is compared."""
     snapshot, kinds_raised = request.snapshot, _raised(request)
     wanted = str(request.options.get("alarm") or ALL)
     kinds = kinds_raised if wanted == ALL else tuple(kind for kind in kinds_raised if kind == wanted.upper())
@@ -315,7 +319,7 @@ DISARM_ALARM = Action(
 
 
 STABLE_FOR = 1.0
-"""Seconds after a write within which no member may raise the alarm again; each checks its own file."""
+"""Seconds to watch for a new alarm after the test write. Each member checks its own database size."""
 
 
 def plan_free_space(request: Request) -> Plan:
@@ -335,7 +339,7 @@ def plan_free_space(request: Request) -> Plan:
     compact = maintenance_steps.compact_step(now - keep, physical=True)
     history = _discarded_history(request, now - keep)
     if len(snapshot.voters) == 1:
-        # This guard of a later step would refuse: better before anything is done.
+        # A later step has this guard too. Check it first, so that the plan is refused before any change.
         alone = Check("defrag-target", {"member": rows[0].member_id})
         compact = replace(compact, guards=(*compact.guards, alone))
     steps = (

@@ -1,4 +1,4 @@
-"""Guards and verifications of compactions, defragmentations and alarms."""
+"""Guards and verifications for compaction, defragmentation and alarms."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult, verification
 
 LITTLE = 1_000_000
-"""Bytes of free space that do not matter."""
+"""Free space below this many bytes is negligible."""
 FEW = 20
-"""Percent of free space that even a freshly defragmented file may have."""
+"""Percentage of free space that even a freshly defragmented database may have."""
 FULL = 95
-"""Percent of the quota from which a database counts as full: etcd adds the size of a write to it."""
+"""A database counts as full at this percentage of its quota, because etcd adds the size of the next write."""
 FUTURE = "mvcc: required revision is a future revision"
 
 
@@ -38,14 +38,14 @@ def _revision_exists(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def shrunk(name: str, before: int, after: int) -> str:
-    """Return how much smaller a member's database has become."""
+    """Describe a member's database size before and after defragmentation."""
     given = si_bytes(before - after) if before > after else "nothing"
     return f"{name}: {si_bytes(before)} -> {si_bytes(after)}, {given} reclaimed"
 
 
 @guard("defrag-target")
 def _defrag_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that a member can be defragmented, and others serve meanwhile. Args: ``member`` (ID)."""
+    """Check that a member can be defragmented while the others keep serving. Args: ``member`` (ID)."""
     row = snapshot.row_of_member(args["member"])
     name = sanitize(snapshot.label(args["member"]))
     if row is None or not row.reading.answered or row.reading.status is None:
@@ -66,16 +66,16 @@ def _defrag_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def about(space: Space) -> str:
-    """Return about how long a defragmentation takes: it copies the space in use."""
+    """Return a rough estimate of the defragmentation time, based on the bytes in use."""
     copied = space.in_use if space.in_use is not None else space.size
     return f"about {max(1, round(copied / 100e6))} s at 100 MB/s"
 
 
 @verification("defragmented")
 def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the member's database has shrunk or has hardly any free space, and the cluster is healthy.
+    """Check that the member's database has shrunk or has little free space, and that the cluster is healthy.
 
-    Args: as for ``settled``, and ``size``, the bytes of the file when it was planned.
+    Args: the arguments of ``settled``, plus ``size``, the database size in bytes at planning time.
     """
     row = snapshot.row_of_member(args["member"])
     status = row.reading.status if row is not None and row.reading.answered else None
@@ -94,7 +94,7 @@ def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification("space-given-back")
 def _given_back(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Report the reclaimed space. Args: ``before``, the bytes of each file by the hex ID of its member."""
+    """Report the reclaimed space. Args: ``before``, the previous database sizes by hex member ID."""
     now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(snapshot)}
     known = [(*now[member], size) for member, size in args["before"].items() if member in now]
     total = sum(max(0, before - after) for _, after, before in known)
@@ -107,7 +107,10 @@ def _given_back(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @guard("alarm-cause")
 def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the cause of an alarm is resolved, if that is visible. Args: ``kind``, ``quota`` or None."""
+    """Check that an alarm's cause is resolved.
+
+    Only NOSPACE can be checked. Args: ``kind``, optional ``quota``.
+    """
     if args["kind"] != "NOSPACE":
         return Answer(True, "")
     known = spaces(snapshot, args.get("quota"))
@@ -123,7 +126,10 @@ def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @verification("alarm-gone")
 def _alarm_gone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that no member reports an alarm of that kind. Args: ``kind``, ``hold`` in seconds."""
+    """Check that no member reports an alarm of this type.
+
+    Args: ``kind``, ``hold`` (seconds to keep checking).
+    """
     if snapshot.alarms is None:
         return CheckResult(False, "alarms unknown: no member answers")
     left = [sanitize(snapshot.label(a.member_id)) for a in snapshot.alarms if a.kind == args["kind"]]

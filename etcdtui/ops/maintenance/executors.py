@@ -1,4 +1,4 @@
-"""Executors of compactions, defragmentations, alarms and test writes."""
+"""Executors for compaction, defragmentation, alarms and test writes."""
 
 from __future__ import annotations
 
@@ -18,22 +18,22 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.maintenance.checks import FEW, LITTLE, shrunk
 
 COMPACT_TIMEOUT = 600.0
-"""Seconds a physical compaction may take."""
+"""Timeout in seconds for a physical compaction."""
 DEFRAG_TIMEOUT = 900.0
-"""Seconds to wait for a defragmentation; etcd does not stop it after that."""
+"""Timeout in seconds for a defragmentation. etcd continues to defragment after the timeout."""
 PROBE = "/etcdtui/probe"
-"""Key of the test write; deleted at once."""
+"""Key for the test write. It is deleted immediately afterwards."""
 STILL = 10.0
-"""Seconds without progress after which the compaction of a member is not waited for."""
+"""Stop waiting for a member's compaction after this many seconds without progress."""
 CATCH_UP = 60.0
-"""Seconds to wait for a member that is behind the leader."""
+"""Timeout in seconds for a lagging member to catch up with the leader."""
 PAUSE = 0.5
-"""Seconds between two checks while waiting."""
+"""Interval in seconds between checks while waiting."""
 COMPACTED = "mvcc: required revision has been compacted"
 
 
 def voter(context: Context) -> EtcdWriter:
-    """Return the API of a voter that answers, if possible the leader. Raises Unreachable."""
+    """Return a client for a responding voter, preferably the leader. Raises Unreachable."""
     member = next(candidates(context.snapshot()), None)
     if member is None:
         raise Unreachable("no voter answers", "wait for an election, or start what is down")
@@ -45,17 +45,17 @@ def voter(context: Context) -> EtcdWriter:
 
 @executor("store.compact")
 def _compact(args: Args, context: Context) -> str:
-    """Compact the history. Args: as for `compact_step`."""
+    """Compact the history. Args: see `compact_step`."""
     revision, api = args["revision"], voter(context)
     try:
-        # Only a later compaction makes this read fail, not an earlier one to the same revision.
+        # This read fails only if the store is compacted past this revision, not exactly to it.
         api.read_range(PROBE.encode(), b"", CALL_TIMEOUT, revision=revision, count_only=True)
     except NotPermitted:
         pass
     except EtcdError as error:
         if COMPACTED in error.details:
             return f"the history before revision {revision} was already deleted"
-        # Without details, by which the runner would conclude that a change may have been sent.
+        # Drop the details, or the runner would conclude that a write may have been sent.
         raise Refused(error.message, error.hint) from None
     late = _compact_others(revision, context) if args["physical"] else ""
     try:
@@ -68,13 +68,15 @@ def _compact(args: Args, context: Context) -> str:
 
 
 def _compact_others(revision: int, context: Context) -> str:
-    """Wait until all members but the leader have deleted their history, up to a few revisions.
+    """Physically compact each member except the leader, to just before `revision`.
 
-    etcd only waits for the physical compaction of the member that is called, and refuses a second compaction
-    to the same revision. So each member gets a revision of its own. One that does not answer compacts later.
+    etcd waits for the physical compaction only on the member that receives the request, and rejects a second
+    compaction to the same revision. So each member gets a different revision. A member that does not respond
+    compacts later.
 
     Returns:
-        The members that were not waited for, and why, to follow the result of the step; empty for none.
+        A message suffix that lists the members we could not wait for, with the reasons. Empty if there are
+            none.
     """
     others, late = list(candidates(context.snapshot()))[1:], ""
     for number, member in enumerate(others):
@@ -93,7 +95,7 @@ def _compact_others(revision: int, context: Context) -> str:
 
 @executor("member.defrag")
 def _defrag(args: Args, context: Context) -> str:
-    """Defragment a member, after moving leadership away from it. Args: ``member`` (ID)."""
+    """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
     snapshot = context.fresh(FRESH)
     name = sanitize(snapshot.label(args["member"]))
     target = transferee(snapshot) if snapshot.leader_id == args["member"] else None
@@ -112,10 +114,11 @@ def _defrag(args: Args, context: Context) -> str:
 
 
 def still_compacts(snapshot: ClusterSnapshot, member: int) -> tuple[int, int] | None:
-    """Return the bytes in use of a member and of the smallest one, if the member is still compacting.
+    """If a member is still compacting, return its bytes in use and the lowest value of any member.
 
-    All members have the same keys. A physical compaction is over when the called member has finished; the
-    others may take minutes longer with a large database.
+    All members have the same keys, so a much larger value means that compaction is still running. The Compact
+    request returns when one member has finished, and with a large database the others may take minutes
+    longer.
     """
     used = {row.member_id: space.in_use for row, space in spaces(snapshot) if space.in_use is not None}
     mine, least = used.get(member), min(used.values(), default=0)
@@ -138,9 +141,10 @@ def _wait_for_compaction(member: int, context: Context) -> None:
 
 
 def _wait_until_caught_up(member: int, context: Context) -> None:
-    """Wait until a member is in sync, on releases that can corrupt its database otherwise.
+    """Wait until a member has caught up, on etcd versions where defragmenting a lagging member is unsafe.
 
-    The leader may send a snapshot to a member that is behind. Raises Refused if it does not catch up.
+    The leader may send it a snapshot during defragmentation, which can corrupt its database. Raises Refused
+    if the member does not catch up in time.
     """
     api, snapshot = context.writer(member), context.snapshot()
     version = parse_version(api.status(CALL_TIMEOUT).version)
@@ -161,7 +165,7 @@ def _wait_until_caught_up(member: int, context: Context) -> None:
 
 
 def _applied(api: EtcdWriter) -> int:
-    """Return the applied raft index of a member; before 3.4 the index of its log."""
+    """Return a member's applied raft index. etcd before 3.4 does not report it, so use the raft index."""
     status = api.status(CALL_TIMEOUT)
     return status.raft_index if status.raft_applied_index is None else status.raft_applied_index
 
@@ -171,7 +175,7 @@ def _applied(api: EtcdWriter) -> int:
 
 @executor("alarm.disarm")
 def _disarm(args: Args, context: Context) -> str:
-    """Disarm all current alarms of a kind. Args: ``kind``."""
+    """Disarm all active alarms of one type. Args: ``kind``."""
     api, kind = voter(context), args["kind"]
     raised = [alarm for alarm in api.alarms(CALL_TIMEOUT) if alarm.kind == kind]
     for alarm in raised:
@@ -182,7 +186,7 @@ def _disarm(args: Args, context: Context) -> str:
 
 @executor("write.prove")
 def _verify_writes(args: Args, context: Context) -> str:
-    """Write a key of etcdtui's own, read it and delete it. Args: ``value``."""
+    """Write the probe key, read it back and delete it. Args: ``value``."""
     api, key, value = voter(context), PROBE.encode(), str(args["value"]).encode()
     try:
         revision = api.put(key, value, CALL_TIMEOUT)
