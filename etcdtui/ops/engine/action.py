@@ -113,7 +113,7 @@ def target(request: Request, action: str) -> tuple[EndpointRow, Node]:
 
 def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options without secret fields, so that they can be stored and logged."""
-    secret = {each.name for each in action.fields if each.kind is Kind.SECRET}
+    secret = {item.name for item in action.fields if item.kind is Kind.SECRET}
     return {name: value for name, value in options.items() if name not in secret}
 
 
@@ -153,7 +153,7 @@ def member_ids(snapshot: ClusterSnapshot) -> tuple[int, ...] | None:
     return tuple(sorted(m.id for m in snapshot.members)) if snapshot.members_known else None
 
 
-_SPAN = re.compile(r"(\d+(?:\.\d+)?)\s*(ms|s|m|h|d|)")
+_DURATION_PATTERN = re.compile(r"(\d+(?:\.\d+)?)\s*(ms|s|m|h|d|)")
 _UNITS = {"ms": 0.001, "s": 1.0, "": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 _YES, _NO = ("yes", "true", "on", "1", "y"), ("no", "false", "off", "0", "n")
 
@@ -182,15 +182,15 @@ def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = 
             field.kind,
             field.help,
             field.required,
-            typed.get(field.name, _text(field, _for(request, field.default))),
-            _for(request, field.choices),
+            typed.get(field.name, _text(field, _resolve(request, field.default))),
+            _resolve(request, field.choices),
         )
         for field in action.fields
         if field.offered is None or field.offered(request.provider)
     )
 
 
-def _for(request: Request, value: Any) -> Any:
+def _resolve(request: Request, value: Any) -> Any:
     return value(request) if callable(value) else value
 
 
@@ -207,25 +207,25 @@ def values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
 
     Raises UsageError, naming the field, for an unknown option, a missing option or an invalid value.
     """
-    known = {each.name: each for each in action.fields}
+    fields = {item.name: item for item in action.fields}
     for name in options:
-        if name not in known:
+        if name not in fields:
             raise UsageError(
-                f"{action.id} takes no {sanitize(name)!r}", f"it takes {', '.join(known) or 'none'}"
+                f"{action.id} takes no {sanitize(name)!r}", f"it takes {', '.join(fields) or 'none'}"
             )
-    found: dict[str, Any] = {}
-    for name, wanted in known.items():
+    result: dict[str, Any] = {}
+    for name, spec in fields.items():
         given = options.get(name)
-        if isinstance(given, str) and wanted.kind is Kind.SECRET:
+        if isinstance(given, str) and spec.kind is Kind.SECRET:
             # Do not strip a secret, because spaces may be part of it.
             given = given or None
         elif isinstance(given, str):
-            given = _parsed(wanted, given.strip()) if given.strip() else None
-        if given is None and wanted.required:
-            raise UsageError(f"{wanted.label} required", wanted.help or f"use --{name}")
+            given = _parsed(spec, given.strip()) if given.strip() else None
+        if given is None and spec.required:
+            raise UsageError(f"{spec.label} required", spec.help or f"use --{name}")
         if given is not None:
-            found[name] = given
-    return found
+            result[name] = given
+    return result
 
 
 def _parsed(field: Field, text: str) -> Any:
@@ -235,7 +235,7 @@ def _parsed(field: Field, text: str) -> Any:
                 raise UsageError(f"{field.label}: expected a whole number, got {sanitize(text, 40)!r}")
             return int(text)
         case Kind.DURATION:
-            span = _SPAN.fullmatch(text)
+            span = _DURATION_PATTERN.fullmatch(text)
             if span is None:
                 raise UsageError(
                     f"{field.label}: expected a time such as 90, 5m or 24h, got {sanitize(text, 40)!r}"

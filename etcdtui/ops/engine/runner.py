@@ -230,8 +230,8 @@ class _Run:
         deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
-            patient = self.override is None and guards.is_temporary(self.snapshot)
-            if not patient or time.monotonic() >= deadline:
+            can_retry = self.override is None and guards.is_temporary(self.snapshot)
+            if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
             time.sleep(PAUSE)
@@ -285,11 +285,11 @@ class _Run:
         try:
             with patiently(), reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register):
                 result = execute(step, self.context, self.executors)
-            did = sanitize(result)
+            summary = sanitize(result)
             if isinstance(result, Changed):
                 step = self.plan.steps[self.index]
-                own = replace(step, args={**step.args, **result.args})
-                self._update((*self.plan.steps[: self.index], own, *self.plan.steps[self.index + 1 :]))
+                updated = replace(step, args={**step.args, **result.args})
+                self._update((*self.plan.steps[: self.index], updated, *self.plan.steps[self.index + 1 :]))
         except EtcdtuiError as error:
             if isinstance(error, PlanStale) and not self.index:
                 # Nothing was changed, so there is nothing to resume.
@@ -303,8 +303,8 @@ class _Run:
             return Outcome.FAILED, f"{step.title}: {sanitize(str(error))}{self._state_of(step)}"
         step = self.plan.steps[self.index]
         if step.verify is None:
-            return Outcome.DONE, did
-        return self._await(step, step.verify, did)
+            return Outcome.DONE, summary
+        return self._await(step, step.verify, summary)
 
     def _update(self, steps: tuple[Step, ...]) -> None:
         """Replace the plan's steps, in memory and on disk."""
@@ -349,11 +349,11 @@ class _Run:
 
     def _fresh(self) -> ClusterSnapshot:
         """Return a fresh snapshot. Members that were not polled since this call began are marked unknown."""
-        asked = time.monotonic()
+        requested_at = time.monotonic()
         snapshot = self.context.fresh(FRESH)
         rows = tuple(
             replace(row, reading=replace(row.reading, outcome=State.UNKNOWN, reason="not read again in time"))
-            if row.reading.answered and row.reading.read_at is not None and row.reading.read_at < asked
+            if row.reading.answered and row.reading.read_at is not None and row.reading.read_at < requested_at
             else row
             for row in snapshot.rows
         )

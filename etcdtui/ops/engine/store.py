@@ -292,15 +292,15 @@ class PlanStore:
     def entries(self) -> tuple[StoredPlan, ...]:
         """Return running and interrupted plans, oldest first. Unreadable files are listed in `problems`."""
         self.problems.clear()
-        found = []
+        plans = []
         for path in self._files():
             try:
-                found.append(self._read(path))
+                plans.append(self._read(path))
             except StoreError as error:
                 # The owning console may have just moved the file.
                 if path.exists():
                     self.problems.append(str(error))
-        return tuple(sorted(found, key=lambda entry: entry.saved))
+        return tuple(sorted(plans, key=lambda entry: entry.saved))
 
     def _files(self) -> list[Path]:
         try:

@@ -110,15 +110,15 @@ def _target(request: Request, now: int) -> tuple[int, str]:
 
 def _revision_before(snapshot: ClusterSnapshot, span: float) -> int:
     """Return the revision that was current `span` seconds ago. Raises UsageError if it is unknown."""
-    found = revision_at(snapshot.history, snapshot.taken_at - span)
-    if found is None:
-        seen = snapshot.taken_at - snapshot.history[0][0] if snapshot.history else 0.0
+    revision = revision_at(snapshot.history, snapshot.taken_at - span)
+    if revision is None:
+        observed = snapshot.taken_at - snapshot.history[0][0] if snapshot.history else 0.0
         text = f"the revision of {duration(span)} ago is unknown"
         raise UsageError(
-            f"{text}: etcd does not store times, and this console has been running for {duration(seen)}",
+            f"{text}: etcd does not store times, and this console has been running for {duration(observed)}",
             "keep a number of revisions, or let etcd compact by itself: --auto-compaction-mode=periodic",
         )
-    return found
+    return revision
 
 
 COMPACT = Action(
@@ -265,13 +265,19 @@ def _raised(request: Request) -> tuple[str, ...]:
 def plan_disarm_alarm(request: Request) -> Plan:
     """Plan one step per alarm type. Before CORRUPT is disarmed, the members' data is compared."""
     snapshot, kinds_raised = request.snapshot, _raised(request)
-    wanted = str(request.options.get("alarm") or ALL)
-    kinds = kinds_raised if wanted == ALL else tuple(kind for kind in kinds_raised if kind == wanted.upper())
+    requested = str(request.options.get("alarm") or ALL)
+    kinds = (
+        kinds_raised
+        if requested == ALL
+        else tuple(kind for kind in kinds_raised if kind == requested.upper())
+    )
     if not kinds:
         name = sanitize(snapshot.name)
         if snapshot.alarms is None:
             raise UsageError(f"{name}: the alarms are not known")
-        raise AlreadyDone(f"{name}: no alarm {'' if wanted == ALL else f'{sanitize(wanted)} '}is raised")
+        raise AlreadyDone(
+            f"{name}: no alarm {'' if requested == ALL else f'{sanitize(requested)} '}is raised"
+        )
     quota = request.options.get("quota")
     steps: list[Step] = []
     consequences: list[str] = []
@@ -318,7 +324,7 @@ DISARM_ALARM = Action(
 )
 
 
-STABLE_FOR = 1.0
+ALARM_WATCH_PERIOD = 1.0
 """Seconds to watch for a new alarm after the test write. Each member checks its own database size."""
 
 
@@ -347,7 +353,7 @@ def plan_free_space(request: Request) -> Plan:
         *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
         maintenance_steps.disarm_step("NOSPACE", quota),
         maintenance_steps.verify_writes_step(request.plan_id),
-        maintenance_steps.quiet_step("NOSPACE", STABLE_FOR),
+        maintenance_steps.quiet_step("NOSPACE", ALARM_WATCH_PERIOD),
     )
     consequences = (
         f"the history before revision {now - keep} is deleted; every key keeps its value",

@@ -16,7 +16,7 @@ FEW = 20
 """Percentage of free space that even a freshly defragmented database may have."""
 FULL = 95
 """A database counts as full at this percentage of its quota, because etcd adds the size of the next write."""
-FUTURE = "mvcc: required revision is a future revision"
+FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 
 
 # -- compacting ------------------------------------------------------------------------------
@@ -30,7 +30,7 @@ def _revision_exists(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return Answer(False, "no member answers, so the revision is unknown")
     if args["revision"] > now:
         text = f"revision {args['revision']} does not exist yet, the current one is {now}"
-        return Answer(False, f"{text}: etcd refuses it ({FUTURE})")
+        return Answer(False, f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
     return Answer(True, f"revision {now} is the current one")
 
 
@@ -93,13 +93,15 @@ def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("space-given-back")
-def _given_back(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _space_reclaimed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     """Report the reclaimed space. Args: ``before``, the previous database sizes by hex member ID."""
     now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(snapshot)}
-    known = [(*now[member], size) for member, size in args["before"].items() if member in now]
-    total = sum(max(0, before - after) for _, after, before in known)
-    each = "; ".join(shrunk(name, before, after) for name, after, before in known)
-    return CheckResult(len(known) == len(args["before"]), f"{si_bytes(total)} reclaimed in total: {each}")
+    sizes = [(*now[member], size) for member, size in args["before"].items() if member in now]
+    total = sum(max(0, before - after) for _, after, before in sizes)
+    per_member = "; ".join(shrunk(name, before, after) for name, after, before in sizes)
+    return CheckResult(
+        len(sizes) == len(args["before"]), f"{si_bytes(total)} reclaimed in total: {per_member}"
+    )
 
 
 # -- alarms ----------------------------------------------------------------------------------
@@ -113,13 +115,13 @@ def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
     """
     if args["kind"] != "NOSPACE":
         return Answer(True, "")
-    known = spaces(snapshot, args.get("quota"))
-    full = [(row, space) for row, space in known if space.quota and space.size * 100 >= space.quota * FULL]
+    usage = spaces(snapshot, args.get("quota"))
+    full = [(row, space) for row, space in usage if space.quota and space.size * 100 >= space.quota * FULL]
     if full:
         row, space = full[0]
         text = f"{sanitize(row.name)} has {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
         return Answer(False, f"{text}: etcd raises the alarm again with the next write", True)
-    if any(not space.quota for _, space in known):
+    if any(not space.quota for _, space in usage):
         return Answer(True, "the quota is unknown: etcd before 3.6 does not report it")
     return Answer(True, "every database is below its quota")
 

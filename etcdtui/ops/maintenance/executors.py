@@ -23,7 +23,7 @@ DEFRAG_TIMEOUT = 900.0
 """Timeout in seconds for a defragmentation. etcd continues to defragment after the timeout."""
 PROBE = "/etcdtui/probe"
 """Key for the test write. It is deleted immediately afterwards."""
-STILL = 10.0
+COMPACTION_IDLE_TIMEOUT = 10.0
 """Stop waiting for a member's compaction after this many seconds without progress."""
 CATCH_UP = 60.0
 """Timeout in seconds for a lagging member to catch up with the leader."""
@@ -135,7 +135,7 @@ def _wait_for_compaction(member: int, context: Context) -> None:
             report_progress(
                 f"{name} is still compacting: {si_bytes(now[0])} in use, {si_bytes(now[1])} elsewhere"
             )
-        elif time.monotonic() - since >= STILL:
+        elif time.monotonic() - since >= COMPACTION_IDLE_TIMEOUT:
             return
         time.sleep(PAUSE)
 
@@ -197,9 +197,9 @@ def _verify_writes(args: Args, context: Context) -> str:
         raise Refused(
             f"{text} (etcd: {error.message})", "raise --quota-backend-bytes, or delete keys"
         ) from None
-    found = api.get(key, CALL_TIMEOUT)
+    stored = api.get(key, CALL_TIMEOUT)
     with contextlib.suppress(EtcdError):
         api.delete(key, CALL_TIMEOUT)
-    if found is None or found.value != value:
+    if stored is None or stored.value != value:
         raise Refused(f"{PROBE} was written at revision {revision} and could not be read back")
     return f"a write was acknowledged at revision {revision} and read back"
