@@ -59,7 +59,7 @@ def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, k
     )
     consequences = [kubernetes] if kubernetes else []
     if was is not None:
-        sizes = f"{si_bytes(len(was.value))} by {si_bytes(len(value))}"
+        sizes = f"{si_bytes(len(was.value))} -> {si_bytes(len(value))}"
         consequences.append(f"replaces the value of {name}: {sizes}")
         consequences.append(_history(revision))
     else:
@@ -82,7 +82,7 @@ def plan_delete(request: Request, key: bytes, mod_revision: int, kubernetes: str
 
 
 def _history(revision: int) -> str:
-    return f"the old value can be read at revision {revision} until that is compacted"
+    return f"the old value can be read at revision {revision} until that revision is compacted"
 
 
 def kubernetes_warning(key: bytes) -> str:
@@ -119,7 +119,7 @@ def _put(args: Args, context: Context) -> str:
         current = api.get(key, CALL_TIMEOUT)
         if current is None or current.value != value:
             raise _changed(current, args)
-        return f"{sanitize(args['key'])} has this value already"
+        return f"{sanitize(args['key'])} already has this value"
     return f"{sanitize(args['key'])} written"
 
 
@@ -133,7 +133,7 @@ def _delete(args: Args, context: Context) -> str:
         current = api.get(key, CALL_TIMEOUT)
         if current is not None:
             raise _changed(current, args)
-        return f"{sanitize(args['key'])} was deleted already"
+        return f"{sanitize(args['key'])} was already deleted"
     return f"{sanitize(args['key'])} deleted"
 
 

@@ -268,7 +268,7 @@ class _Run:
         self.log.write(
             Phase.OVERRIDE,
             self.index,
-            result=f"{self.override!r} was typed against: {reasons}",
+            result=f"{self.override!r} was typed to override: {reasons}",
             before=self.snapshot,
         )
 

@@ -51,7 +51,9 @@ class Owner:
 
     @property
     def is_here(self) -> bool:
-        """Return whether the process ran in the current boot and PID namespace, so that `alive` is reliable."""
+        """Return whether the process ran in the current boot and PID namespace, so that
+        `alive` is reliable.
+        """
         return bool(self.place) and self.place == _place() and self.host == socket.gethostname()
 
     @property
@@ -283,10 +285,8 @@ class PlanStore:
         # The rename is atomic, so only one of two competing consoles succeeds.
         if plan.origin and not self.retire(plan.origin):
             self._path(plan.id).unlink(missing_ok=True)
-            text = (
-                f"{sanitize(plan.title, 80)}: another console has resumed, undone or dismissed it meanwhile"
-            )
-            raise PlanStale(text, "look at `etcdtui plans`")
+            text = f"{sanitize(plan.title, 80)}: another console has already resumed, undone or dismissed it"
+            raise PlanStale(text, "see `etcdtui plans`")
         return PlanFile(self, entry)
 
     def entries(self) -> tuple[StoredPlan, ...]:

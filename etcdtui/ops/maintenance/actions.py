@@ -31,7 +31,7 @@ def plan_compact(request: Request) -> Plan:
     if revision < 1:
         raise AlreadyDone(
             f"{sanitize(snapshot.name)} has {plural(now, 'revision')}, so there is nothing to compact",
-            "keep fewer than that",
+            "keep fewer revisions",
         )
     history = _discarded_history(request, revision)
     if history.compacted_revision > 1 and revision <= history.compacted_revision:
@@ -116,7 +116,7 @@ def _revision_before(snapshot: ClusterSnapshot, span: float) -> int:
         text = f"the revision of {duration(span)} ago is unknown"
         raise UsageError(
             f"{text}: etcd does not store times, and this console has been running for {duration(observed)}",
-            "keep a number of revisions, or let etcd compact by itself: --auto-compaction-mode=periodic",
+            "keep a number of revisions, or let etcd compact automatically: --auto-compaction-mode=periodic",
         )
     return revision
 
@@ -140,7 +140,7 @@ COMPACT = Action(
             name="last",
             label="Or keep writes of the last",
             kind=Kind.DURATION,
-            help="such as 2h; at most for as long as the cluster has been watched",
+            help="such as 2h; limited to the time that this console has been running",
         ),
         Field(name="revision", label="Or compact to revision", kind=Kind.INT),
         Field(
@@ -213,7 +213,7 @@ DEFRAG = Action(
             name="min_free_percent",
             label="Minimum free space (%)",
             kind=Kind.INT,
-            help="members with less are skipped",
+            help="members with less free space are skipped",
             default=MIN_FREE_PERCENT,
         ),
         Field(
@@ -246,7 +246,7 @@ DEFRAG_MEMBER = Action(
     id="defrag-member",
     title="Defragment",
     key="d",
-    help="Defragment the database of one member; it does not respond meanwhile",
+    help="Defragment the database of one member; it is unavailable during that time",
     scope=Scope.NODE,
     plan=plan_defrag_member,
     fields=(maintenance_steps.PAUSE_FIELD,),
@@ -293,7 +293,7 @@ def plan_disarm_alarm(request: Request) -> Plan:
 
 
 _CORRUPT = (
-    "CORRUPT: the data of a member differs from that of the others, so etcd has stopped serving it",
+    "CORRUPT: one member's data differs from the other members' data, so etcd has stopped serving it",
     "the data of all members is compared first; a member that differs must be replaced",
 )
 _NOSPACE = (
@@ -360,7 +360,8 @@ def plan_free_space(request: Request) -> Plan:
         *_effect_on_undelete(request, history),
         _COMPACTED_READS,
         *maintenance_steps.blocking(snapshot, rows, history.size),
-        f"{sanitize(summary(snapshot, quota))}; if the keys themselves fill the quota, the last step says so",
+        f"{sanitize(summary(snapshot, quota))}; "
+        "if the keys themselves fill the quota, the last step reports it",
     )
     title, dangerous = f"free space on {name}", len(rows) == 1
     return make_plan(request, FREE_SPACE.id, title, steps, consequences, rows, dangerous=dangerous)

@@ -119,7 +119,7 @@ def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
     full = [(row, space) for row, space in usage if space.quota and space.size * 100 >= space.quota * FULL]
     if full:
         row, space = full[0]
-        text = f"{sanitize(row.name)} has {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
+        text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
         return Answer(False, f"{text}: etcd raises the alarm again with the next write", True)
     if any(not space.quota for _, space in usage):
         return Answer(True, "the quota is unknown: etcd before 3.6 does not report it")

@@ -36,7 +36,7 @@ def voter(context: Context) -> EtcdWriter:
     """Return a client for a responding voter, preferably the leader. Raises Unreachable."""
     member = next(candidates(context.snapshot()), None)
     if member is None:
-        raise Unreachable("no voter answers", "wait for an election, or start what is down")
+        raise Unreachable("no voter answers", "wait for an election, or start the members that are down")
     return context.writer(member)
 
 
@@ -86,7 +86,7 @@ def _compact_others(revision: int, context: Context) -> str:
             context.writer(member).compact(revision - len(others) + number, COMPACT_TIMEOUT, physical=True)
         except EtcdtuiError as error:
             if not (isinstance(error, Refused) and COMPACTED in error.details):
-                late += f"; {name} was not waited for: {sanitize(error.message)}"
+                late += f"; {name} may finish compacting later: {sanitize(error.message)}"
     return late
 
 
@@ -100,7 +100,7 @@ def _defrag(args: Args, context: Context) -> str:
     name = sanitize(snapshot.label(args["member"]))
     target = transferee(snapshot) if snapshot.leader_id == args["member"] else None
     if target is not None:
-        report_progress(f"{name} leads now: moving leadership to {sanitize(target.name)}")
+        report_progress(f"{name} is now the leader: moving leadership to {sanitize(target.name)}")
         EXECUTORS["leader.move"]({"from": args["member"], "target": target.member_id}, context)
     _wait_for_compaction(args["member"], context)
     _wait_until_caught_up(args["member"], context)
@@ -157,7 +157,8 @@ def _wait_until_caught_up(member: int, context: Context) -> None:
         text = f"{name} is catching up, {committed - applied} raft entries behind"
         if time.monotonic() - began >= CATCH_UP:
             raise Refused(
-                f"{text}: defragmented now, etcd {version} can corrupt its database (fixed in {fixed})",
+                f"{text}: with etcd {version}, "
+                f"defragmenting it now can corrupt its database (fixed in {fixed})",
                 "try again once it is up to date",
             )
         report_progress(text)

@@ -53,7 +53,7 @@ def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Pa
             session.execute(undo)
         done(session.execute(session.undo(left)))
         assert session.interrupted() == ()
-        with pytest.raises(PlanStale, match="another console has resumed, undone or dismissed it"):
+        with pytest.raises(PlanStale, match="another console has already resumed, undone or dismissed it"):
             session.execute(replace(undo, members=None))
         # Whatever let it pass: the executors compare as well.
         result = session.execute(replace(undo, members=None, origin=""))

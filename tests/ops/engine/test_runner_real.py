@@ -100,7 +100,7 @@ def test_the_override_is_the_clusters_name_to_the_letter_and_written_down(lab: L
     assert result.outcome is Outcome.DONE, result.message
     assert not lab.proc(second).alive()
     line = next(r for r in lab.context.audit.read() if r["phase"] == "override")
-    assert "'lab' was typed against: stopping" in line["result"]
+    assert "'lab' was typed to override: stopping" in line["result"]
     assert "quorum is 2" in line["result"]
 
 

@@ -174,7 +174,7 @@ def test_a_compaction_outlives_a_broken_way_to_a_follower(
         monkeypatch.setattr(session, "writer", writer)
         result = session.execute(plan)
         assert result.outcome is Outcome.DONE, result.message
-        assert result.message.count("was not waited for: the connection to the host is lost") == 2
+        assert result.message.count("may finish compacting later: the connection to the host is lost") == 2
 
 
 def test_what_compact_refuses_and_predicts(tmp_path: Path) -> None:
@@ -269,7 +269,7 @@ def test_a_member_that_came_to_lead_gives_its_leadership_away_first(tmp_path: Pa
         told: list[str] = []
         done = session.execute(plan, progress=lambda report: told.append(report.text))
         assert done.outcome is Outcome.DONE, done.message
-        assert any(f"{first} leads now: moving leadership to n" in text for text in told)
+        assert any(f"{first} is now the leader: moving leadership to n" in text for text in told)
 
 
 @pytest.mark.timeout(150)
