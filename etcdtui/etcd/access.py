@@ -24,6 +24,9 @@ class ClientTls:
     """The name to check in the server's certificate instead of the one dialed."""
     verify: bool = True
     """Whether the server's certificate is checked at all."""
+    ca_file: str = field(default="", compare=False)
+    """The source of `ca`, for messages: a path or a Secret. `cert_file` is the source of `cert`."""
+    cert_file: str = field(default="", compare=False)
 
     def show_in(self, context: ssl.SSLContext) -> None:
         """Have connections of a context show the certificate. Raises OSError or ssl.SSLError."""

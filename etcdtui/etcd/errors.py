@@ -408,7 +408,20 @@ _SERVER_RANK, _FATAL_RANK, _GO_RANK = 6, 5, 4
 _REMOVED = "etcdserver: the member has been permanently removed"
 # etcd 3.4's own format: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
 _CAPNSLOG = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| (.*)$")
-_GO = re.compile(r"^(panic: .*|fatal error: .*|flag provided but not defined: .*|invalid value .*)$")
+_GO = re.compile(
+    r"^(panic: .*|fatal error: .*|flag provided but not defined: .*|invalid (boolean )?value .*)$"
+)
+
+
+_RUN_START = re.compile(r'"msg":"Running: "|etcdmain: etcd Version: ')
+EXIT_LOG_LINES = 1000
+"""The number of log lines to search for an exit reason. A panic is followed by long stack traces."""
+
+
+def last_run(lines: Iterable[str]) -> list[str]:
+    """Return the log lines since etcd's last start."""
+    lines = list(lines)
+    return lines[max((at for at, line in enumerate(lines) if _RUN_START.search(line)), default=0) :]
 
 
 def exit_reason(lines: Iterable[str], *, fatal_only: bool = False) -> str:
@@ -418,7 +431,7 @@ def exit_reason(lines: Iterable[str], *, fatal_only: bool = False) -> str:
         fatal_only: accept only a line that ends a process.
     """
     best: tuple[int, str] = (_GO_RANK if fatal_only else 0, "")
-    for line in lines:
+    for line in last_run(lines):
         rank, reason = _rank(line) if line.strip() else (0, "")
         if rank >= best[0] and reason:
             best = (rank, reason)
@@ -433,7 +446,9 @@ def _rank(line: str) -> tuple[int, str]:
             level = str(entry.get("level", ""))
         except (ValueError, AttributeError):
             return 0, line
-        reason = ": ".join(str(entry[key]) for key in ("msg", "error") if entry.get(key))
+        reason = ": ".join(
+            str(entry[key]) for key in ("msg", "environment-variable", "error") if entry.get(key)
+        )
         if entry.get("msg") == "server error":
             return _SERVER_RANK, reason
         rank = _FATAL_RANK if level in _GRAVE else 3 if "error" in entry or level == "error" else 1

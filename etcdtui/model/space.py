@@ -103,7 +103,15 @@ def space_of(status: EndpointStatus, quota: int | None = None) -> Space:
 
 def spaces(snapshot: ClusterSnapshot, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
     """Return the rows of this cluster that answered, each with its space."""
-    return tuple((row, space_of(status, quota)) for row, status in snapshot.answering)
+    return tuple(
+        (row, space_of(status, measured_quota(snapshot, row) or quota)) for row, status in snapshot.answering
+    )
+
+
+def measured_quota(snapshot: ClusterSnapshot, row: EndpointRow) -> int | None:
+    """Return a member's quota from its metrics, since the status lacks it before 3.6. None if unknown."""
+    measures = snapshot.measures.get(row.endpoint)
+    return round(measures.quota) if measures is not None and measures.quota and measures.quota > 0 else None
 
 
 def defrag_order(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:

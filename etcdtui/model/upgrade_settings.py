@@ -85,8 +85,27 @@ def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, .
 
 
 def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
-    """Return what a configuration file sets."""
-    return tuple(Setting(str(key), str(value), where) for key, value in settings.items())
+    """Return the settings of a configuration file, by the names of their flags."""
+    flat = {str(key).lower(): value for key, value in settings.items()}
+    for section, prefix in (("client-transport-security", ""), ("peer-transport-security", "peer-")):
+        if isinstance(inner := flat.pop(section, None), Mapping):
+            flat |= {
+                f"{prefix}{key}".replace("allowed-", "cert-allowed-"): value for key, value in inner.items()
+            }
+    return tuple(Setting(key, _as_text(value), where) for key, value in flat.items() if value is not None)
+
+
+def _as_text(value: object) -> str:
+    if isinstance(value, list):
+        return ",".join(map(str, value))
+    if isinstance(value, float) and value.is_integer():
+        return str(int(value))
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def is_version_specific(name: str) -> bool:
+    """Return whether only some versions of etcd have a setting."""
+    return name in _RELEASES
 
 
 def refused(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str, ...]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import datetime
-import ipaddress
 import re
 import ssl
 from collections.abc import Iterator, Sequence
@@ -63,6 +62,8 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
         cert=_read(cert, "a client certificate", _CERTIFICATE) if cert else b"",
         key=_read(key, "a private key", _KEY) if key else b"",
         server_name=server_name,
+        ca_file=ca,
+        cert_file=cert,
     )
     if ca:
         _check_ca(ca, client_tls.ca)
@@ -158,6 +159,8 @@ def faults(
     """
     from cryptography import x509
 
+    from etcdtui.providers.certificates import alternative_names, covers, trust_anchor
+
     ca, cert = it.ca_name, it.cert_name
     try:
         leaf, *between = x509.load_pem_x509_certificates(it.cert)
@@ -171,11 +174,11 @@ def faults(
     yield from _dates(cert, leaf, now)
     if (ends := max(each.not_valid_after_utc for each in trusted)) <= now:
         yield True, f"{ca}: the CA expired on {ends:%Y-%m-%d %H:%M} UTC"
-    if not _leads_to(leaf, between, trusted):
+    if trust_anchor([leaf, *between], trusted) is None:
         yield True, f"{cert}: the CA in {ca} has not issued it"
-    names = _names(leaf)
+    names = alternative_names(leaf)
     for host in hosts:
-        if not any(_covers(name, host) for name in names):
+        if not any(covers(name, host) for name in names):
             found = ", ".join(map(sanitize, names)) or "no names"
             yield True, f"{cert}: it is not valid for {host}: its subjectAltName has {found}"
     yield from _uses(cert, leaf, peer=peer)
@@ -195,53 +198,6 @@ def _dates(cert: str, leaf: x509.Certificate, now: datetime.datetime) -> Iterato
         yield True, f"{cert}: it is not valid before {begins:%Y-%m-%d %H:%M} UTC"
     elif ends - now < SOON:
         yield False, f"{cert}: it expires on {ends:%Y-%m-%d}"
-
-
-def _leads_to(
-    leaf: x509.Certificate, between: Sequence[x509.Certificate], trusted: Sequence[x509.Certificate]
-) -> bool:
-    """Return whether a certificate chain in the file ends at a trusted CA."""
-    at, left = leaf, list(between)
-    while True:
-        if any(_issued(at, ca) for ca in trusted):
-            return True
-        above = next((each for each in left if _issued(at, each)), None)
-        if above is None:
-            return False
-        left.remove(above)
-        at = above
-
-
-def _issued(cert: x509.Certificate, ca: x509.Certificate) -> bool:
-    from cryptography.exceptions import InvalidSignature
-
-    try:
-        cert.verify_directly_issued_by(ca)
-    except (ValueError, TypeError, InvalidSignature):
-        return False
-    return True
-
-
-def _names(leaf: x509.Certificate) -> list[str]:
-    """Return the names that the certificate is valid for; etcd ignores the common name."""
-    from cryptography import x509
-
-    try:
-        names = leaf.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except x509.ExtensionNotFound:
-        return []
-    return [*names.get_values_for_type(x509.DNSName), *map(str, names.get_values_for_type(x509.IPAddress))]
-
-
-def _covers(name: str, host: str) -> bool:
-    try:
-        return ipaddress.ip_address(name) == ipaddress.ip_address(host)
-    except ValueError:
-        pass
-    name, host = name.lower().rstrip("."), host.lower().rstrip(".")
-    if name.startswith("*."):
-        return name[2:] == host.partition(".")[2]
-    return name == host
 
 
 def _uses(cert: str, leaf: x509.Certificate, *, peer: bool) -> Iterator[tuple[bool, str]]:
@@ -326,6 +282,8 @@ def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.dateti
         return ()
     from cryptography import x509
 
+    from etcdtui.providers.certificates import trust_anchor
+
     try:
         leaf, *between = x509.load_pem_x509_certificates(client)
         trusted = x509.load_pem_x509_certificates(clean_pem(read_user_file(ca)))
@@ -334,6 +292,6 @@ def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.dateti
         return ()
     what = "tls: your own certificate"
     found = [text for forbids, text in _dates(what, leaf, now) if forbids]
-    if not _leads_to(leaf, between, trusted):
+    if trust_anchor([leaf, *between], trusted) is None:
         found.append(f"{what}: the CA in {ca}, which the members trust, has not issued it")
     return tuple(found)

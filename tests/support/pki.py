@@ -40,7 +40,7 @@ def make_pki(
     ips: tuple[str, ...] = ("127.0.0.1",),
     *,
     issued: bool = False,
-    days: float = 90,
+    days: float = 400,
     key_types: dict[str, str] | None = None,
 ) -> TlsFiles:
     """CA, a server pair valid for `dns` and `ips`, and a client pair (common name ``root``).

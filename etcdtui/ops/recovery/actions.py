@@ -255,7 +255,9 @@ def plan_recover_quorum(request: Request) -> Plan:
     gone = _gone(request, held)
     if isinstance(provider, ForcingNew):
         found = provider.check_force_new(chosen[1].name, request.plan_id)
-        return replace(_force_new_cluster(request, pairs, chosen, found, lost, gone), clusters=clusters)
+        plan = _force_new_cluster(request, pairs, chosen, found, lost, gone)
+        move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
+        return replace(plan, steps=(*plan.steps, *move), clusters=clusters)
     rebuild = _rebuild_from(request, pairs, chosen[1].name, gone)
     sentences = (
         *recovery_steps.absent_sentences(request),

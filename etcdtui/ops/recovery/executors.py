@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import NotOffered
+from etcdtui.errors import NodeError, NotOffered
+from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import stored_data
-from etcdtui.ops.engine.executors import Changed, Context, executor, startable
+from etcdtui.ops.engine.executors import FRESH, Changed, Context, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import Archivable, ForcingNew, Restorable
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+
+UPDATE_TIMEOUT = 10.0
 
 
 def archivable(provider: Provider) -> Archivable:
@@ -88,6 +91,17 @@ def _copy(args: Args, context: Context) -> str:
         # Its log begins anew: the next start must not take it for older data.
         accept(node, held)
     return _founded(result, held)
+
+
+@executor("member.update-sole")
+def _update_sole_member(args: Args, context: Context) -> str:
+    """Set the peer URLs of the only member. Idempotent. Args: ``node``, ``peer_urls``."""
+    snapshot, name = context.fresh(FRESH), sanitize(args["node"])
+    row = snapshot.row_of_node(args["node"])
+    if row is None or row.member is None or len(snapshot.members) != 1:
+        raise NodeError(f"{name} is not the only member", "set its peer URLs with update-peer-urls")
+    context.writer(row.member.id).member_update(row.member.id, args["peer_urls"], UPDATE_TIMEOUT)
+    return f"{name} has the peer URLs {sanitize(', '.join(args['peer_urls']))}"
 
 
 @executor("node.force-new")

@@ -6,10 +6,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from etcdtui.errors import UsageError
+from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node, State
 from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.model.quorum import quorum_of
+from etcdtui.model.settings import moved_peer_urls
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
@@ -20,6 +21,7 @@ from etcdtui.ops.recovery.executors import archivable, restorable
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import Archivable, ForcingNew, Restorable
 from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
 
 HEALTHY_TIMEOUT = 90.0
@@ -106,9 +108,37 @@ def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tupl
     return tuple(sorted(found | {data.cluster_id for data in held.values() if not data.empty}))
 
 
-def peer_urls(row: EndpointRow | None, node: Node) -> tuple[str, ...]:
-    """Return the peer URLs of the member on a node. Raises UsageError if they are unknown."""
-    urls = row.member.peer_urls if row is not None and row.member is not None else node.peer_urls
+def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
+    """Return a node's peer URLs if it has moved away from those in the member list; otherwise nothing."""
+    if not isinstance(provider, HasNodeConfig) or set(node.peer_urls) & set(listed):
+        return ()
+    try:
+        return moved_peer_urls(provider.node_config(node.name).settings, listed)
+    except EtcdtuiError:
+        return ()
+
+
+def move_steps(provider: Provider, pair: Pair, data: StoredData | None) -> tuple[Step, ...]:
+    """Return the step that updates the survivor's peer URLs, if its node has moved.
+
+    ``--force-new-cluster`` keeps the old URLs, at which new members could not reach the survivor.
+    """
+    row, node = pair
+    stored = dict(data.peers).get(data.member_id, ()) if data is not None else ()
+    listed = row.member.peer_urls if row is not None and row.member is not None else stored
+    if not (urls := new_peer_urls(provider, node, listed)):
+        return ()
+    text = sanitize(", ".join(urls))
+    title = f"set the peer URLs of {sanitize(node.name)} to {text}"
+    call = f"Cluster.MemberUpdate(peerURLs=[{text}])"
+    return (Step("member.update-sole", {"node": node.name, "peer_urls": list(urls)}, title, call),)
+
+
+def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[str, ...]:
+    """Return the current peer URLs of the member on a node. Raises UsageError if they are unknown."""
+    urls = node.peer_urls
+    if row is not None and row.member is not None:
+        urls = new_peer_urls(provider, node, row.member.peer_urls) or row.member.peer_urls
     if not urls:
         raise UsageError(f"{sanitize(node.name)}: its peer URL is not known", "start it, or configure it")
     return urls
@@ -215,7 +245,10 @@ def rebuild(
         bump: number of revisions to move ahead.
         stopped: further steps to run as soon as all nodes are stopped.
     """
-    provider, urls = request.provider, {node.name: peer_urls(row, node) for row, node in pairs}
+    provider, urls = (
+        request.provider,
+        {node.name: peer_urls(request.provider, row, node) for row, node in pairs},
+    )
     founds = cluster_id(member_id(each, token) for each in urls.values())
     members = {name: ",".join(each) for name, each in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})

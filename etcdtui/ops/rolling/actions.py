@@ -27,6 +27,7 @@ from etcdtui.model.versions import Version, parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES
 from etcdtui.ops.rolling.downgrade_api import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
@@ -84,11 +85,19 @@ def _pause(request: Request) -> float:
     return float(request.options.get("pause") or rolling_steps.STABLE_FOR)
 
 
+def _check_restart(
+    request: Request, rolling: rolling_steps.RollingPlan, *, changes_version: bool
+) -> tuple[str, ...]:
+    names = [node.name for _, node in rolling.pairs]
+    return check_restart(request.provider, request.snapshot, names, changes_version=changes_version)
+
+
 def plan_rolling_restart(request: Request) -> Plan:
     """Plan to restart unhealthy nodes, then learners, followers and the leader."""
     rolling = rolling_steps.plan_order(request.snapshot, _pause(request))
     consequences = (
         *rolling_steps.order_sentences(rolling),
+        *_check_restart(request, rolling, changes_version=False),
         "if a step fails, the plan stops and the other nodes are not changed",
     )
     return make_plan(
@@ -300,6 +309,7 @@ def plan_upgrade(request: Request) -> Plan:
         *((V2_UNKNOWN,) if _drops_v2(request, target) and not checks else ()),
         *upgrade_notes(request.snapshot, target),
         *rolling_steps.order_sentences(rolling),
+        *_check_restart(request, rolling, changes_version=True),
         "if a step fails, the plan stops; undoing it switches the node back to its previous version",
         "save a snapshot first: once all members are upgraded, only a restore can revert it",
         *nodes.owner_remarks(request.provider),
@@ -366,6 +376,7 @@ def plan_downgrade(request: Request) -> Plan:
             *cancel_sentences(request.snapshot, target),
             *_downgrade_sentences(request.snapshot, target),
             *rolling_steps.order_sentences(rolling),
+            *_check_restart(request, rolling, changes_version=True),
             "save a snapshot first, in case the older etcd does not start on the data",
             *nodes.owner_remarks(request.provider),
         ),

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import NotOffered, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterSnapshot, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
@@ -35,9 +35,8 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
     from etcdtui.providers.kube.statefulset.node_lock import Lease
     from etcdtui.providers.kube.statefulset.scaling import Scaling
+    from etcdtui.providers.node_config import NodeConfig
 
-EXIT_LOG_LINES = 60
-"""Number of trailing log lines to search for the reason why etcd exited."""
 CONNECT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
 
@@ -326,6 +325,11 @@ class KubeProvider(KubePods):
     def siblings(self) -> Siblings[KubeProvider]:
         """The cluster's other StatefulSets."""
         return Siblings(self, self._make_sibling)
+
+    def node_config(self, node: str) -> NodeConfig:
+        from etcdtui.providers.kube.statefulset.node_config import read_config
+
+        return read_config(self.siblings.of(node), node)
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
         profile = replace(self.profile, statefulset=name, namespace=namespace, bootstrap=None)

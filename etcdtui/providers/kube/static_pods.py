@@ -18,11 +18,13 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
 from etcdtui.providers.kube.provider import KubePods
+from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
+from etcdtui.providers.node_config import NodeConfig
 
 REASON = (
     "static pods: each kubelet runs them from a local manifest file, so the API server can neither start, "
@@ -160,6 +162,9 @@ class StaticPods(KubePods):
 
     def _etcdctl_fallback(self, pod: str, url: str) -> EtcdWriter | None:
         return self._own_etcdctl(pod, url) if self._credentials is None else None
+
+    def node_config(self, node: str) -> NodeConfig:
+        return read_config(self, node, is_static=True)
 
     def _own_etcdctl(self, pod: str, url: str) -> EtcdWriter:
         etcd = self.state().etcd

@@ -43,6 +43,7 @@ from etcdtui.providers.local.recovery import LocalRecovery
 
 if TYPE_CHECKING:
     from etcdtui.model.upgrade_settings import Setting
+    from etcdtui.providers.node_config import NodeConfig
 
 
 class LocalLogs:
@@ -122,6 +123,14 @@ class LocalReleases:
     def require_etcd(self) -> None:
         """Raise ProviderError if no etcd binary is available for the first node."""
         self._cluster.binary_for(next(iter(self._cluster.nodes)))
+
+    def node_config(self, node: str) -> NodeConfig:
+        from etcdtui.providers.local.node_config import read_config
+
+        has_options = bool(self._cluster.spec.options)
+        return read_config(
+            self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
+        )
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         """Return the cluster's extra flags, which are the same for all nodes."""

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from etcdtui.model.upgrade_settings import Setting
     from etcdtui.providers.data_dir import StoredData
     from etcdtui.providers.disks import Disk
+    from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
@@ -198,6 +199,11 @@ class NodeCapabilities:
             return self._host(node).releases.find().current
         except ProviderError:
             return ""
+
+    def node_config(self, node: str) -> NodeConfig:
+        from etcdtui.providers.ssh.host.node_config import read_config
+
+        return read_config(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         """Return the settings that its etcd is started with, and where they are defined."""

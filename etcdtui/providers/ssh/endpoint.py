@@ -239,6 +239,7 @@ class TunneledEndpoint:
         """Use a new connection from now on."""
         with self._lock:
             self._inner, self._tunnel = inner, tunnel
+            self.target = replace(self.target, tls=inner.target.tls)
             callbacks = tuple(self._callbacks)
         for callback in callbacks:
             inner.on_disconnect(callback)

@@ -170,10 +170,12 @@ def test_what_the_silent_ones_hold_is_read() -> None:
 
 def test_peer_urls_come_from_the_member_or_else_from_its_node() -> None:
     row, node = steps.pairs_of(asked(seen(3)))[0]
-    assert steps.peer_urls(row, replace(node, peer_urls=())) == ("http://10.0.0.1:2380",)
-    assert steps.peer_urls(None, node) == ("http://10.0.0.1:2380",)
+    assert steps.peer_urls(asked(seen(3)).provider, row, replace(node, peer_urls=())) == (
+        "http://10.0.0.1:2380",
+    )
+    assert steps.peer_urls(asked(seen(3)).provider, None, node) == ("http://10.0.0.1:2380",)
     with pytest.raises(UsageError, match="its peer URL is not known"):
-        steps.peer_urls(None, replace(node, peer_urls=()))
+        steps.peer_urls(asked(seen(3)).provider, None, replace(node, peer_urls=()))
 
 
 def test_all_are_stopped_the_leader_last_and_started_again() -> None:

@@ -47,7 +47,7 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
         raise ProviderError(
             f"{what} holds a client {'certificate but no key' if cert else 'key but no certificate'}"
         )
-    return ClientTls(ca, cert, key)
+    return ClientTls(ca, cert, key, ca_file=what, cert_file=what)
 
 
 def _decoded(text: str, what: str) -> bytes:

@@ -151,8 +151,10 @@ class EtcdHost(Host):
 
         with self._client_tls_lock:
             if files not in self._client_tls:
-                client_tls = ClientTls(read(files.ca), read(files.cert), read(files.key), files.server_name)
-                self._client_tls[files] = client_tls
+                self._client_tls[files] = ClientTls(
+                    read(files.ca), read(files.cert), read(files.key), files.server_name,
+                    ca_file=f"{self.name}:{files.ca}", cert_file=f"{self.name}:{files.cert}",
+                )  # fmt: skip
             return self._client_tls[files]
 
     def forget_client_tls(self) -> None:

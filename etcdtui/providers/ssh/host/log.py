@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator
 
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
@@ -83,7 +83,7 @@ class Log:
     def last_error(self) -> str:
         """Return the line of the log that explains best why etcd ended; empty if there is none."""
         try:
-            lines = [line for line in self.tail(40) if line.strip() and not _MANAGER.match(line)]
+            lines = [line for line in self.tail(EXIT_LOG_LINES) if line.strip() and not _MANAGER.match(line)]
         except ProviderError:
             return ""
         return sanitize(exit_reason(lines) or (lines[-1] if lines else ""), 300)

@@ -1,0 +1,196 @@
+"""Facts that a status poll does not contain: the certificates and the settings of the members."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import NamedTuple
+
+from etcdtui.model.text import duration, sanitize
+from etcdtui.model.upgrade_settings import Setting
+
+DAY = 86_400.0
+LEAF_WARNING_PERIOD, CA_WARNING_PERIOD = 30 * DAY, 180 * DAY
+COMPARED_SETTINGS = {"heartbeat-interval": "100", "election-timeout": "1000"}
+"""Settings that must be equal on all members, with etcd's defaults."""
+_WATCHED_SETTINGS = (*COMPARED_SETTINGS, "auto-compaction-mode", "auto-compaction-retention")
+
+
+class Role(StrEnum):
+    """The purpose of a certificate. The values are used in messages."""
+
+    CLIENT = "client certificate"
+    """The certificate that etcdtui presents."""
+    CLIENT_CA = "CA certificate"
+    """The CA with which etcdtui verifies the members."""
+    SERVER = "server certificate"
+    SERVER_CA = "trusted CA"
+    """The CA with which a member verifies its clients."""
+    PEER = "peer certificate"
+    PEER_CLIENT = "peer client certificate"
+    PEER_CA = "trusted peer CA"
+
+    @property
+    def is_peer(self) -> bool:
+        return self in (Role.PEER, Role.PEER_CLIENT, Role.PEER_CA)
+
+
+@dataclass(frozen=True, slots=True)
+class Certificate:
+    """The public fields of an X.509 certificate. All text is untrusted; times are Unix seconds."""
+
+    subject: str
+    issuer: str
+    names: tuple[str, ...]
+    """Subject alternative names: DNS names and IP addresses."""
+    usages: tuple[str, ...]
+    """Extended key usages, such as ``serverAuth``. Empty if the certificate allows all."""
+    not_before: float
+    not_after: float
+    is_ca: bool
+    fingerprint: str
+    """SHA-256, in hex."""
+
+    @property
+    def is_auto_tls(self) -> bool:
+        """Whether etcd generated it for ``--auto-tls``. Peers do not verify such a certificate."""
+        return self.subject == self.issuer == "O=etcd"
+
+    def needs_renewal(self, now: float) -> bool:
+        """Return whether it is invalid at `now`, or inside its warning period."""
+        period = CA_WARNING_PERIOD if self.is_ca else LEAF_WARNING_PERIOD
+        return now < self.not_before or self.not_after - now < period
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """A defect of a certificate that does not depend on the time."""
+
+    text: str
+    """Continues a sentence whose subject is the certificate, such as ``is not valid for 10.0.0.1``."""
+    is_fatal: bool = True
+    """Whether new connections certainly fail."""
+
+
+@dataclass(frozen=True, slots=True)
+class CertificateFact:
+    """One certificate in one place: a file, a port, or both."""
+
+    role: Role
+    member: str
+    """`EndpointRow.name` of the member that uses it. Empty for etcdtui's own files."""
+    certificate: Certificate | None
+    """None if the file is missing or damaged, or the member cannot load it; see `problems`."""
+    file: str = ""
+    """Empty if the certificate is only known from a handshake."""
+    url: str = ""
+    """The URL at which the member presented it. Empty if it is only known from a file."""
+    problems: tuple[Problem, ...] = ()
+
+    def problems_at(self, now: float) -> tuple[Problem, ...]:
+        """Return all problems at a Unix time, including the validity period."""
+        certificate = self.certificate
+        if certificate is None or not certificate.needs_renewal(now):
+            return self.problems
+        is_verified = not certificate.is_auto_tls
+        if now < certificate.not_before:
+            dates = Problem(f"is not valid for another {duration(certificate.not_before - now)}", is_verified)
+        elif now >= certificate.not_after:
+            dates = Problem(f"expired {duration(now - certificate.not_after)} ago", is_verified)
+        else:
+            dates = Problem(f"expires in {duration(certificate.not_after - now)}", is_fatal=False)
+        return (dates, *self.problems)
+
+
+class SharedProblem(NamedTuple):
+    """One problem, with all certificates that have it."""
+
+    message: str
+    is_fatal: bool
+    facts: list[CertificateFact]
+
+
+def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[SharedProblem]:
+    """Describe the problems of certificates. Members with the same problem in the same file share a line."""
+    groups: dict[tuple[Role, str, Problem], list[CertificateFact]] = {}
+    for fact in facts:
+        for problem in fact.problems_at(now):
+            groups.setdefault((fact.role, fact.file, problem), []).append(fact)
+    for (role, file, problem), group in groups.items():
+        members = sanitize(", ".join(dict.fromkeys(fact.member for fact in group)), 200)
+        subject = f"the {role} of {members}" if members else f"your {role}"
+        first = group[0].certificate
+        if (
+            first is not None
+            and first.is_ca
+            and role in (Role.CLIENT, Role.SERVER, Role.PEER, Role.PEER_CLIENT)
+        ):
+            subject = f"an intermediate CA in {subject}" if first.subject != first.issuer else subject
+        place = file or (f"presented at {group[0].url}" if len(group) == 1 and group[0].url else "")
+        where = f" ({sanitize(place, 200)})" if place else ""
+        yield SharedProblem(f"{subject}{where} {problem.text}", problem.is_fatal, group)
+
+
+@dataclass(frozen=True, slots=True)
+class MemberSettings:
+    """The settings with which a member's node starts etcd."""
+
+    values: Mapping[str, Setting]
+    """The effective value and its source, by flag name. Settings that have their default are absent."""
+    is_complete: bool = True
+    """False if a script or an unread source may add settings, so that absence proves nothing."""
+    problems: tuple[str, ...] = ()
+    """Reasons why etcd would not start or rejoin with these settings."""
+    is_verified: bool = False
+    """Whether they were also checked on the node, against its binary and its addresses."""
+
+    def get(self, name: str, default: str = "") -> str:
+        return self.values[name].value if name in self.values else default
+
+
+@dataclass(frozen=True, slots=True)
+class Unchecked:
+    """A fact that could not be read."""
+
+    check: str
+    """``certificates`` or ``settings``."""
+    member: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterFacts:
+    """The certificates and settings of a cluster, as read at one time."""
+
+    certificates: tuple[CertificateFact, ...] = ()
+    settings: Mapping[str, MemberSettings] = field(default_factory=dict)
+    """By `EndpointRow.name`."""
+    unchecked: tuple[Unchecked, ...] = ()
+    certificate_count: int = 0
+    """The number of different certificates that were read. `condensed` preserves it."""
+    kubernetes_compacts: bool = False
+    """Whether kube-apiserver's compaction key exists. Only read if the store looks uncompacted."""
+    valid_since: float | None = None
+    """Unix time since which no certificate has had a fatal problem; None while one has."""
+
+    def unchecked_lines(self, members: Container[str] | None = None) -> list[tuple[str, str]]:
+        """Return the check and a text like ``n1, n2: reason`` for each reason, for all or some members."""
+        groups: dict[tuple[str, str], list[str]] = {}
+        for item in self.unchecked:
+            if members is None or item.member in members:
+                groups.setdefault((item.check, item.reason), []).append(sanitize(item.member, 60))
+        return [(check, f"{', '.join(names)}: {reason}") for (check, reason), names in groups.items()]
+
+    def condensed(self, now: float) -> ClusterFacts:
+        """Return only the facts that can cause a finding within a day. The history stores every poll."""
+        certificates = tuple(
+            fact for fact in self.certificates if fact.problems_at(now) or fact.problems_at(now + DAY)
+        )
+        settings = {
+            name: replace(
+                own, values={key: own.values[key] for key in _WATCHED_SETTINGS if key in own.values}
+            )
+            for name, own in self.settings.items()
+        }
+        return replace(self, certificates=certificates, settings=settings)

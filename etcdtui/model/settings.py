@@ -1,0 +1,186 @@
+"""Resolves etcd's effective settings from flags, variables and a configuration file, and validates them."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from urllib.parse import urlsplit
+
+from etcdtui.model.facts import MemberSettings
+from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import Setting
+
+MAX_ELECTION_TIMEOUT_MS = 50_000
+MIN_HEARTBEATS_PER_ELECTION = 5
+_INTEGERS = (
+    "quota-backend-bytes", "snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes",
+    "max-txn-ops", "max-snapshots", "max-wals",
+)  # fmt: skip
+_INTEGER = re.compile(r"[+-]?(\d[\d_]*|0[xX][\da-fA-F]+)")
+GO_DURATION = re.compile(r"(\d*\.?\d+(ns|us|µs|ms|s|m|h))+")
+_UNRESOLVED = re.compile(r"[$`]")
+
+
+def of_argv(argv: Sequence[str], where: str) -> tuple[Setting, ...]:
+    """Return the flags of an exact command line, whose first word is the binary."""
+    settings, rest = [], list(argv[1:])
+    while rest:
+        word = rest.pop(0)
+        if word.startswith("-"):
+            name, equals, value = word.lstrip("-").partition("=")
+            if not equals:
+                value = rest.pop(0) if rest and not re.match(r"--?[a-z]", rest[0]) else "true"
+            settings.append(Setting(name, value, where, is_flag=True))
+    return tuple(settings)
+
+
+def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
+    """Return the effective settings. A later setting replaces an earlier one of the same kind.
+
+    Args:
+        given: flags and variables, or only the settings of the configuration file: with ``--config-file``
+            etcd ignores the others.
+        is_complete: whether these are certainly all settings.
+    """
+    flags: dict[str, Setting] = {}
+    others: dict[str, Setting] = {}
+    for setting in given:
+        (flags if setting.is_flag else others)[setting.name] = setting
+    # etcd ignores a variable that is empty.
+    others = {name: setting for name, setting in others.items() if setting.value}
+    conflicts = tuple(
+        f"{describe(flags[name])} is also set as a variable ({sanitize(others[name].where, 120)}), "
+        "and etcd refuses to start with both"
+        for name in flags
+        if name in others and is_complete
+    )
+    merged = others | flags
+    values = {name: setting for name, setting in merged.items() if not _UNRESOLVED.search(setting.value)}
+    return MemberSettings(values, is_complete and len(values) == len(merged), conflicts)
+
+
+def describe(setting: Setting) -> str:
+    """Return a setting for a message, such as ``election-timeout=100 (/etc/etcd.env)``."""
+    return f"{sanitize(setting.name, 60)}={sanitize(setting.value, 120)} ({sanitize(setting.where, 120)})"
+
+
+def is_enabled(settings: MemberSettings, name: str) -> bool:
+    """Return whether a boolean setting is true."""
+    return name in settings.values and settings.get(name).lower() in ("", "true", "t", "1")
+
+
+def listen_addresses(settings: MemberSettings) -> dict[str, Setting]:
+    """Return the IP addresses that etcd must be able to bind, each with its setting. Omits loopback."""
+    addresses = {}
+    for name in ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls"):
+        for _, host, _ in _split(settings.get(name)):
+            address = _ip_address(host)
+            if address is not None and not address.is_loopback and not address.is_unspecified:
+                addresses[host] = settings.values[name]
+    return addresses
+
+
+def startup_problems(settings: MemberSettings) -> Iterator[str]:
+    """Yield the values with which etcd exits at startup (``embed.Config.Validate``)."""
+    values = settings.values
+    for name in _INTEGERS:
+        if name in values and not _INTEGER.fullmatch(values[name].value):
+            yield f"{describe(values[name])} is not an integer"
+    retention, mode = values.get("auto-compaction-retention"), values.get("auto-compaction-mode")
+    if retention and not (retention.value.isdecimal() or GO_DURATION.fullmatch(retention.value or "0s")):
+        yield f"{describe(retention)} is neither a number nor a duration such as 72h"
+    if mode and mode.value not in ("", "periodic", "revision"):
+        yield f"{describe(mode)} must be periodic or revision"
+    for name in ("listen-peer-urls", "listen-client-urls"):
+        for scheme, host, _ in _split(settings.get(name)):
+            if scheme.startswith("http") and host not in ("", "localhost") and _ip_address(host) is None:
+                yield f"{describe(values[name])} must use an IP address, not a host name"
+    if settings.is_complete:
+        yield from _timeout_problems(settings)
+        yield from _missing_tls_files(settings)
+
+
+def _timeout_problems(settings: MemberSettings) -> Iterator[str]:
+    heartbeat, election = settings.get("heartbeat-interval", "100"), settings.get("election-timeout", "1000")
+    if not heartbeat.isdecimal() or not election.isdecimal():
+        return
+    given = [
+        settings.values[name]
+        for name in ("election-timeout", "heartbeat-interval")
+        if name in settings.values
+    ]
+    if not 0 < MIN_HEARTBEATS_PER_ELECTION * int(heartbeat) <= int(election) <= MAX_ELECTION_TIMEOUT_MS:
+        yield (
+            f"{', '.join(map(describe, given))}: the election timeout must be at least "
+            f"{MIN_HEARTBEATS_PER_ELECTION} heartbeat intervals and at most {MAX_ELECTION_TIMEOUT_MS} ms"
+        )
+
+
+def _missing_tls_files(settings: MemberSettings) -> Iterator[str]:
+    for prefix, listen in (("", "listen-client-urls"), ("peer-", "listen-peer-urls")):
+        missing = [prefix + name for name in ("cert-file", "key-file") if not settings.get(prefix + name)]
+        if missing and "https://" in settings.get(listen) and not is_enabled(settings, f"{prefix}auto-tls"):
+            yield f"{describe(settings.values[listen])} needs {' and '.join(missing)}"
+
+
+def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[str, ...]:
+    """Return the peer URLs that a node advertises, if it no longer listens at those in the member list.
+
+    etcd reads ``--initial-advertise-peer-urls`` only at its first start, so the flag alone may be outdated.
+    """
+    advertised = [
+        url.strip() for url in settings.get("initial-advertise-peer-urls").split(",") if url.strip()
+    ]
+    listeners = list(_split(settings.get("listen-peer-urls")))
+    if not listed or not listeners or set(advertised) & set(listed):
+        return ()
+    for scheme, host, port in _split(",".join(listed)):
+        for own_scheme, own_host, own_port in listeners:
+            address = _ip_address(own_host)
+            may_match = own_host == host or address is None or address.is_unspecified or not _ip_address(host)
+            if (scheme, port) == (own_scheme, own_port) and may_match:
+                return ()
+    return tuple(advertised)
+
+
+def rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], members: int) -> Iterator[str]:
+    """Yield the settings with which etcd starts, but not as a member of its cluster.
+
+    Args:
+        peer_urls: of this member, in the member list.
+        members: the size of the member list.
+    """
+    if members < 2:
+        return
+    if is_enabled(settings, "force-new-cluster"):
+        yield f"{describe(settings.values['force-new-cluster'])} would split it from the cluster"
+    if moved_peer_urls(settings, peer_urls):
+        listed = sanitize(", ".join(peer_urls), 120)
+        yield f"{describe(settings.values['listen-peer-urls'])} does not match the member list ({listed})"
+
+
+def differences(members: Mapping[str, MemberSettings], name: str, default: str) -> dict[str, list[str]]:
+    """Return the members by their value of a setting. Members whose value is unknown are left out."""
+    by_value: dict[str, list[str]] = {}
+    for member, settings in members.items():
+        if name in settings.values or settings.is_complete:
+            by_value.setdefault(settings.get(name, default), []).append(member)
+    return by_value
+
+
+def _split(urls: str) -> Iterator[tuple[str, str, int | None]]:
+    """Yield scheme, host and port of each valid URL in a comma-separated list."""
+    for url in filter(None, map(str.strip, urls.split(","))):
+        try:
+            parts = urlsplit(url)
+            yield parts.scheme, parts.hostname or "", parts.port
+        except ValueError:
+            continue
+
+
+def _ip_address(host: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
+    try:
+        return ipaddress.ip_address(host)
+    except ValueError:
+        return None

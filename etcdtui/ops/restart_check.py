@@ -1,0 +1,75 @@
+"""Checks before a restart that the nodes' files and settings let them start and rejoin."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.facts import CertificateFact, ClusterFacts, Role, shared_problems
+from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import is_version_specific
+from etcdtui.providers.base import Provider
+from etcdtui.providers.facts import read_facts
+from etcdtui.providers.node_config import HasNodeConfig
+
+READ_TIMEOUT = 20.0
+MAX_REASONS = 3
+_UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
+
+
+def check_restart(
+    provider: Provider, snapshot: ClusterSnapshot, nodes: Iterable[str], *, changes_version: bool = False
+) -> tuple[str, ...]:
+    """Return the lines for the review: what passed, and what could not be checked.
+
+    Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
+    connections outlive an invalid certificate, so the cluster can look healthy until the restart.
+    """
+    rows = [row for row in map(snapshot.row_of_node, nodes) if row is not None]
+    if not rows or not isinstance(provider, HasNodeConfig):
+        return ()
+    names = {row.name for row in rows}
+    facts = read_facts(provider, snapshot, READ_TIMEOUT)
+    # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
+    has_connections = any(row.reading.answered for row in rows)
+    peers = {row.name for row in snapshot.rows if row.reading.answered} if has_connections else set()
+    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(snapshot.members))]
+    reasons = [
+        *(problem.message for problem in shared_problems(needed, snapshot.wall_time) if problem.is_fatal),
+        *_setting_problems(facts, names, changes_version),
+    ]
+    if reasons:
+        more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
+        raise GuardRefused(
+            f"{sanitize(', '.join(sorted(names)), 200)} would not rejoin after a restart: "
+            f"{'; '.join(reasons[:MAX_REASONS])}{more}",
+            "fix that first; nothing was restarted",
+        )
+    lines = facts.unchecked_lines(names | peers)
+    checked = "settings and certificates" if facts.certificate_count else "settings"
+    return tuple(f"warning: not checked: {check} of {text}" for check, text in lines) or (
+        f"the {checked} allow a restart",
+    )
+
+
+def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
+    """Return whether the restarted members depend on a certificate."""
+    if fact.role.is_peer and members == 1:
+        # Without peers, etcd only has to be able to load the files.
+        return fact.certificate is None or any("key" in problem.text for problem in fact.problems)
+    if fact.role in (Role.CLIENT, Role.CLIENT_CA):
+        return bool(peers)
+    return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
+
+
+def _setting_problems(facts: ClusterFacts, restarted: set[str], changes_version: bool) -> list[str]:
+    members_by_problem: dict[str, list[str]] = {}
+    for name, settings in facts.settings.items():
+        for problem in settings.problems if name in restarted else ():
+            # The flags were parsed by the current binary, but the next one may know more.
+            flag = _UNKNOWN_FLAG.search(problem)
+            if not (changes_version and flag and is_version_specific(flag[1])):
+                members_by_problem.setdefault(problem, []).append(sanitize(name, 60))
+    return [f"{', '.join(members)}: {problem}" for problem, members in members_by_problem.items()]

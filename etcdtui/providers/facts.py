@@ -1,0 +1,186 @@
+"""Reads the certificates and settings of all members, as far as the provider has access to them."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+import time
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
+from functools import partial
+from urllib.parse import urlsplit
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.access import ClientTls
+from etcdtui.model.advertised import is_loopback
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
+from etcdtui.model.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
+from etcdtui.model.settings import rejoin_problems, startup_problems
+from etcdtui.model.text import sanitize
+from etcdtui.providers.base import Provider
+from etcdtui.providers.endpoints import is_tls
+from etcdtui.providers.node_config import HasNodeConfig, NodeConfig
+
+HANDSHAKE_TIMEOUT = 2.0
+_LOAD_FAILURE = "ALERT_INTERNAL_ERROR"
+"""etcd loads its key pair for every handshake, and sends this TLS alert if that fails."""
+
+
+@dataclass(slots=True)
+class _Member:
+    """Collects the results for one member from several threads."""
+
+    row: EndpointRow
+    config: NodeConfig | None = None
+    client: ClientTls | None = None
+    served: dict[Role, tuple[str, bytes]] = field(default_factory=dict)
+    errors: dict[Role | None, str] = field(default_factory=dict)
+    """The reason why a port (by role) or the configuration (None) has not been read."""
+
+
+def read_facts(provider: Provider, snapshot: ClusterSnapshot, timeout: float) -> ClusterFacts:
+    """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
+    rows = {row.name: row for row in reversed(snapshot.rows) if _is_member(snapshot, row)}
+    members = [_Member(row) for row in reversed(rows.values())]
+    tasks: list[Callable[[], None]] = []
+    for member in members:
+        readers: dict[Role | None, Callable[[], None]] = {
+            role: partial(_read_port, provider, member, role, url) for role, url in _tls_urls(member.row)
+        }
+        if member.row.node is not None and isinstance(provider, HasNodeConfig):
+            readers[None] = partial(_read_config, provider, member, member.row.node.name)
+        member.errors = dict.fromkeys(readers, f"no answer within {timeout:g} s")
+        tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
+    _run_all(tasks, timeout)
+    # Threads that are overdue must not change the results any more.
+    members = [replace(member, served=dict(member.served), errors=dict(member.errors)) for member in members]
+    certificates = _certificates(members)
+    return ClusterFacts(
+        certificates,
+        {
+            member.row.name: _settings(member.config, member.row, snapshot)
+            for member in members
+            if member.config
+        },
+        tuple(unchecked for member in members for unchecked in _unchecked(member)),
+        len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
+    )
+
+
+def presented_certificate(provider: Provider, url: str) -> bytes:
+    """Return the DER certificate of a new handshake with an endpoint. Empty if that fails."""
+    with contextlib.suppress(EtcdtuiError), contextlib.closing(provider.dial(url)) as reader:
+        return reader.certificate(HANDSHAKE_TIMEOUT)
+    return b""
+
+
+def _is_member(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+    return row.member is not None or (not snapshot.members_known and not snapshot.is_foreign(row))
+
+
+def _peer_urls(row: EndpointRow) -> list[str]:
+    urls = row.member.peer_urls if row.member else row.node.peer_urls if row.node else ()
+    return [url for url in urls if url.startswith("https://")]
+
+
+def _tls_urls(row: EndpointRow) -> Iterable[tuple[Role, str]]:
+    if is_tls(row.endpoint):
+        yield Role.SERVER, row.endpoint
+    for url in _peer_urls(row)[:1]:
+        # Without a tunnel, the loopback address of a remote member would lead to this machine.
+        if row.node is not None or not is_loopback(url) or is_loopback(row.endpoint):
+            yield Role.PEER, url
+
+
+def _run_all(tasks: Iterable[Callable[[], None]], timeout: float) -> None:
+    deadline = time.monotonic() + timeout
+    threads = [threading.Thread(target=task, name="etcdtui-facts", daemon=True) for task in tasks]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join(max(0.0, deadline - time.monotonic()))
+
+
+def _attempt(member: _Member, source: Role | None, read: Callable[[], None]) -> None:
+    try:
+        read()
+    except EtcdtuiError as error:
+        member.errors[source] = error.message
+    else:
+        del member.errors[source]
+
+
+def _read_config(provider: HasNodeConfig, member: _Member, node: str) -> None:
+    member.config = provider.node_config(node)
+
+
+def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> None:
+    with contextlib.closing(provider.dial(url)) as reader:
+        try:
+            certificate = reader.certificate(HANDSHAKE_TIMEOUT)
+        except EtcdtuiError as error:
+            if _LOAD_FAILURE not in error.message:
+                raise
+            member.served[role] = (url, b"")
+            return
+        finally:
+            if role is Role.SERVER:
+                member.client = reader.target.tls
+    if not certificate:
+        raise EtcdtuiError(f"this kind of connection does not expose the certificate of {url}")
+    member.served[role] = (url, certificate)
+
+
+def _settings(config: NodeConfig, row: EndpointRow, snapshot: ClusterSnapshot) -> MemberSettings:
+    settings, peer_urls = config.settings, row.member.peer_urls if row.member else ()
+    problems = (*startup_problems(settings), *rejoin_problems(settings, peer_urls, len(snapshot.members)))
+    return replace(settings, problems=(*settings.problems, *problems))
+
+
+def _certificates(members: list[_Member]) -> tuple[CertificateFact, ...]:
+    if not any(
+        member.served or member.client or (member.config and member.config.files) for member in members
+    ):
+        return ()
+    # Imported late: a cluster without TLS does not need the cryptography package.
+    from etcdtui.providers.certificates import MemberTls, inspect
+
+    return inspect(
+        [
+            MemberTls(
+                member.row.name,
+                member.row.reading.answered,
+                _expected_name(member),
+                tuple(filter(None, map(_host, _peer_urls(member.row)))),
+                member.client,
+                member.config,
+                member.served,
+            )
+            for member in members
+        ]
+    )
+
+
+def _expected_name(member: _Member) -> str:
+    client = member.client
+    if client is None or not client.verify or not member.row.endpoint.startswith("https://"):
+        return ""
+    return client.server_name or _host(member.row.endpoint)
+
+
+def _host(url: str) -> str:
+    with contextlib.suppress(ValueError):
+        return urlsplit(url).hostname or ""
+    return ""
+
+
+def _unchecked(member: _Member) -> Iterable[Unchecked]:
+    name = member.row.name
+    for source, reason in member.errors.items():
+        if source is None:
+            yield Unchecked("settings", name, sanitize(reason, 200))
+        elif member.row.state is not State.DOWN:
+            yield Unchecked("certificates", name, f"{source}: {sanitize(reason, 200)}")
+    files = member.config.files.values() if member.config else ()
+    for reason in dict.fromkeys(file.unchecked for file in files if file.unchecked):
+        yield Unchecked("certificates", name, sanitize(reason, 200))

@@ -1,0 +1,52 @@
+"""Reads the settings with which a pod would start etcd now."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from etcdtui.errors import NodeError
+from etcdtui.model.settings import of_argv, resolve
+from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import of_command, of_environment, of_file
+from etcdtui.providers.bootstrap import settings_in
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.resources import POD, command_of, environment, program_of
+from etcdtui.providers.kube.statefulset.variables import resolved
+from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
+
+_UNREAD = TlsFile(
+    unchecked="the TLS files of a pod are not read, because they are stored with its private keys"
+)
+
+
+def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = False) -> NodeConfig:
+    """Return the settings in the StatefulSet's template, or in a static pod. Raises ProviderError."""
+    reader, state = provider.reader(), provider.state()
+    owner: Any
+    if not is_static:
+        owner, where = reader.api.get(reader.set_path), f"StatefulSet {reader.name}"
+    elif pod := state.pods.get(node):
+        owner, where = {"metadata": pod["metadata"], "spec": {"template": pod}}, f"pod {node}"
+    else:
+        raise NodeError(f"{node}: no such pod")
+    container = resolved(owner)
+    argv = [word.replace(POD, node) for word in command_of(container)]
+    variables = {name: value.replace(POD, node) for name, value in environment(container).items()}
+    is_exact = program_of(container) == "etcd"
+    flags = of_argv(argv, where) if is_exact else of_command(argv, where)
+    has_hidden_variables = bool(container.get("envFrom")) or any(
+        entry["name"].startswith("ETCD_") and entry.get("value") is None for entry in container["env"]
+    )
+    given = (*of_environment(variables, where), *flags)
+    settings = resolve(given, is_complete=is_exact and not has_hidden_variables)
+    if name := state.etcd.config_map:
+        key, where = state.etcd.config_file.replace(POD, node), f"ConfigMap {name}"
+        config_map = reader.api.find(f"{reader.core}/configmaps/{name}") or {}
+        values = settings_in((config_map.get("data") or {}).get(key, ""))
+        settings = resolve(of_file(values, where), is_complete=is_exact and bool(values))
+        if is_exact and not values:
+            settings = replace(settings, problems=(f"{sanitize(key)} in {where} is missing or invalid",))
+    elif any(setting.name == "config-file" for setting in given):
+        raise NodeError(f"{node}: its configuration file is not in a ConfigMap")
+    return NodeConfig(settings, dict.fromkeys(tls_paths(settings), _UNREAD))

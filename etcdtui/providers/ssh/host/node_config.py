@@ -1,0 +1,203 @@
+"""Reads the settings and TLS files with which a host would start etcd now. Private keys stay on the host."""
+
+from __future__ import annotations
+
+import posixpath
+from dataclasses import replace
+
+from etcdtui.errors import NodeError
+from etcdtui.model.facts import MemberSettings
+from etcdtui.model.settings import describe, listen_addresses, of_argv, resolve
+from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import Setting, of_environment, of_file
+from etcdtui.providers.node_config import (
+    KEY_SETTINGS,
+    NodeConfig,
+    TlsFile,
+    flag_problems,
+    missing_address,
+    tls_paths,
+)
+from etcdtui.providers.ssh.connection.shell import SAFELY, checked
+from etcdtui.providers.ssh.host import detect
+from etcdtui.providers.ssh.host.config_file import load
+from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environment_file
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.manifest import command_in, read_pod
+from etcdtui.providers.ssh.host.probe import ProbeResult
+from etcdtui.providers.ssh.host.shell_command import is_server
+from etcdtui.providers.ssh.host.unit import environment_files, start_of, working_directory
+
+# Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
+# has a section for each pair, which starts with the line "@ STATUS". etcd's flags come on standard input.
+_INSPECT = r"""
+pid=$1 cwd=$2; shift 2
+root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
+field() { awk -v name="$1:" -v at="$2" '$1 == name { print $at }' "/proc/$pid/status"; }
+denied() { # whether the account of the running etcd fails `test $1 $2`
+    [ "$me" = 0 ] && [ -n "$root" ] && [ "$2" -ef "$root$2" ] && command -v setpriv >/dev/null || return 1
+    [ "$(field CapEff 2)" = 0000000000000000 ] || return 1
+    groups=$(awk '$1 == "Groups:" { for (i = 2; i <= NF; i++) printf ",%s", $i }' "/proc/$pid/status")
+    as="setpriv --reuid=$(field Uid 3) --regid=$(field Gid 3) --groups=$(field Gid 3)$groups --"
+    $as true 2>/dev/null && ! $as test "$1" "$2"
+}
+absent() { # tells a missing file from one that this account may not see
+    at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
+    if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
+}
+while [ $# -gt 1 ]; do
+    kind=$1 value=$2; shift 2
+    case $kind in
+    address)
+        if grep -qs 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind; then echo '@ ok'
+        elif ! own=$(PATH=$PATH:/sbin ip -o addr show to "$value" 2>/dev/null); then echo '@ hidden'
+        elif [ -n "$own" ]; then echo '@ ok'; else echo '@ missing'; fi
+        continue;;
+    binary)
+        if [ ! -e "$value" ]; then absent "$value"; continue; fi
+        echo '@ ok'
+        (set --; while IFS= read -r word; do set -- "$@" "$word"; done; safely "$value" --version "$@") 2>&1 |
+            head -n 3 | tr -d @
+        continue;;
+    esac
+    case $value in
+    /*) ;;
+    *) if [ -n "$cwd" ]; then value=$cwd/$value; else echo '@ hidden'; continue; fi;;
+    esac
+    file=$root$value
+    if [ ! -e "$file" ]; then absent "$file"
+    elif [ "$kind" = data ]; then if denied -w "$value"; then echo '@ denied'; else echo '@ ok'; fi
+    elif [ ! -f "$file" ] || [ ! -r "$file" ]; then echo '@ hidden'
+    elif denied -r "$value"; then echo '@ denied'
+    elif [ "$kind" = certificate ]; then
+        # A certificate file may contain the private key too.
+        echo '@ ok'
+        head -c 1000000 -- "$file" | tr -d @ | awk '
+            /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
+            on
+            /-----END/ && !/BEGIN/ { on = 0 }'
+    elif ! command -v openssl >/dev/null; then echo '@ no-openssl'
+    elif public=$(openssl pkey -pubout -passin pass: -in "$file" 2>/dev/null </dev/null); then
+        printf '@ ok\n%s\n' "$public"
+    else echo '@ invalid'; fi
+done
+"""
+
+
+def read_config(host: Host) -> NodeConfig:
+    """Read the configuration without prompting. Raises ProviderError if the settings cannot be read."""
+    probe, service = host.probe(full=True), host.etcd
+    if service.manager is ServiceManager.UNKNOWN:
+        raise NodeError(f"{host.name}: {service.why or 'etcd was not detected'}")
+    is_unit = service.manager is ServiceManager.SYSTEMD
+    process = (
+        detect.unit_process(probe) if is_unit else detect.member_process(probe, host.configured, service)
+    )
+    cwd = (working_directory(probe.unit) if is_unit else service.cwd) or (process.cwd if process else "")
+    settings, argv = _read_settings(host, probe, cwd)
+    is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
+    paths = tls_paths(settings)
+    items = [("key" if name in KEY_SETTINGS else "certificate", path) for name, path in paths.items()]
+    addresses = {} if is_contained else listen_addresses(settings)
+    items += [("address", address) for address in addresses]
+    if not is_contained and argv and argv[0].startswith("/"):
+        items.append(("binary", argv[0]))
+    if not is_contained and process is not None and (data_dir := settings.get("data-dir")):
+        items.append(("data", posixpath.join(data_dir, "member")))
+    if not items:
+        return NodeConfig(settings)
+    arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
+    flags = "".join(f"{word}\n" for word in argv[1:]).encode()
+    result = host.shell.run_privileged(["sh", "-c", SAFELY + _INSPECT, "sh", *arguments], stdin=flags)
+    sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
+    if len(sections) != len(items):
+        raise NodeError(f"{host.name}: unexpected output while reading etcd's files")
+    # Without a process, the paths of a container cannot be resolved on the host.
+    paths_are_known = not is_contained or (process is not None and host.shell.has_passwordless_root())
+    files = {
+        name: _tls_file(path, status, text, paths_are_known)
+        for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
+    }
+    problems = list(settings.problems)
+    for (kind, value), (status, _, text) in zip(items, sections, strict=True):
+        if kind == "address" and status == "missing":
+            problems.append(missing_address(value, addresses[value]))
+        elif kind == "binary" and status == "missing":
+            problems.append(f"the binary {sanitize(value, 200)} does not exist")
+        elif kind == "binary":
+            problems += flag_problems(text, service.unit or "command line")
+        elif kind == "data" and status in ("missing", "denied"):
+            reason = "has no member data" if status == "missing" else "is not writable for etcd's account"
+            problems.append(f"{describe(settings.values['data-dir'])} {reason}")
+    is_verified = any(kind == "binary" for kind, _ in items) and all(
+        status != "hidden" for status, *_ in sections
+    )
+    return NodeConfig(replace(settings, problems=tuple(problems), is_verified=is_verified), files)
+
+
+def _tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFile:
+    if status == "ok":
+        return TlsFile(text.encode())
+    if status == "missing" and paths_are_known:
+        return TlsFile(error="does not exist")
+    if status == "denied":
+        return TlsFile(error="is not readable for etcd's account")
+    if status == "invalid":
+        return TlsFile(error="is damaged, encrypted, or not a private key")
+    if status == "no-openssl":
+        return TlsFile(unchecked="openssl is not installed, so keys were not compared with certificates")
+    if status == "missing":
+        return TlsFile(unchecked="the TLS files are inside a container")
+    return TlsFile(unchecked=f"{path} is not readable without sudo")
+
+
+def _read_settings(host: Host, probe: ProbeResult, cwd: str) -> tuple[MemberSettings, tuple[str, ...]]:
+    """Return the settings of the next start, and its command line if that is known exactly."""
+    service, texts = host.etcd, dict[str, str]()
+
+    def read(path: str) -> str:
+        """Return the text of a file, or an empty string if it does not exist."""
+        if path not in texts:
+            result = host.shell.run_privileged(["cat", "--", path])
+            if result.code and "No such file" not in result.err:
+                raise NodeError(f"{host.name}: {sanitize(result.last_error, 200)}")
+            texts[path] = result.text
+        return texts[path]
+
+    argv, where = service.argv, "command line"
+    variables = of_environment(service.env, "process environment")
+    is_exact = service.manager is ServiceManager.PROCESS and not service.contained
+    problems: list[str] = []
+    if service.manager is ServiceManager.SYSTEMD:
+        start, where = start_of(probe.unit, read), service.unit
+        argv, variables = start.argv, of_environment(start.env, where)
+        is_exact = is_server(start.program) and not start.wrapped and not service.contained
+        for path in environment_files(probe.unit):
+            variables += of_environment(parse_environment_file(read(path)), path)
+            is_required = f"{path} (ignore_errors=no)" in probe.unit.get("EnvironmentFiles", "")
+            if is_required and not read(path) and host.shell.run_privileged(["test", "-e", path]).code:
+                problems.append(f"the environment file {sanitize(path, 200)} of {where} does not exist")
+    elif service.manager is ServiceManager.STATIC_POD and service.manifest:
+        argv, env, _ = command_in(read_pod(service.manifest, read))
+        where, is_exact = service.manifest, False
+        if argv and not any("config-file" in word for word in argv):
+            # etcdtui removes this flag from the manifest before it starts the pod.
+            flags = (flag for flag in of_argv(argv, where) if flag.name != FORCE_NEW_CLUSTER)
+            return resolve((*of_environment(env, where), *flags), is_complete=len(argv) > 1), ()
+    if not is_exact:
+        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
+        observed = (Setting(name, value, "running process") for name, value in service.settings.items())
+        return resolve(observed, is_complete=False), ()
+    given = (*variables, *of_argv(argv, where))
+    settings = resolve(given)
+    if path := settings.get("config-file"):
+        path = posixpath.join(cwd or "/", path)
+        try:
+            settings = resolve(of_file(load(read(path)), path))
+        except ValueError as error:
+            problems.append(f"{sanitize(path, 200)} is invalid: {sanitize(str(error), 200)}")
+            settings = resolve((), is_complete=False)
+        if not read(path):
+            problems.append(f"the configuration file {sanitize(path, 200)} is missing or empty")
+    return replace(settings, problems=(*problems, *settings.problems)), tuple(argv)
