@@ -1,4 +1,4 @@
-"""Start, stop, restart and kill a node; start and stop all."""
+"""Actions that start, stop, restart or kill a node, and that stop all nodes."""
 
 from __future__ import annotations
 
@@ -18,28 +18,31 @@ from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, S
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 DOWN_TIMEOUT = 15.0
-"""Seconds until a stopped node must be down."""
+"""Timeout in seconds for a stopped node to be reported as down."""
 ALL_TIMEOUT = 240.0
-"""Seconds until all nodes that are stopped by one call must be down: a busy service manager may report that
-more than a minute after their grace period, and a second minute later where it missed an event."""
+"""Timeout in seconds for all nodes to be down after a single stop-all call.
+
+A busy service manager may report the stop more than a minute after the grace period, and another minute later
+if it missed an event.
+"""
 RENEW_TIMEOUT = 180.0
-"""Seconds until a node that its service manager starts must be healthy: a pod may be rescheduled."""
+"""Timeout in seconds for an orchestrated node to become healthy. A pod may have to be rescheduled first."""
 START_TIMEOUT = 60.0
-"""Seconds until a started member must be healthy; it may have to catch up first."""
+"""Timeout in seconds for a started member to become healthy. It may have to catch up first."""
 
 
 def can_start(provider: Provider) -> bool:
-    """Return whether a provider starts and stops nodes."""
+    """Return whether a provider can start and stop nodes."""
     return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
 
 
 def can_kill(provider: Provider) -> bool:
-    """Return whether a provider kills nodes."""
+    """Return whether a provider can kill nodes."""
     return isinstance(provider, Killable) and isinstance(provider, HasNodes)
 
 
 def ids(row: EndpointRow | None, node: Node) -> dict[str, Any]:
-    """Return the arguments by which verifications find a node and its member."""
+    """Return the verification arguments that identify a node and its member."""
     return {"node": node.name, "member": row.member_id if row is not None else None}
 
 
@@ -52,10 +55,10 @@ def loss(rows: list[tuple[EndpointRow | None, Node]], doing: str) -> Check:
 
 
 def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
-    """Return a guard against ending a node whose data may be gone then; none if it is kept.
+    """Return a guard against stopping a node that may lose its data, or no guard if the data persists.
 
     Args:
-        way: what to do instead.
+        way: the recommended alternative.
     """
     why = provider.loss_reason(node.name) if isinstance(provider, HasPods) else ""
     reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
@@ -63,7 +66,7 @@ def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = 
 
 
 def owner_remarks(provider: object) -> tuple[str, ...]:
-    """Return who else manages the nodes and may set a change back."""
+    """Return warnings about other controllers that manage the nodes and may revert a change."""
     return provider.owner_remarks() if isinstance(provider, HasPods) else ()
 
 
@@ -72,9 +75,9 @@ REPLACE = "replace the member instead"
 
 @guard("keeps-data")
 def _keeps_data(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Refuse to end nodes whose data may be gone then; overridable where the others are a quorum.
+    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum.
 
-    Args: ``members`` and ``nodes`` as for ``quorum-after-loss``; ``reason``.
+    Args: ``members`` and ``nodes`` (as for ``quorum-after-loss``), ``reason``.
     """
     after = after_losing(snapshot, lost_rows(args, snapshot))
     if snapshot.members_known and after.has_quorum:
@@ -89,8 +92,8 @@ def start_step(
     """Return the step that starts a node.
 
     Args:
-        wait: until its member is healthy, not only until its process runs.
-        guard: whether to refuse where it runs already.
+        wait: wait until the member is healthy, not just until its process is running.
+        guard: refuse if the node is already running.
     """
     healthy = Check("member-healthy", ids(row, node))
     running = Check("node-run-state", {**ids(row, node), "states": [str(RunState.RUNNING)]})
@@ -107,9 +110,9 @@ def bare_start(node: str, call: str, verify: Check, timeout: float) -> Step:
 
 
 def with_data(start: Step, check: StartCheck) -> Step:
-    """Return the start with a guard against older data than the node had, which the operator may override.
+    """Add an overridable guard to a start step if the node's data is older than last seen.
 
-    Raises GuardRefused where the node has lost its data.
+    Raises GuardRefused if the node has lost its data.
     """
     args, guards = {**start.args, **check.accepted()}, (*start.guards, *check.guards())
     return replace(start, args=args, guards=guards)
@@ -123,7 +126,7 @@ def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: t
 
 
 def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
-    """Return the step that stops a node, whatever process it has by then, without guards and undo."""
+    """Return the step that stops a node regardless of its current pid, without guards or undo."""
     return Step(
         verb="node.stop",
         args={"node": node.name, "timeout": STOP_TIMEOUT},
@@ -135,7 +138,7 @@ def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
 
 
 def stopped_first(plan: Plan, snapshot: ClusterSnapshot, provider: Provider) -> Plan:
-    """Return the undo or the rest of a plan; it first stops nodes whose data it moves, if they run again."""
+    """Prepend stop steps to a resumed plan or an undo for running nodes whose data the plan moves."""
     stops: list[Step] = []
     known: set[str] = set()
     for step in plan.steps:
@@ -165,9 +168,10 @@ def restart_step(
     """Return the step that restarts a node and waits until its member is healthy.
 
     Args:
-        verify: what to wait for instead, in a plan that restarts other nodes too.
+        verify: a different verification, used by plans that also restart other nodes.
 
-    Raises GuardRefused: such a plan would cost one member after the other its data.
+    Raises GuardRefused if `verify` is given and a restart loses the node's data, because such a plan would
+    wipe one member after another.
     """
     kept = kept_data(provider, row, node, REPLACE)
     if kept and verify is not None:
@@ -184,7 +188,7 @@ def restart_step(
 
 
 def start_all_step(provider: Orchestrated) -> Step:
-    """Return the step that starts all nodes by one call."""
+    """Return the step that starts all nodes with a single provider call."""
     return Step(
         verb="nodes.start",
         args={},
@@ -196,7 +200,7 @@ def start_all_step(provider: Orchestrated) -> Step:
 
 
 def stop_all_step(provider: Orchestrated, check: str, undo: Step | None) -> Step:
-    """Return the step that stops all nodes by one call.
+    """Return the step that stops all nodes with a single provider call.
 
     Args:
         check: name of the verification: ``nodes-down`` or ``nodes-stopped``.
@@ -213,7 +217,7 @@ def stop_all_step(provider: Orchestrated, check: str, undo: Step | None) -> Step
 
 
 def leadership_sentence(row: EndpointRow) -> str:
-    """Return what stopping this member gracefully means for the leadership."""
+    """Describe the effect on leadership of stopping this member gracefully."""
     name = sanitize(row.name)
     if row.state is State.LEADER:
         return f"{name} is the leader: on SIGTERM it transfers leadership before it exits"
@@ -223,7 +227,7 @@ def leadership_sentence(row: EndpointRow) -> str:
 
 
 def budget_sentence(snapshot: ClusterSnapshot, row: EndpointRow, then: str = "then") -> str:
-    """Return what losing a row's member means for quorum."""
+    """Describe the effect on the quorum of losing this member."""
     if not snapshot.members_known:
         return "the member list is unknown, and so is the effect on quorum"
     if not row.is_voter:
@@ -239,7 +243,7 @@ def budget_sentence(snapshot: ClusterSnapshot, row: EndpointRow, then: str = "th
 
 
 def start_sentence(snapshot: ClusterSnapshot, starting: list[Node]) -> str:
-    """Return what starting these nodes means for quorum."""
+    """Describe the effect on the quorum of starting these nodes."""
     if not snapshot.members_known:
         return "the member list is unknown until enough members run for a quorum"
     names = {node.name for node in starting}
@@ -314,16 +318,16 @@ STOP_NODE = Action(
 
 
 def _require_return(provider: Provider, node: Node) -> None:
-    """Raise GuardRefused if a node that ends now would not be started again."""
+    """Raise GuardRefused if the orchestrator would not start the node again after it stops."""
     if isinstance(provider, HasPods) and (why := provider.return_blocked_reason(node.name)):
         raise GuardRefused(why, "repair what is not ready first")
 
 
 def plan_restart_node(request: Request) -> Plan:
-    """Plan one step where the provider can restart a node by one call, else a stop and a start."""
+    """Plan a restart: one step if the provider can restart nodes itself, otherwise a stop and a start."""
     row, node = target(request, "restart")
     provider, name = request.provider, sanitize(node.name)
-    # An orchestrator keeps restarting a failed node anyway.
+    # Allow a failed orchestrated node, because the orchestrator keeps restarting it anyway.
     returns = isinstance(provider, Orchestrated) and node.run_state is RunState.FAILED
     if node.run_state.has_ended and not returns:
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
@@ -377,7 +381,7 @@ def plan_kill_node(request: Request) -> Plan:
             *kept_data(provider, row, node, REPLACE),
         ),
         verify=Check("member-down", {**ids(row, node), "pid": node.pid, "run": node.run}),
-        # A busy kubelet may report it more than a minute later.
+        # A busy kubelet may take more than a minute to report the kill.
         verify_timeout=STOP_TIMEOUT if isinstance(provider, Orchestrated) else DOWN_TIMEOUT,
         undo=start_step(provider, row, node) if can_start(provider) else None,
     )
@@ -401,7 +405,7 @@ KILL_NODE = Action(
 
 
 def _stop_order(pair: tuple[EndpointRow | None, Node]) -> int:
-    """Return a sort key: nodes without a vote first, the leader last, so that leadership never moves."""
+    """Sort non-voters first and the leader last, so that leadership never has to move."""
     row = pair[0]
     if row is not None and row.state is State.LEADER:
         return 2
@@ -409,7 +413,7 @@ def _stop_order(pair: tuple[EndpointRow | None, Node]) -> int:
 
 
 def plan_stop_all(request: Request) -> Plan:
-    """Plan to stop all nodes; the first step has the quorum guard for all of them."""
+    """Plan to stop all nodes. The first step carries the quorum guard for all of them."""
     snapshot = request.snapshot
     if not snapshot.nodes:
         raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))

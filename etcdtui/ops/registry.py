@@ -1,4 +1,4 @@
-"""The list of all actions, and those that a provider offers."""
+"""The registry of all actions."""
 
 from __future__ import annotations
 
@@ -43,9 +43,9 @@ ACTIONS: tuple[Action, ...] = (
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,
 )
-"""All actions, in the order of menus."""
+"""All actions, in menu order."""
 
 
 def actions_for(provider: Provider, read_only: bool) -> tuple[Action, ...]:
-    """Return the actions that a provider offers; in a read-only console only those that change nothing."""
+    """Return the actions that a provider supports. With `read_only`, omit actions that make changes."""
     return tuple(a for a in ACTIONS if a.offered(provider) and not (read_only and a.mutating))

@@ -25,7 +25,7 @@ from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
 
 
 def plan_start_all(request: Request) -> Plan:
-    """Plan to start all nodes, then to wait for health: no member is healthy before a quorum runs."""
+    """Plan to start all nodes and only then wait, because no member is healthy until a quorum is running."""
     snapshot = request.snapshot
     if not snapshot.nodes:
         raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))
@@ -40,7 +40,7 @@ def plan_start_all(request: Request) -> Plan:
         return _start_together(request, request.provider, down)
     checks = {node.name: check_start(request.provider, snapshot, node.name) for node in down}
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
-    # The one with the newest data first.
+    # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
     left = [f"{checks[node.name].problem}: it stays stopped; {checks[node.name].hint}" for node in lost]
     if not down:
@@ -80,7 +80,7 @@ def plan_start_all(request: Request) -> Plan:
 
 
 def _start_together(request: Request, provider: Orchestrated, down: list[Node]) -> Plan:
-    """Plan the one call that starts all nodes: none can be held back until another one leads."""
+    """Plan a single call that starts all nodes. An orchestrator cannot hold some nodes back."""
     snapshot = request.snapshot
     if why := provider.start_blocked_reason():
         scale = "scale to the nodes that run, and up again"
@@ -100,21 +100,22 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
 
 
 def _held(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
-    """Return the data of all voters while none leads; while one does, nobody else can."""
+    """Return the data of all voters, or nothing if there is a leader, since no election can happen then."""
     if request.snapshot.leader_id is not None:
         return {}
     return data_without_leader(request.provider, request.snapshot, known)
 
 
 def _progress(check: StartCheck) -> tuple[int, int]:
-    """Return raft term and index of a node's log, to compare as in an election."""
+    """Return the last raft term and index of a node's log, which elections compare."""
     return check.held.progress if check.held is not None else (0, 0)
 
 
 def _may_lead_without(held: Mapping[str, StoredData], quorum: int) -> str:
-    """Return which nodes could elect a leader that lacks what the newest has; empty if they are too few.
+    """Describe the outdated nodes if they are enough to elect a leader, else return an empty string.
 
-    That takes a quorum of disks that were set back. If only a quorum with the newest runs, only it can lead.
+    This requires that a majority of the disks were rolled back. The caller then starts a bare quorum that
+    includes the newest node, so that only that node can win the election.
     """
     best = newest(held.values())
     if best is None:
@@ -125,7 +126,7 @@ def _may_lead_without(held: Mapping[str, StoredData], quorum: int) -> str:
 
 
 def _asked(step: Step, gap: Gap) -> Step:
-    """Return the step with a guard that the operator must override."""
+    """Add a guard to the step that warns about lost writes and must be overridden."""
     text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
     reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"
     check = Check("data-is-older", {"node": gap.keeper, "reason": reason})

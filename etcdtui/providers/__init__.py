@@ -1,1 +1,4 @@
-"""Where members run: the capabilities of providers, what they share, and a folder for each kind."""
+"""Providers manage the nodes that members run on.
+
+Contains their protocols, shared code and implementations.
+"""

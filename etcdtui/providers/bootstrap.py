@@ -1,4 +1,4 @@
-"""What a provider needs to bootstrap a cluster, and whether its plan fits existing configuration files."""
+"""The provider protocol for bootstrapping, and checks of a plan against existing configuration files."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_yaml
 
 Progress = Callable[[str], None]
-"""Receives the progress of a step; called often and from any thread."""
+"""Callback for the progress of a step. It may be called often and from any thread."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,38 +23,38 @@ class BootstrapStep:
     id: str
     title: str
     call: str
-    """The exact commands, files or calls, in one line."""
+    """The exact commands, files or API calls, in one line."""
     read_only: bool = False
-    """Whether it changes nothing."""
+    """Whether the step only reads."""
     starts: bool = False
-    """Whether it starts the members, after which the cluster must become healthy."""
+    """Whether the step starts the members. The cluster must then become healthy."""
     ends: bool = False
-    """Whether it stops all members."""
+    """Whether the step stops all members."""
     undo: BootstrapStep | None = None
-    """The step that removes what this one has created, and nothing else; None if it creates nothing."""
+    """The step that removes only the files this step created, or None if it creates nothing."""
     final: bool = False
-    """Whether the cluster exists from then on, so that it can be torn down but not undone."""
+    """Whether this step completes the bootstrap. Afterwards the cluster can be torn down but not undone."""
 
 
 @dataclass(frozen=True, slots=True)
 class PreflightResult:
-    """What the preflight found on one host."""
+    """The preflight result for one host."""
 
     place: str
-    """The host; empty for all hosts together, and for Kubernetes."""
+    """The host name. Empty for results that cover all hosts, and for Kubernetes."""
     wrong: tuple[str, ...] = ()
     """Problems that prevent the bootstrap."""
     advice: tuple[str, ...] = ()
     summary: str = ""
 
     def sentences(self, texts: tuple[str, ...]) -> tuple[str, ...]:
-        """Return some of its texts, each with the host."""
+        """Prefix each text with the host name."""
         return tuple(f"{self.place}: {text}" if self.place else text for text in texts)
 
 
 @runtime_checkable
 class Bootstrappable(Protocol):
-    """A provider whose profile describes a new cluster in `bootstrap`."""
+    """A provider whose profile has a `bootstrap` section that describes a new cluster."""
 
     def member_names(self) -> tuple[str, ...]:
         """Return the names of the planned members."""
@@ -63,13 +63,13 @@ class Bootstrappable(Protocol):
         """Return the peer URLs of the planned members."""
 
     def additional_peer_urls(self) -> tuple[str, ...]:
-        """Return patterns with ``*`` for the peer URLs of members that may have been added since."""
+        """Return ``*`` patterns for the peer URLs of members that may have been added after the bootstrap."""
 
     def additional_nodes(self) -> tuple[str, ...]:
-        """Return the nodes of members that were added since. A teardown includes them. Must not block."""
+        """Return the nodes added after the bootstrap, which a teardown includes. Must not block."""
 
     def advice(self) -> tuple[str, ...]:
-        """Return recommendations for the plan, in sentences."""
+        """Return recommendations about the plan for the review."""
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
         """Return the steps in order. Must not block."""
@@ -78,43 +78,43 @@ class Bootstrappable(Protocol):
         """Return whether authentication is enabled once the cluster is healthy."""
 
     def replan(self, boot: Any) -> None:
-        """Use another plan for the same hosts, as the wizard does.
+        """Replace the bootstrap plan while keeping the same hosts. Used by the wizard.
 
         Args:
-            boot: an `etcdtui.model.bootstrap.Bootstrap` of the provider's own kind.
+            boot: the `etcdtui.model.bootstrap.Bootstrap` subclass that matches this provider.
         """
 
     def preflight(self) -> tuple[PreflightResult, ...]:
-        """Check every host of a planned member; change nothing.
+        """Check the host of every planned member without changing anything.
 
-        An unreachable host is a result too. Raises ProviderError if Kubernetes is unreachable.
+        An unreachable host is reported as a result. Raises ProviderError if Kubernetes is unreachable.
         """
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
-        """Return the steps of a teardown in order, `additional_nodes` included.
+        """Return the teardown steps in order, including steps for `additional_nodes`.
 
         Args:
-            delete: whether the data is deleted; otherwise it is archived, or its volumes are kept.
+            delete: delete the data instead of archiving it or keeping its volumes.
 
-        Raises ProviderError: a node's data could not be removed.
+        Raises ProviderError if a node's data cannot be removed.
         """
 
     def run_step(self, step: str, progress: Progress) -> str:
-        """Run one of the steps; return the result in words.
+        """Run one step and return a result message.
 
-        Idempotent. Never overwrites data, nor files that others have written.
+        Must be idempotent, and must never overwrite data or files that etcdtui did not write.
 
-        Raises ProviderError: names the node and the obstacle.
+        Raises ProviderError with the node name and the cause.
         """
 
 
 _STATE, _OTHERS = "initial-cluster-state", "initial-cluster"
 _FIRST = frozenset({_STATE, _OTHERS, "discovery", "discovery-srv", "discovery-config"})
-"""Settings that etcd only reads at its first start: they may have changed since then."""
+"""Settings that etcd only reads at its first start, so they may differ on an existing member."""
 
 
 def settings_in(text: str) -> dict[str, Any]:
-    """Return the settings in a configuration file of etcd; none if it is invalid."""
+    """Parse an etcd configuration file. Returns an empty dict if it is invalid."""
     try:
         found = read_yaml(text)
     except ValueError:
@@ -123,19 +123,19 @@ def settings_in(text: str) -> dict[str, Any]:
 
 
 def is_bootstrapped(settings: Settings) -> bool:
-    """Return whether the settings say that the cluster exists."""
+    """Return whether ``initial-cluster-state`` is ``existing``."""
     return settings.get(_STATE) == "existing"
 
 
 def is_same(existing: Settings, planned: Settings) -> bool:
-    """Return whether nothing but `initial-cluster` differs, which a member with data ignores."""
+    """Return whether the settings are equal apart from `initial-cluster`, which a member with data ignores."""
     return {**existing, _OTHERS: None} == {**planned, _OTHERS: None}
 
 
 def changes(existing: Settings, planned: Settings) -> str:
-    """Return in words which settings of an existing member the plan would change; empty if none.
+    """Describe the settings of an existing member that the plan would change. Empty if there are none.
 
-    Such a change can do harm at the next start: with another data directory a member starts without its data.
+    Such changes are dangerous: with a different data directory, the member would start without its data.
     """
     changed = [key for key in sorted(OWN_SETTINGS - _FIRST) if existing.get(key) != planned.get(key)]
     return ", ".join(_change(key, existing.get(key), planned.get(key)) for key in changed)
@@ -148,9 +148,9 @@ def _change(key: str, was: object, now: object) -> str:
 
 
 def check_unchanged(existing: Mapping[str, str], planned: Mapping[str, str]) -> None:
-    """Check that the planned configuration files may replace the existing ones; both are given by file name.
+    """Check that the planned configuration files can replace the existing ones. Both are keyed by name.
 
-    Raises ProviderError: the cluster exists, and its members or their settings differ from the plan.
+    Raises ProviderError if the cluster exists and its members or their settings differ from the plan.
     """
     have = {name: settings_in(text) for name, text in existing.items()}
     if not any(map(is_bootstrapped, have.values())):

@@ -18,7 +18,7 @@ from etcdtui.ops.maintenance.executors import COMPACT_TIMEOUT, DEFRAG_TIMEOUT, P
 from etcdtui.ops.rolling import steps
 
 SETTLE_TIMEOUT = 60.0
-"""Seconds until the cluster must be healthy after a member was defragmented."""
+"""Timeout in seconds for the cluster to become healthy after a member is defragmented."""
 
 PAUSE_FIELD = Field(
     name="pause",
@@ -36,7 +36,7 @@ QUOTA_FIELD = Field(
 
 
 def current_revision(snapshot: ClusterSnapshot) -> int:
-    """Return the highest revision of all members. Raises UsageError if none answers."""
+    """Return the highest revision of all members. Raises UsageError if no member responds."""
     if not snapshot.answers:
         raise UsageError(f"{sanitize(snapshot.name)}: no member answers, so the revision is unknown")
     return max(status.revision for status in snapshot.answers)
@@ -46,7 +46,7 @@ def compact_step(revision: int, *, physical: bool) -> Step:
     """Return the step that compacts the history up to a revision.
 
     Args:
-        physical: whether to wait until the history is removed from the databases.
+        physical: wait until the compacted history is removed from the backend databases.
     """
     how = f"physical={str(physical).lower()})" + (" on every voter" if physical else "")
     return Step(
@@ -61,11 +61,11 @@ def compact_step(revision: int, *, physical: bool) -> Step:
 def defrag_steps(
     snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], pause: float | None
 ) -> tuple[Step, ...]:
-    """Return the steps that defragment these members in order, moving leadership away from the leader first.
+    """Return the steps that defragment the members in order. The leader transfers leadership first.
 
     Args:
-        rows: of members that answer.
-        pause: seconds for which the cluster must be healthy between two of them; None for the default.
+        rows: rows of responding members.
+        pause: seconds that the cluster must stay healthy between members, or None for the default.
     """
     stable_for = steps.STABLE_FOR if pause is None else float(pause)
     made: list[Step] = []
@@ -99,7 +99,8 @@ def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
         guards=(Check("defrag-target", {"member": member}), Check("others-well", {"apart": [member]})),
         verify=Check("defragmented", args),
         verify_timeout=SETTLE_TIMEOUT + stable_for,
-        # After a compaction, members report no free space until the next write, and the verification holds.
+        # Always repeat this step on resume. After a compaction, members report no free space until the next
+        # write, so the verification could pass without a defragmentation.
         again=True,
     )
 
@@ -118,7 +119,7 @@ def disarm_step(kind: str, quota: int | None) -> Step:
 
 
 def verify_writes_step(value: str) -> Step:
-    """Return the step that writes, reads and deletes a key of etcdtui's own."""
+    """Return the step that writes, reads and deletes a test key."""
     return Step(
         verb="write.prove",
         args={"value": value},
@@ -128,7 +129,7 @@ def verify_writes_step(value: str) -> Step:
 
 
 def quiet_step(kind: str, stable_for: float) -> Step:
-    """Return the step that waits until no member has raised an alarm for so many seconds."""
+    """Return the step that waits until no member has raised the alarm for `stable_for` seconds."""
     check = Check("alarm-gone", {"kind": kind, "hold": stable_for})
     return wait_step(f"check that no member raises {kind} again", check, CALL_TIMEOUT)
 
@@ -145,7 +146,7 @@ def blocking(
     """Return the consequences of defragmenting these members, for the review.
 
     Args:
-        history_size: bytes that a compaction frees first; None if unknown.
+        history_size: bytes that a preceding compaction will free, or None if unknown.
     """
     estimates = ", ".join(
         f"{sanitize(row.name)} {_reclaimable(_space(row), history_size)} ({about(_space(row))})"

@@ -1,1 +1,1 @@
-"""Rebuilds a whole cluster: from a snapshot, or after a loss of quorum."""
+"""Rebuilds a whole cluster from a snapshot or after quorum loss."""

@@ -14,7 +14,7 @@ NEW_CLUSTER = "cluster-founded"
 
 @verification("nodes-stopped")
 def _nodes_stopped(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that all nodes are stopped, not failed and about to restart, and no endpoint answers."""
+    """Check that all nodes are stopped (not just failed and restarting) and that no endpoint responds."""
     if undone := undone_stop(snapshot.nodes):
         return undone
     running = (node for node in snapshot.nodes if node.run_state is not RunState.STOPPED)
@@ -25,7 +25,7 @@ def _nodes_stopped(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification("nodes-run")
 def _nodes_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that these nodes keep running for a moment. Args: ``nodes``, by name."""
+    """Check that the nodes are running and stay up briefly. Args: ``nodes`` (their names)."""
     states = {node.name: node.run_state for node in snapshot.nodes}
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args["nodes"]]
     left = [f"{name} is {state}" for name, state in wanted if state is not RunState.RUNNING]
@@ -36,7 +36,7 @@ def _nodes_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification(NEW_CLUSTER)
 def _new_cluster(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the new cluster is healthy. Args: ``cluster_id``; ``members``, the number of them."""
+    """Check that the new cluster is healthy. Args: ``cluster_id``, ``members`` (the expected count)."""
     wanted, name = args["members"], f"{args['cluster_id']:x}"
     if args["cluster_id"] not in {status.cluster_id for status in snapshot.answers}:
         return CheckResult(False, f"cluster {name} does not answer yet")
@@ -47,7 +47,7 @@ def _new_cluster(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @verification("alone")
 def _alone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the node's member is the only one and leads. Args: ``node``."""
+    """Check that the node's member is the only member and is the leader. Args: ``node``."""
     row = snapshot.row_of_node(args["node"])
     node = row.node if row is not None and not row.reading.answered else None
     if node is not None and node.run_state.has_ended:
@@ -62,7 +62,7 @@ def _alone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def may_return(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
-    """Return the voters that do not answer but may return, as the provider can reach their nodes."""
+    """Return the unresponsive voters that could come back, because the provider can reach their nodes."""
     return tuple(
         row
         for row in snapshot.voters
@@ -72,9 +72,9 @@ def may_return(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
 
 @guard("quorum-gone")
 def _quorum_gone(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the quorum is lost, and starting nodes cannot bring it back.
+    """Check that the quorum is lost and that starting nodes cannot restore it.
 
-    Args: ``old``, the nodes that would lead without what another one has; by default none.
+    Args: ``old`` (optional; nodes that must not be started because they lack acknowledged writes).
     """
     figures = quorum_status(snapshot)
     if not snapshot.members_known:

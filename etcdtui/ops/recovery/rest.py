@@ -1,4 +1,4 @@
-"""Guards the rest of an interrupted restore or recovery, which gives up what the old cluster took since."""
+"""Guards resuming a restore or recovery, which would discard any writes to the old cluster since then."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from etcdtui.providers.orchestrated import Orchestrated
 
 
 def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Plan:
-    """Return the rest of a plan with a guard, if the nodes whose data it archives have elected a leader.
+    """Add a guard to a resumed plan if the old cluster has elected a leader and accepted writes.
 
-    So they have if others started them. While they serve, a new plan is made; by now they may be down again.
-    Pods are not read: that takes more pods.
+    This happens if someone started the nodes after the interruption. They may be down again by now, so their
+    data is inspected. Pods are not checked, because reading their data requires helper pods.
     """
     entry = interrupted.entry
     names = [step.args["node"] for step, _ in interrupted.open if step.verb == "data.shelve"]
@@ -27,7 +27,7 @@ def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Pla
         return rest
     term, revision = entry.began_at
     found = [data for data in read_data(provider, names).values() if data.cluster_id in entry.plan.clusters]
-    # A node that was stopped last may have stood for election alone.
+    # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
     later = [data.revision - revision for data in found if data.raft_term > term]
     others = {step.args["node"] for step in interrupted.done if step.verb == "data.shelve"}
     if len(later) < quorum_of(len(others.union(names))) or (since := max(later)) <= 0:
@@ -39,7 +39,7 @@ def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Pla
 
 @guard("old-cluster-unused")
 def _old_cluster_unused(args: Args, _snapshot: ClusterSnapshot) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``changes`` since the plan began."""
+    """Refuse unless the operator overrides. Args: ``changes`` (writes since the plan started)."""
     text = (
         f"the old cluster has served again: {plural(args['changes'], 'change')} since this began will be lost"
     )

@@ -1,4 +1,4 @@
-"""Guards the undo of a restore or recovery, which gives up what the new cluster has taken since."""
+"""Guards undoing a restore or recovery, which would discard any writes to the new cluster."""
 
 from __future__ import annotations
 
@@ -24,20 +24,20 @@ from etcdtui.providers.orchestrated import Orchestrated
 _FOUNDS = ("node.restore", "data.copy", "node.force-new")
 _STARTS = ("node.start", "nodes.start", "node.force-new")
 _OWN = 2
-"""Revisions that an undo may cause itself: it takes the change lock, and an old one may expire."""
+"""Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
 _COUNT_TIME = 5.0
-"""Seconds that reading the new cluster's changes may take."""
+"""Timeout in seconds for reading the new cluster's changes."""
 
 
 def guarded(
     undo: Plan, interrupted: InterruptedPlan, snapshot: ClusterSnapshot, provider: Provider, lock: str
 ) -> Plan:
-    """Return the undo with a guard against giving up changes, if the new cluster may have served.
+    """Add a guard against losing writes to an undo plan, if the new cluster may have served clients.
 
-    It may have served and be down by now: then the data of its nodes tells.
+    If the new cluster is down, the writes are counted from the data of its nodes.
 
     Args:
-        lock: the key of the change lock, whose changes do not count.
+        lock: key of the change lock. Writes to it are not counted.
     """
     did, plan = interrupted.executed, interrupted.entry.plan
     founding = [step for step in did if step.verb in _FOUNDS]
@@ -58,7 +58,7 @@ def guarded(
     else:
         started = any(step.verb in _STARTS for step in did)
         if not started and isinstance(provider, Orchestrated):
-            # Others may have started the pods, but reading their data takes more pods.
+            # Someone else may have started the pods, but reading their data would require helper pods.
             return undo
         found = [data for name in args["nodes"] if (data := stored_data(provider, name)) is not None]
         if first and len(found) == len(args["nodes"]):
@@ -71,16 +71,16 @@ def guarded(
 
 
 def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
-    """Return at which revisions the new cluster may have begun; none if that is unknown.
+    """Return the possible initial revisions of the new cluster, or an empty list if unknown.
 
-    There are two if only some tools that restore it can move its revisions ahead.
+    There are two candidates if it depends on the restore tool whether the revision is bumped.
     """
     told = {step.args["revision"] for step in founding if "revision" in step.args}
     return sorted(told) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
 
 
 def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
-    """Return revision and URL of the members of the new cluster that answer."""
+    """Return the revision and URL of each responding member of the new cluster."""
     rows = (row for row in snapshot.rows if row.node is not None and row.node.name in args["nodes"])
     answers = ((row.endpoint, row.reading.answer) for row in rows)
     wanted = args["cluster_id"]
@@ -88,14 +88,14 @@ def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
 
 
 def _since(revision: int, first: list[int]) -> int:
-    """Return the number of revisions since the new cluster began."""
+    """Return the number of revisions since the new cluster was created."""
     since = revision - max((each for each in first if each <= revision), default=0)
-    # Recovering it has moved its revisions ahead.
+    # A recovery bumps the revision by `BUMP`, which is not a client write.
     return since % BUMP or since
 
 
 def _count(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
-    """Return how many revisions of a range were made by clients: all, if they cannot be read."""
+    """Count the revisions in a range that clients wrote. Counts all if the history cannot be read."""
     api = provider.dial(url)
     try:
         return _read_changes(api, begin, end, lock)
@@ -106,7 +106,7 @@ def _count(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> i
 
 
 def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
-    """Return how many revisions of a range were made by clients. Raises EtcdError."""
+    """Count the revisions in a range, excluding lease expiries and lock writes. Raises EtcdError."""
     watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIME, revision=begin, previous=True), set(), 0
     late = threading.Timer(_COUNT_TIME, watch.close)
     late.start()
@@ -126,29 +126,29 @@ def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
 
 
 def _stored_changes(data: StoredData, first: list[int]) -> int:
-    """Return how many changes a stopped member of the new cluster may hold, most of them by clients."""
+    """Estimate the number of client writes in the data of a stopped member of the new cluster."""
     begun = _since(data.revision, first)
     if not data.replayed:
         return begun
-    # After a SIGKILL, some are only in its log. That began anew, with entries that etcd itself writes: two
-    # for each member, one for each election, and the cluster's version.
+    # After a SIGKILL, some writes are only in the WAL. The WAL started empty, so subtract etcd's own entries:
+    # two per member, one per election, and the cluster version.
     own = 2 * data.members + data.raft_term + 2
     return max(begun, data.raft_index - own)
 
 
 @guard("new-cluster-unused")
 def _new_cluster_unused(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the new cluster has taken no changes, which undoing would give up.
+    """Check that the new cluster has accepted no writes, because the undo would discard them.
 
-    Args: ``cluster_id``; ``nodes``, by name; ``changes`` when the plan was made, None if unknown, and
-    ``revision``, the cluster's at that time, 0 if it did not answer.
+    Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),
+    ``revision`` (the cluster's revision at planning time, 0 if it did not respond).
     """
     archived = "undoing archives its data, and the old data serves again"
     changes, before = args["changes"], args["revision"]
     if changes is None:
         return Answer(False, f"clients may have written to the new cluster: {archived}", True)
     now = max((revision for revision, _ in _answering(args, snapshot)), default=before)
-    # A cluster that was down while the plan was made has changed if it has come up.
+    # Add the writes since planning. There is no baseline if the cluster was down at that time.
     changes += max(0, now - before - _OWN) if before else 0
     if not changes:
         return Answer(True, "the new cluster has taken no changes")

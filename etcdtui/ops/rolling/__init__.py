@@ -1,1 +1,1 @@
-"""Changes of one node after the other: restarts, upgrades and downgrades; leadership transfers."""
+"""Rolling restarts, upgrades and downgrades, and leadership transfers."""

@@ -10,11 +10,11 @@ from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling.steps import RollingPlan
 
 READY_TIMEOUT = 30.0
-"""Seconds until all members must have converted their data to the older format; etcd checks every 4 s."""
+"""Timeout in seconds for all members to migrate their data to the older format. etcd checks every 4 s."""
 
 
 def enable_steps(target: Version) -> tuple[Step, ...]:
-    """Return the steps that validate and enable the downgrade in etcd, which ends it by itself."""
+    """Return the steps that validate and enable a downgrade. etcd finishes the downgrade automatically."""
     version = str(target.minor)
     return (
         Step(
@@ -36,22 +36,22 @@ def enable_steps(target: Version) -> tuple[Step, ...]:
 
 
 def stale_downgrade(snapshot: ClusterSnapshot, target: Version) -> str:
-    """Return the version that an enabled downgrade leads to, if that is not the target; else nothing.
+    """Return the version of an enabled downgrade that differs from `target`, or an empty string.
 
-    It would hold the cluster at that version, whatever its members run.
+    Such a downgrade would pin the cluster version, regardless of the version that the members run.
     """
     enabled = downgrade_target(snapshot)
     return "" if minor_version(enabled) == target.minor else enabled
 
 
 def cancel_steps(snapshot: ClusterSnapshot, target: Version, rolling: RollingPlan) -> tuple[Step, ...]:
-    """Return the step that cancels an interrupted downgrade to another version, where there is one."""
+    """Return the step that cancels an interrupted downgrade to a different version, if there is one."""
     enabled = stale_downgrade(snapshot, target)
     return (_cancel_step(enabled, sorted(rolling.exclude | rolling.broken)),) if enabled else ()
 
 
 def cancel_sentences(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]:
-    """Return what `cancel_steps` means for the cluster."""
+    """Return the review text for `cancel_steps`."""
     if not (enabled := stale_downgrade(snapshot, target)):
         return ()
     return (f"a downgrade to {sanitize(enabled)} was enabled and has not ended: it is cancelled first",)

@@ -1,4 +1,4 @@
-"""Executors of leadership transfers, restarts and version changes."""
+"""Executors for leadership transfers, restarts and version changes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,8 @@ from etcdtui.providers.orchestrated import orchestrated
 def _move_leader(args: Args, context: Context) -> str:
     """Call Maintenance.MoveLeader on the leader.
 
-    Args: ``target`` (member ID); ``from`` (member ID or None): if given, any other leader will do.
+    Args: ``target`` (member ID), ``from`` (member ID or None). If ``from`` is set, the step is satisfied as
+    soon as any other member is the leader.
     """
     snapshot = context.fresh(FRESH)
     if leads(args, snapshot):
@@ -30,7 +31,7 @@ def _move_leader(args: Args, context: Context) -> str:
     try:
         context.writer(leader).move_leader(args["target"], CALL_TIMEOUT)
     except (DeadlineExceeded, Unreachable, Refused):
-        # The answer was lost, or an election has moved the leadership: both may have led to the target.
+        # The transfer may have succeeded even though the response was lost or an election interfered.
         if not leads(args, context.fresh(FRESH)):
             raise
     return (
@@ -43,14 +44,14 @@ def _move_leader(args: Args, context: Context) -> str:
 
 
 def upgradable(provider: Provider) -> Upgradable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Upgradable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Upgradable):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot switch releases")
     return provider
 
 
 def release_installer(provider: Provider) -> ReleaseInstaller:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `ReleaseInstaller`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, ReleaseInstaller):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot install releases")
     return provider
@@ -58,9 +59,9 @@ def release_installer(provider: Provider) -> ReleaseInstaller:
 
 @executor("release.switch")
 def _switch(args: Args, context: Context) -> str:
-    """Switch a node to another release.
+    """Switch a node to another etcd version.
 
-    Args: ``node``, ``version``; ``start``: whether to start the node again if it cannot be switched.
+    Args: ``node``, ``version``, ``start`` (whether to start the node again if the switch fails).
     """
     provider = upgradable(context.provider)
     try:
@@ -75,9 +76,9 @@ def _switch(args: Args, context: Context) -> str:
 
 @executor("release.install")
 def _install(args: Args, context: Context) -> str:
-    """Install a release where it is missing.
+    """Install an etcd version on the nodes that lack it.
 
-    Args: ``version``; ``source`` and ``sha256`` of its tarball, which may be empty.
+    Args: ``version``, and the tarball's ``source`` and ``sha256`` (both may be empty).
     """
     provider = release_installer(context.provider)
     return provider.install_release(args["version"], args["source"], args["sha256"], report_progress)
@@ -103,9 +104,9 @@ def _check_v2(args: Args, context: Context) -> str:
 
 
 def _enabled_downgrade(context: Context) -> str:
-    """Return the target version of the current downgrade, from a fresh snapshot; empty if there is none.
+    """Return the target version of the enabled downgrade, or an empty string. Uses a fresh snapshot.
 
-    Raises Refused: the status of a member does not say, as through an older etcdctl.
+    Raises Refused if a member's status lacks the downgrade field, e.g. when read through an old etcdctl.
     """
     snapshot = context.fresh(FRESH)
     for row in snapshot.rows:
@@ -131,7 +132,7 @@ def _validate(args: Args, context: Context) -> str:
 
 @executor("downgrade.enable")
 def _enable(args: Args, context: Context) -> str:
-    """Call Maintenance.Downgrade ENABLE. Args: ``version``, major and minor."""
+    """Call Maintenance.Downgrade ENABLE. Args: ``version`` (major.minor)."""
     if target := _enabled_downgrade(context):
         if minor_version(target) == minor_version(args["version"]):
             return f"the downgrade to {sanitize(target)} is enabled already"
@@ -142,7 +143,7 @@ def _enable(args: Args, context: Context) -> str:
 
 @executor("downgrade.cancel")
 def _cancel(_args: Args, context: Context) -> str:
-    """Call Maintenance.Downgrade CANCEL on a member that knows of it, which still runs the newer version."""
+    """Call Maintenance.Downgrade CANCEL on a member that reports the downgrade (it has the newer version)."""
     if not _enabled_downgrade(context):
         return "no downgrade is enabled"
     snapshot = context.snapshot()
@@ -155,7 +156,7 @@ def _cancel(_args: Args, context: Context) -> str:
 
 
 def _leader(context: Context) -> EtcdWriter:
-    """Return the API of the leader. Raises Refused."""
+    """Return the API client for the leader. Raises Refused if there is no leader."""
     leader = context.snapshot().leader_id
     if leader is None:
         raise Refused("no leader", "wait for an election")

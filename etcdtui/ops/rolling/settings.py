@@ -1,4 +1,4 @@
-"""Whether another release of etcd starts with the settings of the nodes."""
+"""Checks whether another etcd version accepts the nodes' current settings."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from etcdtui.providers.capabilities import Upgradable
 
 
 def check_settings(request: Request, target: Version) -> tuple[str, ...]:
-    """Check that the target version accepts the settings of all nodes; return a warning if it ignores any.
+    """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
 
-    Raises GuardRefused: it does not know a setting, and would not start.
+    Raises GuardRefused if the target version would not start because of an unknown setting.
     """
     provider, to = request.provider, target.minor
     if not isinstance(provider, Upgradable):
@@ -34,7 +34,7 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
 
 
 def _by_nodes(found: Mapping[str, tuple[str, ...]]) -> str:
-    """Return the settings with the nodes that have them, such as ``n1, n2: --proxy (etcd.service)``."""
+    """Group settings by the nodes that have them, e.g. ``n1, n2: --proxy (etcd.service)``."""
     same: dict[tuple[str, ...], list[str]] = {}
     for name, texts in found.items():
         same.setdefault(texts, []).append(name)
@@ -44,15 +44,16 @@ def _by_nodes(found: Mapping[str, tuple[str, ...]]) -> str:
 def _require_compatible(
     snapshot: ClusterSnapshot, target: Version, given: Mapping[str, tuple[Setting, ...]]
 ) -> None:
-    """Check that 3.4 is told to accept data of 3.5, which it otherwise does not start on.
+    """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
 
-    Raises GuardRefused: it is not, on some node.
+    Raises GuardRefused if any node lacks it.
     """
     low, high = lowest(snapshot), highest(snapshot)
     if low is None or high is None or target.minor != BACK_TO_34.minor or high < (3, 5, 0):
         return
     without = [name for name, settings in given.items() if not any(map(_is_compatible, settings))]
-    # While an upgrade from 3.4 has not ended, its data is still that of 3.4; where some are set, it has.
+    # During an unfinished upgrade from 3.4 the data is still in 3.4 format, so the setting is not needed. If
+    # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
     if without and (low.minor > target.minor or len(without) < len(given)):
         variable = "ETCD_" + COMPATIBLE.upper().replace("-", "_")
         raise GuardRefused(

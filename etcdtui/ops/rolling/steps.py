@@ -1,4 +1,4 @@
-"""The order in which nodes are restarted or upgraded, and the steps for each."""
+"""The node order and the per-node steps of a rolling restart or upgrade."""
 
 from __future__ import annotations
 
@@ -18,11 +18,13 @@ from etcdtui.providers.capabilities import Upgradable
 from etcdtui.providers.orchestrated import Orchestrated
 
 STABLE_FOR = 5.0
-"""Seconds for which the cluster must be healthy between two nodes: then etcd counts all as connected."""
+"""Time in seconds that the cluster must stay healthy between nodes. etcd treats members as connected after 5
+s.
+"""
 SETTLE_TIMEOUT = 120.0
-"""Seconds until a started member and the whole cluster must be healthy."""
+"""Timeout in seconds for a started member and the whole cluster to become healthy."""
 PULL_TIMEOUT = 300.0
-"""The same for a pod with another image, which may have to be pulled first."""
+"""Replaces `SETTLE_TIMEOUT` for a pod with a new image, which may have to be pulled first."""
 
 Pair = tuple[EndpointRow, Node]
 """A member and the node it runs on."""
@@ -30,24 +32,24 @@ Pair = tuple[EndpointRow, Node]
 
 @dataclass(frozen=True, slots=True)
 class RollingPlan:
-    """The nodes in their order, and what their steps need to know of the cluster."""
+    """The order of the nodes, and the cluster facts that their steps need."""
 
     pairs: tuple[Pair, ...]
     exclude: frozenset[int]
-    """IDs of unhealthy members without a node here: the plan cannot help them."""
+    """IDs of unhealthy members that have no node in this profile, so the plan cannot restart them."""
     broken: frozenset[int]
-    """IDs of unhealthy members with a node: these come first."""
+    """IDs of unhealthy members that have a node. They are restarted first."""
     transferee: EndpointRow | None
-    """The voter that leads while the leader is restarted; None if no other can."""
+    """The voter that takes over leadership while the leader restarts, or None if no voter can."""
     stable_for: float = STABLE_FOR
 
 
 def plan_order(snapshot: ClusterSnapshot, stable_for: float = STABLE_FOR) -> RollingPlan:
-    """Return unhealthy members first, then learners, followers and the leader.
+    """Order the nodes: unhealthy members first, then learners, followers and the leader.
 
     Raises:
-        UsageError: no node is known, or the member list is unknown.
-        GuardRefused: there is no quorum.
+        UsageError: if no node is known or the member list is unknown.
+        GuardRefused: if there is no quorum.
     """
     name = sanitize(snapshot.name)
     if not snapshot.members_known:
@@ -88,10 +90,10 @@ def _rank(snapshot: ClusterSnapshot, row: EndpointRow) -> int:
 
 
 def steps(provider: Provider, rolling: RollingPlan, version: str = "") -> tuple[Step, ...]:
-    """Return all steps; with `version` each node is switched to that release."""
+    """Return the steps for all nodes. If `version` is set, each node is also switched to that version."""
     made: list[Step] = []
     for number, (row, node) in enumerate(rolling.pairs):
-        # Unhealthy members whose turn comes later need not be healthy yet.
+        # Unhealthy members that are restarted later do not have to be healthy yet.
         later = rolling.broken & {row.member_id for row, _ in rolling.pairs[number:]}
         exclude = sorted(rolling.exclude | later)
         if row.state is State.LEADER and rolling.transferee is not None:
@@ -102,13 +104,13 @@ def steps(provider: Provider, rolling: RollingPlan, version: str = "") -> tuple[
 
 
 def _of_member(step: Step, member: int | None) -> Step:
-    """Return a step that refuses, also when it is undone, if another member runs on its node by then."""
+    """Make a step and its undo refuse to run if the node belongs to a different member by then."""
     undo = _of_member(step.undo, member) if step.undo is not None else None
     return replace(step, args={**step.args, "member": member}, undo=undo)
 
 
 def move_step(leader: EndpointRow, target: EndpointRow) -> Step:
-    """Return the step that moves leadership from a leader to a voter, unless another member leads by then."""
+    """Return the step that transfers leadership to a voter, unless leadership has already moved."""
     args = {"from": leader.member_id, "target": target.member_id}
     return Step(
         verb="leader.move",
@@ -123,17 +125,17 @@ def move_step(leader: EndpointRow, target: EndpointRow) -> Step:
 
 @dataclass(frozen=True, slots=True)
 class _NodeChange:
-    """The restart of one node, with another release or without."""
+    """Builds the steps that restart one node, optionally with another etcd version."""
 
     provider: Provider
     row: EndpointRow
     node: Node
     exclude: list[int]
-    """IDs of other members that need not be healthy meanwhile."""
+    """IDs of other members that do not have to be healthy during the restart."""
     stable_for: float
 
     def steps(self, version: str) -> list[Step]:
-        """Return one step where the provider restarts nodes by one call, else stop, switch and start."""
+        """Return one step for an orchestrated node. Otherwise return stop, switch and start steps."""
         provider, node = self.provider, self.node
         if isinstance(provider, Orchestrated) and node.run_state is not RunState.STOPPED:
             return [self._upgrade(provider, version) if version else self._restart(provider)]
@@ -180,7 +182,7 @@ class _NodeChange:
         return nodes.restart_step(provider, self.row, self.node, self._guards("restarting"), settled)
 
     def _upgrade(self, provider: Orchestrated, version: str) -> Step:
-        """Return one step that switches the release and restarts, so that undoing it is one step too."""
+        """Return a single step that switches the version and restarts, so that its undo is also one step."""
         before = provider.node_release(self.node.name) if isinstance(provider, Upgradable) else ""
         undo = None
         if before and before != version:
@@ -210,10 +212,10 @@ def _can_switch_back(version: str) -> Check:
 def switch_step(
     provider: Upgradable, node: Node, version: str, undo: Step | None, *, start: bool = False
 ) -> Step:
-    """Return the step that makes a stopped node start with that release.
+    """Return the step that sets the etcd version for a stopped node's next start.
 
     Args:
-        start: whether to start the node as it was if it cannot be switched.
+        start: start the node with its old version if the switch fails.
     """
     args = {"node": node.name, "version": version}
     return Step(
@@ -224,13 +226,13 @@ def switch_step(
         guards=(Check("node-stopped", {"node": node.name}),),
         verify=Check("release-switched", args),
         undo=undo,
-        # Not every provider knows the release of a stopped node.
+        # Always repeat this step on resume, because not every provider can report a stopped node's version.
         again=True,
     )
 
 
 def order_sentences(rolling: RollingPlan) -> tuple[str, ...]:
-    """Return the order and what it means for the cluster, for the review."""
+    """Describe the node order and its effect on the cluster, for the review."""
     if not rolling.pairs:
         return ("no node is restarted",)
     text = f"one node at a time: {', '.join(sanitize(node.name) for _, node in rolling.pairs)}"
