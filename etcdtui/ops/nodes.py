@@ -19,7 +19,7 @@ from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 DOWN_TIMEOUT = 15.0
 """Timeout in seconds for a stopped node to be reported as down."""
-ALL_TIMEOUT = 240.0
+STOP_ALL_TIMEOUT = 240.0
 """Timeout in seconds for all nodes to be down after a single stop-all call.
 
 A busy service manager may report the stop more than a minute after the grace period, and another minute later
@@ -145,7 +145,7 @@ def stopped_first(plan: Plan, snapshot: ClusterSnapshot, provider: Provider) -> 
         name = step.args.get("node", "")
         if step.verb == "nodes.stop":
             break
-        node = snapshot.node(name) if name not in known and step.verb in _MOVES_DATA else None
+        node = snapshot.node(name) if name not in known and step.verb in _DATA_MOVING_VERBS else None
         if node is not None and node.run_state.has_process:
             if isinstance(provider, Orchestrated):
                 return replace(plan, steps=(stop_all_step(provider, "nodes-stopped", None), *plan.steps))
@@ -155,7 +155,7 @@ def stopped_first(plan: Plan, snapshot: ClusterSnapshot, provider: Provider) -> 
     return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
 
 
-_MOVES_DATA = ("data.shelve", "data.unshelve")
+_DATA_MOVING_VERBS = ("data.shelve", "data.unshelve")
 
 
 def restart_step(
@@ -211,7 +211,7 @@ def stop_all_step(provider: Orchestrated, check: str, undo: Step | None) -> Step
         title="stop all nodes",
         call=provider.describe_stop_all(),
         verify=Check(check),
-        verify_timeout=ALL_TIMEOUT,
+        verify_timeout=STOP_ALL_TIMEOUT,
         undo=undo,
     )
 
@@ -317,7 +317,7 @@ STOP_NODE = Action(
 )
 
 
-def _require_return(provider: Provider, node: Node) -> None:
+def _require_restartable(provider: Provider, node: Node) -> None:
     """Raise GuardRefused if the orchestrator would not start the node again after it stops."""
     if isinstance(provider, HasPods) and (why := provider.return_blocked_reason(node.name)):
         raise GuardRefused(why, "repair what is not ready first")
@@ -331,7 +331,7 @@ def plan_restart_node(request: Request) -> Plan:
     returns = isinstance(provider, Orchestrated) and node.run_state is RunState.FAILED
     if node.run_state.has_ended and not returns:
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
-    _require_return(provider, node)
+    _require_restartable(provider, node)
     quorum = loss([(row, node)], "restarting")
     consequences = [budget_sentence(request.snapshot, row, "in between"), leadership_sentence(row)]
     if isinstance(provider, Orchestrated):
@@ -369,7 +369,7 @@ def plan_kill_node(request: Request) -> Plan:
     killer = killable(provider)
     if node.run_state.has_ended:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    _require_return(provider, node)
+    _require_restartable(provider, node)
     step = Step(
         verb="node.kill",
         args={"node": node.name},

@@ -30,10 +30,10 @@ def plan_start_all(request: Request) -> Plan:
     if not snapshot.nodes:
         raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))
     # The nodes of removed members stay stopped.
-    strangers = (
+    removed = (
         {r.node.name for r in snapshot.rows if r.node and not r.member} if snapshot.members_known else ()
     )
-    down = [node for node in snapshot.nodes if not node.run_state.has_process and node.name not in strangers]
+    down = [node for node in snapshot.nodes if not node.run_state.has_process and node.name not in removed]
     if not down:
         raise AlreadyDone(f"{sanitize(snapshot.name)}: every node runs already")
     if isinstance(request.provider, Orchestrated):
@@ -51,17 +51,19 @@ def plan_start_all(request: Request) -> Plan:
         for row, node in zip(rows, down, strict=True)
     ]
     quorum = quorum_to_elect(snapshot)
-    running = len(snapshot.nodes) - len(down) - len(lost) - len(strangers)
-    held = _held(request, {name: check.held for name, check in checks.items() if check.held is not None})
-    if behind := _may_lead_without(held, quorum):
-        leads = sanitize(max(held, key=lambda name: held[name].progress))
-        wait = wait_step(f"wait until {leads} has a quorum", Check("quorum"), START_TIMEOUT)
+    running = len(snapshot.nodes) - len(down) - len(lost) - len(removed)
+    data = _voter_data(
+        request, {name: check.held for name, check in checks.items() if check.held is not None}
+    )
+    if behind := _outdated_quorum(data, quorum):
+        newest_node = sanitize(max(data, key=lambda name: data[name].progress))
+        wait = wait_step(f"wait until {newest_node} has a quorum", Check("quorum"), START_TIMEOUT)
         steps.insert(max(1, quorum - running), wait)
-        order = f"{leads} has the newest data and runs first, so that only it can lead; {behind}"
+        order = f"{newest_node} has the newest data and runs first, so that only it can lead; {behind}"
     else:
         order = "all nodes are started without waiting in between: no member is healthy before a quorum runs"
-    if (gap := find_gap(held, quorum)) is not None and not gap.can_lead:
-        steps[0] = _asked(steps[0], gap)
+    if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
+        steps[0] = _with_data_loss_guard(steps[0], gap)
     if running + len(down) < quorum:
         left.append("too few members have their data for a quorum: recover it from one of them afterwards")
     elif lost:
@@ -86,9 +88,9 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
         scale = "scale to the nodes that run, and up again"
         raise GuardRefused(why, scale if quorum_status(snapshot).has_quorum else RECOVER_HINT)
     step, consequences = start_all_step(provider), [start_sentence(snapshot, down)]
-    held = _held(request, {})
+    held = _voter_data(request, {})
     if (gap := find_gap(held, quorum_to_elect(snapshot))) is not None:
-        step = _asked(step, gap)
+        step = _with_data_loss_guard(step, gap)
     if unread := [
         sanitize(node.name) for node in down if snapshot.leader_id is None and node.name not in held
     ]:
@@ -99,7 +101,7 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
     return make_plan(request, START_ALL.id, step.title, (step,), tuple(consequences), ())
 
 
-def _held(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
+def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
     """Return the data of all voters, or nothing if there is a leader, since no election can happen then."""
     if request.snapshot.leader_id is not None:
         return {}
@@ -111,7 +113,7 @@ def _progress(check: StartCheck) -> tuple[int, int]:
     return check.held.progress if check.held is not None else (0, 0)
 
 
-def _may_lead_without(held: Mapping[str, StoredData], quorum: int) -> str:
+def _outdated_quorum(held: Mapping[str, StoredData], quorum: int) -> str:
     """Describe the outdated nodes if they are enough to elect a leader, else return an empty string.
 
     This requires that a majority of the disks were rolled back. The caller then starts a bare quorum that
@@ -125,7 +127,7 @@ def _may_lead_without(held: Mapping[str, StoredData], quorum: int) -> str:
     return f"of its raft log entries {', '.join(behind)}" if len(behind) >= quorum else ""
 
 
-def _asked(step: Step, gap: Gap) -> Step:
+def _with_data_loss_guard(step: Step, gap: Gap) -> Step:
     """Add a guard to the step that warns about lost writes and must be overridden."""
     text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
     reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"

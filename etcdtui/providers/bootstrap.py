@@ -109,17 +109,17 @@ class Bootstrappable(Protocol):
 
 
 _STATE, _OTHERS = "initial-cluster-state", "initial-cluster"
-_FIRST = frozenset({_STATE, _OTHERS, "discovery", "discovery-srv", "discovery-config"})
+_FIRST_START_SETTINGS = frozenset({_STATE, _OTHERS, "discovery", "discovery-srv", "discovery-config"})
 """Settings that etcd only reads at its first start, so they may differ on an existing member."""
 
 
 def settings_in(text: str) -> dict[str, Any]:
     """Parse an etcd configuration file. Returns an empty dict if it is invalid."""
     try:
-        found = read_yaml(text)
+        parsed = read_yaml(text)
     except ValueError:
         return {}
-    return found if isinstance(found, dict) else {}
+    return parsed if isinstance(parsed, dict) else {}
 
 
 def is_bootstrapped(settings: Settings) -> bool:
@@ -137,7 +137,9 @@ def changes(existing: Settings, planned: Settings) -> str:
 
     Such changes are dangerous: with a different data directory, the member would start without its data.
     """
-    changed = [key for key in sorted(OWN_SETTINGS - _FIRST) if existing.get(key) != planned.get(key)]
+    changed = [
+        key for key in sorted(OWN_SETTINGS - _FIRST_START_SETTINGS) if existing.get(key) != planned.get(key)
+    ]
     return ", ".join(_change(key, existing.get(key), planned.get(key)) for key in changed)
 
 

@@ -68,18 +68,18 @@ def defrag_steps(
         pause: seconds that the cluster must stay healthy between members, or None for the default.
     """
     stable_for = steps.STABLE_FOR if pause is None else float(pause)
-    made: list[Step] = []
-    done: list[int] = []
+    plan_steps: list[Step] = []
+    defragmented: list[int] = []
     for row in rows:
         member = row.member_id or 0
-        target = transferee(snapshot, prefer=done)
+        target = transferee(snapshot, prefer=defragmented)
         if member == snapshot.leader_id and target is not None:
-            made.append(steps.move_step(row, target))
-        made.append(_defrag_step(row, member, stable_for))
-        done.append(member)
+            plan_steps.append(steps.move_step(row, target))
+        plan_steps.append(_defrag_step(row, member, stable_for))
+        defragmented.append(member)
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
     total = Check("space-given-back", {"before": before})
-    return (*made, wait_step("sum up the reclaimed space", total, CALL_TIMEOUT))
+    return (*plan_steps, wait_step("sum up the reclaimed space", total, CALL_TIMEOUT))
 
 
 def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:

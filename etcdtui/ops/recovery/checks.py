@@ -37,11 +37,11 @@ def _nodes_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 @verification(NEW_CLUSTER)
 def _new_cluster(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     """Check that the new cluster is healthy. Args: ``cluster_id``, ``members`` (the expected count)."""
-    wanted, name = args["members"], f"{args['cluster_id']:x}"
+    expected, name = args["members"], f"{args['cluster_id']:x}"
     if args["cluster_id"] not in {status.cluster_id for status in snapshot.answers}:
         return CheckResult(False, f"cluster {name} does not answer yet")
     figures = quorum_status(snapshot)
-    done = len(snapshot.members) == figures.healthy == wanted
+    done = len(snapshot.members) == figures.healthy == expected
     return CheckResult(done, f"the new cluster {name}: {figures.sentence()}")
 
 
@@ -76,20 +76,20 @@ def _quorum_gone(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
     Args: ``old`` (optional; nodes that must not be started because they lack acknowledged writes).
     """
-    figures = quorum_status(snapshot)
+    status = quorum_status(snapshot)
     if not snapshot.members_known:
         return Answer(False, "the member list is not known: whether the quorum is lost is unknown", True)
-    if figures.has_quorum:
+    if status.has_quorum:
         return Answer(
-            False, f"the cluster has its quorum ({figures.sentence()}): replace what is down instead"
+            False, f"the cluster has its quorum ({status.sentence()}): replace what is down instead"
         )
     answering = sum(row.reading.answered for row in snapshot.voters)
-    if answering >= figures.quorum:
-        return Answer(False, f"{answering} of {figures.voters} voters answer: wait for their election", True)
-    back = [r for r in may_return(snapshot) if r.node is None or r.node.name not in args.get("old", ())]
-    if answering + len(back) >= quorum_of(figures.voters):
-        names = ", ".join(sanitize(row.name) for row in back)
+    if answering >= status.quorum:
+        return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
+    startable = [r for r in may_return(snapshot) if r.node is None or r.node.name not in args.get("old", ())]
+    if answering + len(startable) >= quorum_of(status.voters):
+        names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(
             False, f"starting {names} may bring the quorum back without any loss: try that first", True
         )
-    return Answer(True, f"{figures.sentence()}, and too few nodes are left to bring it back")
+    return Answer(True, f"{status.sentence()}, and too few nodes are left to bring it back")

@@ -26,9 +26,11 @@ def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Pla
     if not names or entry.plan.undoes or entry.began_at is None or isinstance(provider, Orchestrated):
         return rest
     term, revision = entry.began_at
-    found = [data for data in read_data(provider, names).values() if data.cluster_id in entry.plan.clusters]
+    old_data = [
+        data for data in read_data(provider, names).values() if data.cluster_id in entry.plan.clusters
+    ]
     # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
-    later = [data.revision - revision for data in found if data.raft_term > term]
+    later = [data.revision - revision for data in old_data if data.raft_term > term]
     others = {step.args["node"] for step in interrupted.done if step.verb == "data.shelve"}
     if len(later) < quorum_of(len(others.union(names))) or (since := max(later)) <= 0:
         return rest

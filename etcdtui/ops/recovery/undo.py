@@ -21,9 +21,9 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated
 
-_FOUNDS = ("node.restore", "data.copy", "node.force-new")
-_STARTS = ("node.start", "nodes.start", "node.force-new")
-_OWN = 2
+_CLUSTER_CREATING_VERBS = ("node.restore", "data.copy", "node.force-new")
+_STARTING_VERBS = ("node.start", "nodes.start", "node.force-new")
+_OWN_REVISIONS = 2
 """Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
 _COUNT_TIME = 5.0
 """Timeout in seconds for reading the new cluster's changes."""
@@ -39,8 +39,8 @@ def guarded(
     Args:
         lock: key of the change lock. Writes to it are not counted.
     """
-    did, plan = interrupted.executed, interrupted.entry.plan
-    founding = [step for step in did if step.verb in _FOUNDS]
+    executed, plan = interrupted.executed, interrupted.entry.plan
+    founding = [step for step in executed if step.verb in _CLUSTER_CREATING_VERBS]
     if not founding or not any(step.verb == "data.unshelve" for step in undo.steps):
         return undo
     args: dict[str, Any] = {
@@ -56,13 +56,13 @@ def guarded(
         if first:
             args["changes"] = _count(provider, url, now - begun + 1, now, lock.encode()) if begun else 0
     else:
-        started = any(step.verb in _STARTS for step in did)
+        started = any(step.verb in _STARTING_VERBS for step in executed)
         if not started and isinstance(provider, Orchestrated):
             # Someone else may have started the pods, but reading their data would require helper pods.
             return undo
-        found = [data for name in args["nodes"] if (data := stored_data(provider, name)) is not None]
-        if first and len(found) == len(args["nodes"]):
-            args["changes"] = max(_stored_changes(data, first) for data in found)
+        stored = [data for name in args["nodes"] if (data := stored_data(provider, name)) is not None]
+        if first and len(stored) == len(args["nodes"]):
+            args["changes"] = max(_stored_changes(data, first) for data in stored)
         elif not started:
             return undo
     begin, *rest = undo.steps
@@ -75,8 +75,8 @@ def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
 
     There are two candidates if it depends on the restore tool whether the revision is bumped.
     """
-    told = {step.args["revision"] for step in founding if "revision" in step.args}
-    return sorted(told) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
+    recorded = {step.args["revision"] for step in founding if "revision" in step.args}
+    return sorted(recorded) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
 
 
 def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
@@ -89,7 +89,7 @@ def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
 
 def _since(revision: int, first: list[int]) -> int:
     """Return the number of revisions since the new cluster was created."""
-    since = revision - max((each for each in first if each <= revision), default=0)
+    since = revision - max((start for start in first if start <= revision), default=0)
     # A recovery bumps the revision by `BUMP`, which is not a client write.
     return since % BUMP or since
 
@@ -108,8 +108,8 @@ def _count(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> i
 def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range, excluding lease expiries and lock writes. Raises EtcdError."""
     watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIME, revision=begin, previous=True), set(), 0
-    late = threading.Timer(_COUNT_TIME, watch.close)
-    late.start()
+    timeout = threading.Timer(_COUNT_TIME, watch.close)
+    timeout.start()
     try:
         with contextlib.closing(watch):
             for report in watch:
@@ -121,7 +121,7 @@ def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
                 if at >= end:
                     break
     finally:
-        late.cancel()
+        timeout.cancel()
     return end - begin + 1 - len(others)
 
 
@@ -149,7 +149,7 @@ def _new_cluster_unused(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return Answer(False, f"clients may have written to the new cluster: {archived}", True)
     now = max((revision for revision, _ in _answering(args, snapshot)), default=before)
     # Add the writes since planning. There is no baseline if the cluster was down at that time.
-    changes += max(0, now - before - _OWN) if before else 0
+    changes += max(0, now - before - _OWN_REVISIONS) if before else 0
     if not changes:
         return Answer(True, "the new cluster has taken no changes")
     text = f"the new cluster has taken {plural(changes, 'change')}, which will be lost"

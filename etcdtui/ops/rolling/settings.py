@@ -33,10 +33,10 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
     return (f"warning: etcd {to} ignores settings of {text}",) if text else ()
 
 
-def _by_nodes(found: Mapping[str, tuple[str, ...]]) -> str:
+def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
     """Group settings by the nodes that have them, e.g. ``n1, n2: --proxy (etcd.service)``."""
     same: dict[tuple[str, ...], list[str]] = {}
-    for name, texts in found.items():
+    for name, texts in by_node.items():
         same.setdefault(texts, []).append(name)
     return "; ".join(f"{', '.join(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
 

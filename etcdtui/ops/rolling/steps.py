@@ -91,21 +91,21 @@ def _rank(snapshot: ClusterSnapshot, row: EndpointRow) -> int:
 
 def steps(provider: Provider, rolling: RollingPlan, version: str = "") -> tuple[Step, ...]:
     """Return the steps for all nodes. If `version` is set, each node is also switched to that version."""
-    made: list[Step] = []
+    plan_steps: list[Step] = []
     for number, (row, node) in enumerate(rolling.pairs):
         # Unhealthy members that are restarted later do not have to be healthy yet.
         later = rolling.broken & {row.member_id for row, _ in rolling.pairs[number:]}
         exclude = sorted(rolling.exclude | later)
         if row.state is State.LEADER and rolling.transferee is not None:
-            made.append(move_step(row, rolling.transferee))
+            plan_steps.append(move_step(row, rolling.transferee))
         change = _NodeChange(provider, row, node, exclude, rolling.stable_for)
-        made += [_of_member(step, row.member_id) for step in change.steps(version)]
-    return tuple(made)
+        plan_steps += [_pin_to_member(step, row.member_id) for step in change.steps(version)]
+    return tuple(plan_steps)
 
 
-def _of_member(step: Step, member: int | None) -> Step:
+def _pin_to_member(step: Step, member: int | None) -> Step:
     """Make a step and its undo refuse to run if the node belongs to a different member by then."""
-    undo = _of_member(step.undo, member) if step.undo is not None else None
+    undo = _pin_to_member(step.undo, member) if step.undo is not None else None
     return replace(step, args={**step.args, "member": member}, undo=undo)
 
 
@@ -140,16 +140,16 @@ class _NodeChange:
         if isinstance(provider, Orchestrated) and node.run_state is not RunState.STOPPED:
             return [self._upgrade(provider, version) if version else self._restart(provider)]
         running = not node.run_state.has_ended
-        made = [self._stop(self._guards("stopping"), self._start())] if running else []
+        node_steps = [self._stop(self._guards("stopping"), self._start())] if running else []
         if not version:
-            return [*made, self._start()]
+            return [*node_steps, self._start()]
         releases = upgradable(provider)
         before = releases.node_release(node.name)
         undo = switch_step(releases, node, before, None) if before else None
-        made.append(switch_step(releases, node, version, undo, start=running))
+        node_steps.append(switch_step(releases, node, version, undo, start=running))
         # To switch back, the node must be stopped again.
         guards = (*([_can_switch_back(before)] if before else []), self._guards("stopping")[0])
-        return [*made, self._start(version, self._stop(guards, None))]
+        return [*node_steps, self._start(version, self._stop(guards, None))]
 
     def _guards(self, doing: str) -> tuple[Check, Check]:
         others = sorted({*self.exclude, self.row.member_id or 0})
