@@ -82,7 +82,7 @@ def _keeps_data(args: Args, snapshot: ClusterSnapshot) -> Answer:
     after = after_losing(snapshot, lost_rows(args, snapshot))
     if snapshot.members_known and after.has_quorum:
         return Answer(False, args["reason"], True)
-    text = f"{args['reason']}; {after.healthy} of {after.voters} voters would keep theirs"
+    text = f"{args['reason']}; {after.healthy} of {after.voters} voters would keep their data"
     return Answer(False, f"{text}, quorum is {after.quorum}")
 
 
@@ -320,7 +320,7 @@ STOP_NODE = Action(
 def _require_restartable(provider: Provider, node: Node) -> None:
     """Raise GuardRefused if the orchestrator would not start the node again after it stops."""
     if isinstance(provider, HasPods) and (why := provider.return_blocked_reason(node.name)):
-        raise GuardRefused(why, "repair what is not ready first")
+        raise GuardRefused(why, "first fix the pods that are not ready")
 
 
 def plan_restart_node(request: Request) -> Plan:

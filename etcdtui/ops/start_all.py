@@ -65,7 +65,7 @@ def plan_start_all(request: Request) -> Plan:
     if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
         steps[0] = _with_data_loss_guard(steps[0], gap)
     if running + len(down) < quorum:
-        left.append("too few members have their data for a quorum: recover it from one of them afterwards")
+        left.append("too few members have data to form a quorum: recover it from one of them afterwards")
     elif lost:
         steps.append(wait_step("wait until the others have a quorum", Check("quorum"), START_TIMEOUT))
     else:
@@ -85,7 +85,7 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
     """Plan a single call that starts all nodes. An orchestrator cannot hold some nodes back."""
     snapshot = request.snapshot
     if why := provider.start_blocked_reason():
-        scale = "scale to the nodes that run, and up again"
+        scale = "scale down to the running nodes, then scale up again"
         raise GuardRefused(why, scale if quorum_status(snapshot).has_quorum else RECOVER_HINT)
     step, consequences = start_all_step(provider), [start_sentence(snapshot, down)]
     held = _voter_data(request, {})
@@ -95,7 +95,7 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
         sanitize(node.name) for node in down if snapshot.leader_id is None and node.name not in held
     ]:
         consequences.append(
-            f"the data of {', '.join(unread)} cannot be compared before: if disks were set back, "
+            f"the data of {', '.join(unread)} cannot be compared in advance: if disks were rolled back, "
             "acknowledged writes may be lost"
         )
     return make_plan(request, START_ALL.id, step.title, (step,), tuple(consequences), ())

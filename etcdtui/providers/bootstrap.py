@@ -128,7 +128,7 @@ def is_bootstrapped(settings: Settings) -> bool:
 
 
 def is_same(existing: Settings, planned: Settings) -> bool:
-    """Return whether the settings are equal apart from `initial-cluster`, which a member with data ignores."""
+    """Return whether the settings match except for `initial-cluster`, which a member with data ignores."""
     return {**existing, _OTHERS: None} == {**planned, _OTHERS: None}
 
 

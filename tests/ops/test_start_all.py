@@ -122,7 +122,7 @@ def test_too_few_have_their_data() -> None:
     plan = planned(ALL_DOWN, site)
     assert order(plan) == ["n3"]
     assert [text.partition(":")[0] for text in plan.consequences[:3]] == [
-        "n1 has lost its data", "n2 has lost its data", "too few members have their data for a quorum",
+        "n1 has lost its data", "n2 has lost its data", "too few members have data to form a quorum",
     ]  # fmt: skip
     plan = planned(ALL_DOWN, Disks(n1=empty, n2=disk(2, 100), n3=disk(3, 100)))
     assert [step.title for step in plan.steps][2:] == ["wait until the others have a quorum"]
@@ -137,7 +137,7 @@ def test_the_node_of_a_removed_member_counts_for_nothing() -> None:
     shot = picture((member(1), member(2)), nodes, {url(1): silent(), url(2): silent()})
     plan = planned(shot, Disks(n1=StoredData("/data"), n2=disk(2, 100), n9=disk(9, 900)))
     assert order(plan) == ["n2"]
-    assert any(text.startswith("too few members have their data") for text in plan.consequences)
+    assert any(text.startswith("too few members have data") for text in plan.consequences)
 
 
 @pytest.mark.parametrize(
@@ -183,14 +183,17 @@ def test_pods_that_start_together_are_compared_before() -> None:
     assert "n1 lacks 599, n2 lacks 609; recover the quorum from n3" in reason
     plan = planned(ALL_DOWN, Together(**disks(100, 700, 700)))  # type: ignore[arg-type]
     assert not refusals(plan, ALL_DOWN) and len(plan.consequences) == 1
-    for snapshot, hint in ((ALL_DOWN, "recover the quorum"), (simple(3, down=(2,)), "scale to the nodes")):
+    for snapshot, hint in (
+        (ALL_DOWN, "recover the quorum"),
+        (simple(3, down=(2,)), "scale down to the running nodes"),
+    ):
         with pytest.raises(GuardRefused, match=rf"no volume \({hint}"):
             planned(snapshot, Together("no volume"))  # type: ignore[arg-type]
 
 
 def test_pods_without_a_shell_cannot_be_compared() -> None:
     plan = planned(ALL_DOWN, Together(n1=disk(1, 100), n2=None, n3=None))  # type: ignore[arg-type]
-    assert plan.consequences[-1].startswith("the data of n2, n3 cannot be compared before")
+    assert plan.consequences[-1].startswith("the data of n2, n3 cannot be compared in advance")
     # Where one leads, the others can only follow.
     assert len(planned(simple(3, down=(2,)), Together()).consequences) == 1  # type: ignore[arg-type]
 

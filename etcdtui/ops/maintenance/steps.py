@@ -158,7 +158,9 @@ def blocking(
     ]
     leader = next((row for row in rows if row.member_id == snapshot.leader_id), None)
     if leader is not None and len(snapshot.voters) == 1:
-        consequences[0] = "warning: no reads or writes meanwhile, as the cluster has a single voter"
+        consequences[0] = (
+            "warning: no reads or writes during the defragmentation, as the cluster has a single voter"
+        )
     elif leader is not None:
         consequences.append(
             f"{sanitize(leader.name)} is the leader: leadership is transferred to another voter first"
@@ -179,7 +181,7 @@ def _version(row: EndpointRow) -> Version | None:
 
 def _reclaimable(space: Space, history_size: int | None) -> str:
     if space.free is None:
-        return "an unknown part"
+        return "an unknown amount"
     if history_size is None:
         return f"the compacted history, up to {si_bytes(space.size)}"
     return f"about {si_bytes(min(space.size, space.free + history_size))}"

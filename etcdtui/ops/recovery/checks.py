@@ -81,7 +81,7 @@ def _quorum_gone(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return Answer(False, "the member list is not known: whether the quorum is lost is unknown", True)
     if status.has_quorum:
         return Answer(
-            False, f"the cluster has its quorum ({status.sentence()}): replace what is down instead"
+            False, f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"
         )
     answering = sum(row.reading.answered for row in snapshot.voters)
     if answering >= status.quorum:

@@ -54,7 +54,7 @@ def cancel_sentences(snapshot: ClusterSnapshot, target: Version) -> tuple[str, .
     """Return the review text for `cancel_steps`."""
     if not (enabled := stale_downgrade(snapshot, target)):
         return ()
-    return (f"a downgrade to {sanitize(enabled)} was enabled and has not ended: it is cancelled first",)
+    return (f"a downgrade to {sanitize(enabled)} is still enabled: it will be cancelled first",)
 
 
 def _cancel_step(version: str, exclude: list[int]) -> Step:

@@ -136,7 +136,7 @@ def _enable(args: Args, context: Context) -> str:
     if target := _enabled_downgrade(context):
         if minor_version(target) == minor_version(args["version"]):
             return f"the downgrade to {sanitize(target)} is enabled already"
-        raise Refused(f"a downgrade to {sanitize(target)} is enabled", "let it end, or cancel it")
+        raise Refused(f"a downgrade to {sanitize(target)} is enabled", "finish it, or cancel it")
     _leader(context).downgrade("enable", args["version"], CALL_TIMEOUT)
     return f"the downgrade to {args['version']} is enabled"
 

@@ -56,11 +56,11 @@ def plan_order(snapshot: ClusterSnapshot, stable_for: float = STABLE_FOR) -> Rol
         raise UsageError(f"{name}: the member list is not known", sanitize(snapshot.members_error))
     if stable_for < STABLE_FOR:
         raise UsageError(
-            f"--pause {stable_for:g}: etcd counts a member as connected after {STABLE_FOR:g} s",
-            "give no less",
+            f"--pause {stable_for:g}: etcd only treats a member as connected after {STABLE_FOR:g} s",
+            f"use at least {STABLE_FOR:g}",
         )
     if not quorum_status(snapshot).has_quorum:
-        raise GuardRefused(f"{name}: {quorum_status(snapshot).sentence()}", "start what is down first")
+        raise GuardRefused(f"{name}: {quorum_status(snapshot).sentence()}", "start the stopped members first")
     pairs: list[Pair] = []
     for member in snapshot.members:
         row = snapshot.row_of_member(member.id)

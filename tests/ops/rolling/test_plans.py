@@ -69,12 +69,12 @@ def test_broken_ones_and_learners_come_before_healthy_voters() -> None:
 
 def test_a_cluster_without_quorum_or_members_is_not_rolled() -> None:
     with pytest.raises(
-        GuardRefused, match=r"0 of 3 voters healthy, quorum 2: quorum lost \(start what is down"
+        GuardRefused, match=r"0 of 3 voters healthy, quorum 2: quorum lost \(start the stopped"
     ):
         ROLLING_RESTART.plan(Request(simple(3, down=(2, 3)), PlanningProvider()))
     with pytest.raises(UsageError, match="member list is not known"):
         ROLLING_RESTART.plan(Request(replace(simple(3), members_known=False), PlanningProvider()))
-    with pytest.raises(UsageError, match=r"--pause 1: etcd counts a member as connected after 5 s"):
+    with pytest.raises(UsageError, match=r"--pause 1: etcd only treats a member as connected after 5 s"):
         ROLLING_RESTART.plan(Request(simple(3), PlanningProvider(), options={"pause": 1.0}))
 
 
