@@ -7,10 +7,10 @@ from collections.abc import Sequence
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the command; return the exit code."""
+    """Run the command and return its exit code."""
     args = sys.argv[1:] if argv is None else argv
     if args[:1] == ["--complete"]:
-        # A shell waits for it at every Tab.
+        # Skip the slow imports, because the shell waits for completion on every Tab.
         from etcdtui.cli.completion import complete
 
         return complete(args[1:])

@@ -1,4 +1,4 @@
-"""The commands that change a cluster: actions, saved plans, interrupted plans."""
+"""Commands that change a cluster: run actions, run saved plans, and resume interrupted plans."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from etcdtui.runtime.session import Session
 
 
 def act(args: argparse.Namespace) -> int:
-    """Run an action from its arguments; return the exit code."""
+    """Run the action that the arguments select, and return the exit code."""
     from etcdtui.cli import bootstrap
 
     if bootstrap.wants_wizard(args):
@@ -49,7 +49,7 @@ def act(args: argparse.Namespace) -> int:
 
 
 def decide(args: argparse.Namespace, session: Session, plan: Plan) -> int:
-    """Show, confirm or run a plan, as the arguments say; return the exit code."""
+    """Show, confirm or run a plan according to --dry-run and --yes, and return the exit code."""
     verdicts = session.verdicts(plan)
     if not all(verdict.ok for verdict in verdicts) and (reason := session.changes.already_done(plan)):
         raise AlreadyDone(reason)
@@ -85,7 +85,7 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
 
 
 def review(plan: Plan, verdicts: Sequence[Verdict]) -> list[str]:
-    """Return a plan as text: consequences, steps with their calls, checks."""
+    """Format a plan for review: its consequences, its steps with their calls, and the guard results."""
     lines = [sanitize(plan.title), *(f"  {sanitize(sentence)}" for sentence in plan.consequences)]
     for number, step in enumerate(plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
@@ -154,7 +154,7 @@ def _stopped(
     stop: command_signals.OrderlyStop,
     stopped: command_signals.Stopped,
 ) -> int:
-    """Report where a plan was stopped at once; return the exit code."""
+    """Report the step at which a signal aborted the plan, and return the exit code."""
     outcome, text = "cancelled", f"{stopped} before the first step"
     if where := stop.where():
         outcome = "unknown"
@@ -166,7 +166,7 @@ def _stopped(
 
 
 class ProgressLines:
-    """Prints the progress of a plan, for people."""
+    """Prints the progress of a plan as human-readable lines."""
 
     def __init__(self, stop: command_signals.OrderlyStop, *, silent: bool) -> None:
         self._stop = stop
@@ -176,7 +176,7 @@ class ProgressLines:
         self._last = ""
 
     def __call__(self, progress: Progress) -> None:
-        """Print progress that is new; without a terminal, text with other numbers is not."""
+        """Print new progress. If stdout is not a terminal, skip lines that differ only in their numbers."""
         self._stop.follow(progress)
         text = sanitize(progress.text)
         line = f"[{progress.step_index + 1}/{progress.total}] {progress.phase.value}: {text}"
@@ -188,7 +188,7 @@ class ProgressLines:
         try:
             print(line, flush=True)
         except OSError:
-            # The reader has gone, which must not interrupt a step.
+            # stdout was closed. Stop after the current step instead of interrupting it.
             self._silent = True
             self._stop.request(signal.SIGPIPE)
 
@@ -202,7 +202,7 @@ def _hint(result: Result) -> str:
 
 
 def plans(args: argparse.Namespace) -> int:
-    """List the interrupted plans of a cluster; return 1 if there are any."""
+    """List a cluster's interrupted plans. The exit code is 1 if there are any."""
     with opened(args, read_only=False) as (session, timeout):
         wait_for_snapshot(session, timeout)
         interrupted = session.changes.interrupted()
@@ -235,7 +235,7 @@ def resume(args: argparse.Namespace) -> int:
 
 
 def run(args: argparse.Namespace) -> int:
-    """Run a plan from a file if it was made for this cluster."""
+    """Run a saved plan if it was created for this cluster."""
     from etcdtui.ops.engine.plan import read_file
 
     saved = read_file(Path(args.file).expanduser())
@@ -243,7 +243,7 @@ def run(args: argparse.Namespace) -> int:
         wait_for_snapshot(session, timeout)
         if session.read_only:
             raise UsageError("this profile is read-only")
-        # Planned again: an edited file could show one call and run another.
+        # Rebuild the plan, because an edited file could display one call but run another.
         return decide(args, session, session.changes.replan(saved))
 
 

@@ -1,4 +1,4 @@
-"""What the arguments of several commands have in common."""
+"""The argument parser class, and arguments that several commands share."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from etcdtui.model.text import as_sentence
 from etcdtui.renamed import todays_name
 
 Subparsers = Any
-"""argparse's own type for it is private."""
+"""Alias for argparse's subparsers type, which is private."""
 
 
 class Parser(argparse.ArgumentParser):
     """An argument parser that reports errors in one line.
 
     Args:
-        read: reads the arguments instead of argparse.
+        read: a custom function that parses the arguments in place of argparse.
     """
 
     def __init__(
@@ -32,7 +32,7 @@ class Parser(argparse.ArgumentParser):
         self._intermixing = False
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Parse a whole command line, in which names of earlier releases are valid, too."""
+        """Parse a full command line. Old command and flag names from earlier releases are accepted too."""
         found, rest = self.parse_known_args(_with_todays_names(args or ()), namespace)
         if rest:
             command = found.command.removesuffix("-node")
@@ -40,9 +40,9 @@ class Parser(argparse.ArgumentParser):
         return found
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Allow options between positional arguments: ``scale 5 --yes prod``.
+        """Allow options between positional arguments, as in ``scale 5 --yes prod``.
 
-        By itself argparse matches an optional PROFILE with nothing at the first flag it meets.
+        By default, argparse treats the optional PROFILE as omitted as soon as it sees a flag.
         """
         if self.read is not None:
             return self.read(self, args), []
@@ -67,7 +67,7 @@ class Parser(argparse.ArgumentParser):
         return help_text(self)
 
     def _check_value(self, action: argparse.Action, value: Any) -> None:
-        """Suggest a command instead of listing all of them."""
+        """For an unknown command, suggest a similar one instead of listing all commands."""
         if isinstance(action, argparse._SubParsersAction) and value not in action.choices:
             from etcdtui.config.yaml_tree import did_you_mean
 
@@ -83,7 +83,7 @@ class Parser(argparse.ArgumentParser):
 
 
 def _with_todays_names(args: Sequence[str]) -> list[str]:
-    """Return the arguments with today's names of the command and its flags; say which were renamed."""
+    """Replace old command and flag names with their current names, and print a notice for each."""
     if not args:
         return []
     words = [todays_name("command", args[0]), *args[1:]]
@@ -98,13 +98,13 @@ def _with_todays_names(args: Sequence[str]) -> list[str]:
 
 
 def add_command(commands: Subparsers, name: str, text: str) -> Parser:
-    """Add a command; `text` is its help."""
+    """Add a subcommand with `text` as its help."""
     command: Parser = commands.add_parser(name, help=text, description=as_sentence(text))
     return command
 
 
 def checked(check: Callable[[str], Any]) -> Callable[[str], Any]:
-    """Convert a `profiles` function for argparse."""
+    """Wrap a parser function from `profiles` as an argparse type."""
 
     def convert(text: str) -> Any:
         try:
@@ -116,7 +116,7 @@ def checked(check: Callable[[str], Any]) -> Callable[[str], Any]:
 
 
 def number(low: int, high: int) -> Callable[[str], int]:
-    """Return what reads an integer of a range, for argparse."""
+    """Return an argparse type that accepts integers from `low` to `high`."""
 
     def convert(text: str) -> int:
         if not text.isdecimal() or not low <= int(text) <= high:
@@ -134,13 +134,13 @@ def _comma_list(text: str) -> tuple[str, ...]:
 
 
 def add_output(command: argparse.ArgumentParser, *forms: str) -> None:
-    """Add the option for the output format; the first one is the default."""
+    """Add the output format option. The first format is the default."""
     flags = ("-o", "--output", "-w", "--write-out")
     command.add_argument(*flags, dest="output", choices=forms, default=forms[0], help="output format")
 
 
 def add_deadline(command: argparse.ArgumentParser, help_text: str) -> None:
-    """Add the option for the time that a whole command may take."""
+    """Add --deadline, which limits the duration of the whole command."""
     command.add_argument("--deadline", type=span, metavar="TIME", help=help_text)
 
 
@@ -172,7 +172,7 @@ def add_config(command: argparse.ArgumentParser) -> None:
 
 
 def add_timeout(command: argparse.ArgumentParser, *flags: str) -> None:
-    """Add the option for the time that each call may take."""
+    """Add the per-request timeout option."""
     text = "timeout per request, such as 500ms"
     command.add_argument(*flags, type=checked(profiles.seconds), metavar="TIME", help=text)
 
@@ -181,7 +181,7 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     """Add the arguments that select a cluster.
 
     Args:
-        named: whether a profile may be named.
+        named: whether to add the positional PROFILE argument.
     """
     if named:
         command.add_argument("profile", nargs="?", metavar="PROFILE", help="profile name, or demo")
@@ -230,13 +230,13 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
 
 
 def add_all(command: Parser) -> None:
-    """Let a command take all profiles, a group or a pattern."""
+    """Add --all, for commands that also accept a group or a pattern as PROFILE."""
     text = "all profiles; PROFILE may also be a group or a pattern such as 'prod-*'"
     command.add_argument("--all", action="store_true", help=text)
 
 
 def add_several(command: Parser) -> None:
-    """Let a command work on several clusters."""
+    """Add the options for running a command on several clusters."""
     add_all(command)
     command.add_argument(
         "--parallel",

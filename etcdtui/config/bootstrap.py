@@ -1,4 +1,4 @@
-"""The `bootstrap` section of a profile: from the file to a plan, and back."""
+"""Converts between a profile's `bootstrap` section and a bootstrap plan."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _Plan = TypeVar("_Plan", HostsBootstrap, KubeBootstrap)
 
 
 def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
-    """Return the keys of a plan in the file, at the top or in one of its mappings."""
+    """Return the valid config keys of a plan, at the top level or in the nested mapping `place`."""
     if place == "release":
         return ("version", "sha256", *Source)
     keys = [each.key for each, _ in settings_of(plan)]
@@ -35,10 +35,10 @@ def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
 
 
 def hosts_bootstrap(tree: Tree, hosts: tuple[str, ...], *, client: bool) -> HostsBootstrap:
-    """Return the plan of a new cluster on hosts.
+    """Parse the plan for a new cluster on SSH hosts.
 
     Args:
-        hosts: the profile's; each gets a member unless `members` lists others.
+        hosts: the profile's hosts. Each gets one member, unless the section has a `members` list.
         client: whether the profile has a client certificate.
     """
     places = _places(tree, HostsBootstrap())
@@ -48,12 +48,12 @@ def hosts_bootstrap(tree: Tree, hosts: tuple[str, ...], *, client: bool) -> Host
 
 
 def kube_bootstrap(tree: Tree, *, client: bool) -> KubeBootstrap:
-    """Return the plan of a new StatefulSet; `client` as in `hosts_bootstrap`."""
+    """Parse the plan for a new StatefulSet. For `client`, see `hosts_bootstrap`."""
     return _checked(tree, _read(_places(tree, KubeBootstrap()), KubeBootstrap), client)
 
 
 def _places(tree: Tree, plan: _Plan) -> dict[str, Tree]:
-    """Return the section and the mappings in it, by the start of their keys. Raises ConfigError."""
+    """Return the section and its nested mappings by key prefix. Raises ConfigError for unknown keys."""
     tree.only(keys_of(plan))
     places = {"": tree}
     for place in ("provided", "release"):
@@ -64,7 +64,7 @@ def _places(tree: Tree, plan: _Plan) -> dict[str, Tree]:
 
 
 def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
-    """Return a plan with the settings in the file."""
+    """Build a plan from the settings in the file."""
 
     def value(each: About) -> Any:
         place, _, key = each.key.rpartition(".")
@@ -74,7 +74,7 @@ def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
 
 
 def _value(tree: Tree, key: str, each: About) -> Any:
-    """Return the value of a key, or its default."""
+    """Parse the value of a key, or return its default."""
     if each.kind is Kind.CHOICE:
         return type(each.default)(tree.choice(key, each.choices, each.default))
     if each.kind is Kind.BOOL:
@@ -98,7 +98,7 @@ def _value(tree: Tree, key: str, each: About) -> Any:
 
 
 def _checked(tree: Tree, plan: _Plan, client: bool) -> _Plan:
-    """Return the plan if it has no errors. Raises ConfigError."""
+    """Validate the plan and return it. Raises ConfigError."""
     if plan.tls is Tls.PROVIDED and not client:
         where = "tls or tls_secret" if isinstance(plan, KubeBootstrap) else "tls"
         text = f"members will verify client certificates: set {where} in the profile"
@@ -127,7 +127,7 @@ def _member(tree: Tree, hosts: tuple[str, ...]) -> MemberPlan:
 
 
 def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
-    """Add the source, whose name is the key of its path or URL."""
+    """Add the release source. In the file, the source's name is the key, and its path or URL is the value."""
     sources = [source for source in Source if tree.has(source)]
     if len(sources) > 1:
         tree.fail(f"expected only one of {' and '.join(sources)}", name=sources[1])
@@ -137,7 +137,7 @@ def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
 
 
 def _settings(tree: Tree) -> dict[str, Setting]:
-    """Return additional etcd settings; scalars only."""
+    """Parse the additional etcd settings. Only scalar values are allowed."""
     found = tree.child("settings")
     if found is None:
         return {}
@@ -152,11 +152,11 @@ def _settings(tree: Tree) -> dict[str, Setting]:
     return out
 
 
-# -- back to the file --------------------------------------------------------------------------
+# -- serialization -----------------------------------------------------------------------------
 
 
 def section_of(plan: Any) -> dict[str, Any]:
-    """Return a plan, or one of its members, as the file has it: without most defaults."""
+    """Convert a plan or one of its members to a config mapping, omitting most default values."""
     values = {}
     for each, value in settings_of(plan):
         if each.key != "release.source" and (each.saved or value != each.default):
@@ -174,7 +174,7 @@ def _plain(each: About, value: Any) -> Any:
 
 
 def nested(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return mappings for dotted keys."""
+    """Convert dotted keys to nested mappings."""
     out: dict[str, Any] = {}
     for key, value in values.items():
         place, _, name = key.rpartition(".")

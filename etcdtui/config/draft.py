@@ -1,4 +1,4 @@
-"""The wizard's draft: what was typed, what is wrong with it, and the profile that it makes."""
+"""The bootstrap wizard's draft: the entered values, their validation, and the resulting profile."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from etcdtui.model.text import sanitize
 
 
 class Location(StrEnum):
-    """Where the members of a new cluster run."""
+    """The platform that a new cluster runs on."""
 
     HOSTS = "hosts"
     KUBE = "kubernetes"
@@ -43,7 +43,7 @@ WHERE, PLAN, HOW = "where", "plan", "how"
 
 
 def _field(key: str, label: str, text: str, location: str = "", default: Any = "", **more: Any) -> About:
-    """Return a field for a key of the profile outside its section `bootstrap`."""
+    """Define a wizard field for a profile key outside the `bootstrap` section."""
     page = HOW if "needs" in more else WHERE
     more = {"kind": Kind.TEXT, **more}
     return About(label, text, key=key, location=location, default=default, page=page, **more)
@@ -69,7 +69,7 @@ _PROFILE = (
 
 
 def _by_source(about: About) -> list[About]:
-    """Return a setting; for the place of a release one for each source, as the file has them."""
+    """Expand the release location into one field per source, as in the file. Other settings are unchanged."""
     if about.key != "release.where":
         return [about]
     kinds = {source: Kind.FILE if source is Source.TARBALL else Kind.TEXT for source in Source}
@@ -78,7 +78,7 @@ def _by_source(about: About) -> list[About]:
 
 
 def _all_fields() -> tuple[About, ...]:
-    """Return the fields in the order of the wizard: each behind the choice that it needs."""
+    """Return the fields in wizard order. A dependent field follows the choice that it depends on."""
     found = [
         _field("name", "Cluster name", "also the profile name, as in `etcdtui launch NAME`", default="etcd"),
         _field("kind", "Location", "hosts over SSH, or Kubernetes", default=HOSTS, kind=Kind.CHOICE),
@@ -105,12 +105,12 @@ COLUMNS = {about.key: about for about, _ in settings_of(MemberPlan())}
 
 @dataclass
 class Draft:
-    """Values entered so far; an empty one stands for the default."""
+    """The values entered in the wizard so far. An empty value means the default."""
 
     values: dict[str, str] = field(default_factory=dict)
-    """By the keys of `FIELDS`."""
+    """Entered text by `FIELDS` key."""
     rows: list[dict[str, str]] = field(default_factory=lambda: [{}, {}, {}])
-    """Rows of the member table, by `COLUMNS`."""
+    """Rows of the member table, each keyed by `COLUMNS`."""
 
     @property
     def kind(self) -> Location:
@@ -123,7 +123,7 @@ class Draft:
         return self.text("name")
 
     def field(self, key: str) -> About:
-        """Return a field of the draft's location."""
+        """Look up a field for the selected location."""
         return next(each for each in FIELDS if each.key == key and each.location in ("", self.kind))
 
     def text(self, key: str) -> str:
@@ -131,7 +131,7 @@ class Draft:
         return self.values.get(key, "").strip() or self.field(key).proposal
 
     def shows(self, each: About) -> bool:
-        """Return whether a field matters with the current values."""
+        """Return whether a field is relevant with the current values."""
         needed, *values = each.needs or ("", "")
         return each.location in ("", self.kind) and (not needed or self.text(needed) in values)
 
@@ -148,14 +148,14 @@ class Draft:
     # -- the plan and the profile -------------------------------------------------------------------
 
     def plan(self) -> Bootstrap:
-        """Return the plan of the cluster; invalid values are replaced by defaults."""
+        """Return the bootstrap plan. Invalid values are replaced by their defaults."""
         if self.kind == KUBE:
             return filled(KubeBootstrap, self._value)
         members = tuple(self._member(row) for row in range(len(self.rows)))
         return replace(filled(HostsBootstrap, self._value), members=members)
 
     def mapping(self) -> dict[str, Any]:
-        """Return the profile for the configuration file, without most defaults."""
+        """Return the profile as a config mapping, omitting most default values."""
         plan = self.plan()
         own = {each.key: self._value(each) for each in _PROFILE if self.shows(each)}
         if isinstance(plan, HostsBootstrap):
@@ -170,12 +170,12 @@ class Draft:
         """Return the profile, which may still be incomplete. Raises ConfigError."""
         settings = {key: value for key, value in self.mapping().items() if key != "bootstrap"}
         root = compose("draft", as_yaml(settings))
-        assert root is not None  # noqa: S101  # it has a kind
+        assert root is not None  # noqa: S101  # the mapping always contains `kind`
         found: Any = parse.profile("draft", Tree("draft", root))
         return cast(Profile, replace(found, name=self.name, bootstrap=self.plan()))
 
     def _value(self, about: About) -> Any:
-        """Return the value of a setting; the default if it is wrong, or if the wizard does not show it."""
+        """Return the value of a setting, or its default if the value is invalid or the field is hidden."""
         if about.key == "release.where":
             about = self.field(f"release.{self._value(self.field('release.source'))}")
         with suppress(ValueError):
@@ -195,17 +195,17 @@ class Draft:
     # -- problems ----------------------------------------------------------------------------------
 
     def problems(self) -> tuple[Problem, ...]:
-        """Return errors, then recommendations; `where` is a field or a cell."""
+        """Return errors, followed by recommendations. `Problem.where` names a field or a table cell."""
         found = [*self._invalid()]
         places = {problem.where for problem in found}
         found += [problem for problem in bootstrap.problems(self.plan()) if problem.where not in places]
-        # For a row that is still empty, one error is enough.
+        # Report only one error for a row that is still empty.
         empty = tuple(f"members[{n}]." for n in range(len(self.rows)) if not self.cell(n, "host"))
         shown = [p for p in found if not p.where.startswith(empty) or p.where.endswith(".host")]
         return tuple(sorted(dict.fromkeys(shown), key=lambda problem: not problem.hard))
 
     def _invalid(self) -> Iterator[Problem]:
-        """Find values that are none, and files that do not exist."""
+        """Yield a problem for each unparsable value and each missing file."""
         if not re.fullmatch(NAME, self.name):
             yield Problem("name", f"expected {NAME_HAS}")
         for about, typed, where in self._typed():
@@ -223,7 +223,7 @@ class Draft:
                 yield Problem(where, "required: members verify client certificates")
 
     def _typed(self) -> Iterator[tuple[About, str, str]]:
-        """Return all fields and cells that matter, with their texts and names."""
+        """Yield the definition, text and name of each relevant field and table cell."""
         for each in FIELDS:
             if self.shows(each):
                 yield each, self.text(each.key), each.key
@@ -233,7 +233,7 @@ class Draft:
 
 
 def parsed(about: About, typed: str) -> Any:
-    """Return the value of a typed text. Raises ValueError: with what was expected."""
+    """Parse entered text. Raises ValueError with a message that states the expected format."""
     if about.choices and typed not in about.choices:
         raise ValueError(f"expected one of {', '.join(about.choices)}")
     if about.kind is Kind.CHOICE:
@@ -246,7 +246,8 @@ def parsed(about: About, typed: str) -> Any:
             raise ValueError(f"expected an integer from {low} to {high}")
         return int(typed)
     if about.kind is Kind.FILE:
-        # A relative path in the configuration file would start at its directory.
+        # Make the path absolute, because a relative path would be resolved against the config file's
+        # directory.
         with suppress(RuntimeError):
             return str(Path(typed).expanduser().absolute()) if typed else ""
         return typed
@@ -262,5 +263,5 @@ def parsed(about: About, typed: str) -> Any:
 
 def without_empty(mapping: Mapping[str, Any]) -> dict[str, Any]:
     """Remove empty values."""
-    # 0 is a value, although it equals False.
+    # Keep 0, although it compares equal to False.
     return {key: value for key, value in mapping.items() if value or (value == 0 and value is not False)}

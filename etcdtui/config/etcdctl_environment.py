@@ -11,18 +11,18 @@ from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
 COMMAND_TIMEOUT = 5.0
-"""etcdctl's default, seconds (``etcdctl/ctlv3/ctl.go``)."""
+"""etcdctl's default command timeout in seconds (``etcdctl/ctlv3/ctl.go``)."""
 
 _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "μs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 _DURATION_PART = re.compile(r"(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)")
-# strconv.ParseBool accepts exactly these.
+# These are exactly the values that Go's strconv.ParseBool accepts.
 TRUE = ("1", "t", "T", "TRUE", "true", "True")
 FALSE = ("0", "f", "F", "FALSE", "false", "False")
 
 
 @dataclass(frozen=True, slots=True)
 class EtcdctlEnvironment:
-    """The values of the variables; None or empty for a variable that is unset or empty."""
+    """Parsed ETCDCTL_* variables. A field is None or empty if its variable is unset or empty."""
 
     endpoints: tuple[str, ...] = ()
     cacert: str = ""
@@ -30,23 +30,23 @@ class EtcdctlEnvironment:
     key: str = ""
     user: str = ""
     password: str | None = field(default=None, repr=False)
-    """None if it must be asked for."""
+    """None if the user must be prompted for the password."""
     insecure_transport: bool = True
-    """False requires TLS, also without a TLS file."""
+    """If False, TLS is required even if no TLS file is given."""
     dial_timeout: float | None = None
-    """Seconds; checked, but not used."""
+    """Dial timeout in seconds. It is validated but not used."""
     command_timeout: float | None = None
-    """Seconds."""
+    """Command timeout in seconds."""
     skip_verify: bool = False
-    """Whether the server's certificate is not checked."""
+    """Whether to skip verification of the server's certificate."""
 
 
 def etcdctl_environment(environ: Mapping[str, str]) -> EtcdctlEnvironment:
-    """Read the variables from `environ`.
+    """Parse the ETCDCTL_* variables in `environ`.
 
-    An empty variable counts as unset, as in etcdctl (``pkg/flags/flag.go``, setFlagFromEnv).
+    An empty variable is treated as unset, as in etcdctl (``pkg/flags/flag.go``, setFlagFromEnv).
 
-    Raises UsageError: the value of a variable is invalid; the message names the variable.
+    Raises UsageError, naming the variable, if a value is invalid.
     """
     user, password = split_user(environ.get("ETCDCTL_USER", ""), environ.get("ETCDCTL_PASSWORD", ""))
     return EtcdctlEnvironment(
@@ -64,9 +64,9 @@ def etcdctl_environment(environ: Mapping[str, str]) -> EtcdctlEnvironment:
 
 
 def go_duration(text: str) -> float:
-    """Return the seconds of a Go duration such as ``5s``, ``1m30s``, ``1.5h`` or ``300ms``.
+    """Convert a Go duration such as ``5s``, ``1m30s``, ``1.5h`` or ``300ms`` to seconds.
 
-    Raises ValueError: it is negative or not a duration; Go requires a unit.
+    Raises ValueError if the duration is negative or invalid. Go requires a unit.
     """
     if text in ("0", "+0"):
         return 0.0
@@ -78,7 +78,7 @@ def go_duration(text: str) -> float:
 
 
 def _endpoints(value: str) -> tuple[str, ...]:
-    # Like cobra's StringSlice, it is one CSV record.
+    # Parse the value as one CSV record, like cobra's StringSlice.
     fields = value.split(",")
     if '"' in value:
         import csv
@@ -89,14 +89,14 @@ def _endpoints(value: str) -> tuple[str, ...]:
         try:
             found.append(endpoint(item))
         except ValueError as error:
-            # Docker keeps the quotes in an --env-file.
+            # Docker does not strip the quotes from values in an --env-file.
             hint = "leave out the quotes" if set(item) & set("'\"") or '"' in value else ""
             raise UsageError(f"ETCDCTL_ENDPOINTS: {error}, got {sanitize(item, 60)!r}", hint) from None
     return tuple(found)
 
 
 def boolean(environ: Mapping[str, str], variable: str, *, default: bool) -> bool:
-    """Return the value of a variable that is true or false. Raises UsageError."""
+    """Parse a boolean variable. Raises UsageError."""
     value = environ.get(variable, "")
     if not value:
         return default
@@ -108,7 +108,7 @@ def boolean(environ: Mapping[str, str], variable: str, *, default: bool) -> bool
 
 
 def timeout(environ: Mapping[str, str], variable: str) -> float | None:
-    """Return the seconds of a variable; None if it is unset or empty. Raises UsageError."""
+    """Parse a timeout variable into seconds, or None if it is unset or empty. Raises UsageError."""
     value = environ.get(variable, "")
     if not value:
         return None

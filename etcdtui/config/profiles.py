@@ -1,4 +1,4 @@
-"""Typed settings and profiles; durations and endpoints as entered by users; no YAML."""
+"""Typed settings and profiles, and parsers for durations and endpoints. This module does not use YAML."""
 
 from __future__ import annotations
 
@@ -13,48 +13,48 @@ from urllib.parse import urlsplit
 from etcdtui.errors import ConfigError
 
 DEMO = "demo"
-"""Name of the built-in profile: the embedded cluster that ``etcdtui demo`` starts."""
+"""Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
 NAME = r"\w[\w.@:-]*"
-"""What the name of a profile must match in full."""
+"""Regex that a profile name must match in full."""
 NAME_HAS = "letters, digits and . _ - @ :"
 PLACEHOLDERS = ("member", "id", "endpoint", "node", "host", "pod", "namespace", "cluster")
-"""Placeholders of own commands, such as ``{member}``."""
+"""Placeholders that custom commands can use, such as ``{member}``."""
 
 
 class OwnCommand(NamedTuple):
-    """A command of the operator on a key of the console."""
+    """A custom command that the operator has bound to a key in the console."""
 
     name: str
     key: str
     run: tuple[str, ...]
-    """The program and its arguments; no shell."""
+    """The command and its arguments. No shell is used."""
     wait: bool = False
-    """Whether its output stays until Enter is pressed, even after success."""
+    """Whether to keep the output on screen until Enter is pressed, even after success."""
     read_only: bool = False
-    """Whether it changes nothing, which makes it available in a read-only console."""
+    """Whether the command changes nothing, so that it is also available in a read-only console."""
 
 
 UNBOUND = "unbound"
-"""Stands in a keymap for no key."""
+"""Keymap value that removes a key binding."""
 
 
 class UiSettings(NamedTuple):
     """Settings of the console."""
 
     theme: str = ""
-    """Name of a theme; empty for the default. The ui checks that it exists."""
+    """Theme name, or empty for the default. The UI layer checks that the theme exists."""
     refresh: float = 1.0
-    """Seconds between two readings, at least 0.1."""
+    """Poll interval in seconds, at least 0.1."""
     timeout: float = 1.5
-    """Seconds a reading may take, at least 0.1."""
+    """Timeout of one poll in seconds, at least 0.1."""
     keymap: Mapping[str, str] = MappingProxyType({})
-    """Action ID -> its keys, comma-separated, as Textual's ``set_keymap`` takes them."""
+    """Maps action IDs to comma-separated keys, in the format of Textual's ``set_keymap``."""
     read_only: bool = False
     """Whether all actions that change a cluster are disabled."""
     columns: tuple[str, ...] = ()
-    """Keys of the endpoint table's columns; empty for the defaults."""
+    """Column keys of the endpoint table. Empty for the default columns."""
     sort: str = ""
-    """Key of the column to sort by, after a minus for the largest first."""
+    """Key of the column to sort by. A leading minus sorts in descending order."""
     commands: tuple[OwnCommand, ...] = ()
 
 
@@ -62,64 +62,64 @@ class TlsPaths(NamedTuple):
     """Paths of PEM files for TLS."""
 
     ca: Path | None = None
-    """None: the system's certificate authorities."""
+    """CA bundle. None uses the system's certificate authorities."""
     cert: Path | None = None
     key: Path | None = None
     server_name: str = ""
-    """The name to check in the server's certificate instead of the one dialed."""
+    """Name to verify in the server's certificate, instead of the hostname that is dialed."""
     verify: bool = True
-    """Whether the server's certificate is checked; a profile cannot turn this off."""
+    """Whether to verify the server's certificate. A profile cannot turn this off."""
 
 
 class ChangeLock(NamedTuple):
-    """The key that locks a cluster for other consoles while a plan is running."""
+    """Settings of the etcd key that locks out other consoles while a plan is running."""
 
     enabled: bool = True
     key: str = "/etcdtui/lock"
     ttl: int = 15
-    """Seconds after which etcd releases the lock of a console that has died."""
+    """Lease TTL in seconds. etcd releases the lock after this time if its console dies."""
 
 
 class Snapshots(NamedTuple):
-    """Where the snapshots of a cluster are kept, and how often ``etcdtui record`` saves one."""
+    """Settings for where snapshots are stored and how often ``etcdtui record`` saves one."""
 
     to: str = ""
-    """An address such as ``s3://bucket/prod/``, or a directory; empty for the usual one."""
+    """A URL such as ``s3://bucket/prod/``, or a directory. Empty for the default directory."""
     keep: int = 0
-    """How many of the cluster are kept; 0 for all."""
+    """Number of snapshots to retain for this cluster. 0 retains all of them."""
     every: float = 0.0
-    """Seconds between two; 0 to save none by itself."""
+    """Interval between automatic snapshots in seconds. 0 disables them."""
     recipient: str = ""
-    """The public key that they are encrypted for; empty for none."""
+    """Public key to encrypt snapshots with. Empty disables encryption."""
 
 
 class OnFinding(NamedTuple):
-    """Who is told when a critical finding appears or ends."""
+    """Notification targets for when a critical finding appears or is resolved."""
 
     command: tuple[str, ...] = ()
-    """A program and its arguments; no shell."""
+    """A command and its arguments. No shell is used."""
     url: str = ""
-    """Gets it as JSON."""
+    """Webhook URL that receives the finding as JSON."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Profile:
-    """A named cluster."""
+    """The configuration of one named cluster."""
 
     kind: ClassVar[str] = ""
     least_timeout: ClassVar[float] = 0.0
-    """Minimum timeout of a reading, unless the profile or the command line sets one."""
+    """Minimum poll timeout. It applies unless the profile or the command line sets a timeout."""
     name: str
     description: str = ""
     groups: tuple[str, ...] = ()
-    """Names that open it together with others: ``etcdtui launch GROUP``."""
+    """Group names for opening several clusters together with ``etcdtui launch GROUP``."""
     refresh: float | None = None
-    """Seconds; None for the ui's."""
+    """Poll interval in seconds. None uses the UI setting."""
     timeout: float | None = None
-    """Seconds; None for the ui's."""
+    """Poll timeout in seconds. None uses the UI setting."""
     read_only: bool = False
     prometheus: str = ""
-    """Address of a Prometheus that watches the cluster; empty for none."""
+    """URL of a Prometheus server that monitors the cluster. Empty if there is none."""
     change_lock: ChangeLock = field(default_factory=ChangeLock)
     snapshots: Snapshots = field(default_factory=Snapshots)
     on_finding: OnFinding = field(default_factory=OnFinding)
@@ -127,34 +127,34 @@ class Profile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LocalProfile(Profile):
-    """Processes on this machine."""
+    """A cluster of etcd processes on this machine."""
 
     kind: ClassVar[str] = "local"
     directory: Path | None = None
-    """Directory of the members' data; None for the demo's."""
+    """Directory for the members' data. None uses the demo directory."""
     nodes: int | None = None
-    """Number of members of a new cluster; None for three."""
+    """Number of members in a new cluster. None means three."""
     binary: Path | None = None
-    """The etcd binary; None for the newest one found."""
+    """Path of the etcd binary. None uses the newest installed version."""
     keep_running: bool = False
     """Whether the members keep running when the console quits."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClientProfile(Profile):
-    """TLS and credentials of an etcd client."""
+    """A profile with TLS settings and credentials for an etcd client."""
 
     tls: TlsPaths | None = None
     user: str = ""
     password: str | None = field(default=None, repr=False)
     password_file: Path | None = None
     password_command: tuple[str, ...] = ()
-    """A command as a list of arguments; the first line it prints is the password."""
+    """A command, as an argument list, whose first output line is the password."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndpointsProfile(ClientProfile):
-    """Client URLs."""
+    """A cluster that is reached directly through its client URLs."""
 
     kind: ClassVar[str] = "endpoints"
     endpoints: tuple[str, ...] = ()
@@ -162,18 +162,18 @@ class EndpointsProfile(ClientProfile):
 
 
 class Profiles(dict[str, Profile]):
-    """The valid profiles by name. Asking for one with an error raises it, and so blocks that one alone."""
+    """Valid profiles by name. Looking up an invalid profile raises its error, so the others remain usable."""
 
     def __init__(self, errors: Mapping[str, ConfigError]) -> None:
         super().__init__()
         self.errors = errors
 
     def __contains__(self, name: object) -> bool:
-        """Return whether there is such a profile, valid or not."""
+        """Return whether a profile with this name exists, even if it is invalid."""
         return super().__contains__(name) or name in self.errors
 
     def __missing__(self, name: str) -> Profile:
-        """Raise the error of a profile."""
+        """Raise the ConfigError of an invalid profile, or KeyError for an unknown name."""
         raise self.errors[name]
 
 
@@ -183,20 +183,20 @@ class Config(NamedTuple):
     ui: UiSettings = UiSettings()
     profiles: Mapping[str, Profile] = MappingProxyType({})
     default: str = ""
-    """Name of the profile that is opened when none is named; empty for none."""
+    """Name of the profile to open if none is specified. Empty if there is no default."""
     file: Path | None = None
-    """The file it was read from; None if there was none."""
+    """Path of the configuration file, or None if there is no file."""
     warnings: tuple[str, ...] = ()
-    """One line for each setting that works but should be changed."""
+    """One warning for each setting that works but should be changed."""
     errors: Mapping[str, ConfigError] = MappingProxyType({})
-    """The errors of single profiles, by their names."""
+    """Errors of invalid profiles, by profile name."""
 
 
 _SPAN = re.compile(r"(\d+(?:\.\d+)?|\.\d+)\s*(ms|s|m|)")
 _UNITS = {"ms": 0.001, "s": 1.0, "m": 60.0, "": 1.0}
 MIN_SPAN, MAX_SPAN = 0.1, 3600.0
 MAX_NODES = 9
-"""Maximum number of nodes of a local cluster; etcd recommends at most seven."""
+"""Maximum number of nodes in a local cluster. etcd recommends at most seven."""
 SPAN_EXPECTED = "expected a duration of at least 100ms, such as 500ms, 1s or 2.5"
 ENDPOINT_EXPECTED = "expected host:port, http://host:port, https://host:port or unix:///path"
 
@@ -204,7 +204,7 @@ ENDPOINT_EXPECTED = "expected host:port, http://host:port, https://host:port or 
 def seconds(text: str) -> float:
     """Parse a duration: ``500ms``, ``1s``, ``1m`` or a number of seconds.
 
-    Raises ValueError: it is none of these, less than 0.1 s or more than an hour; says what was expected.
+    Raises ValueError if the text is invalid, below 0.1 s or above one hour.
     """
     found = _SPAN.fullmatch(text.strip())
     span = float(found[1]) * _UNITS[found[2]] if found else 0.0
@@ -216,7 +216,7 @@ def seconds(text: str) -> float:
 
 
 def endpoint(text: str) -> str:
-    """Parse an endpoint; strip spaces and a trailing slash. Raises ValueError: with what was expected."""
+    """Validate an endpoint and strip spaces and a trailing slash. Raises ValueError if it is invalid."""
     word = text.strip().rstrip("/")
     if not re.fullmatch(r"[^\s@]+", word):
         raise ValueError(ENDPOINT_EXPECTED)
@@ -237,7 +237,7 @@ def endpoint(text: str) -> str:
 
 
 def endpoints(text: str) -> tuple[str, ...]:
-    """Parse a comma-separated list of endpoints. Raises ValueError: naming the one that is wrong."""
+    """Parse a comma-separated list of endpoints. Raises ValueError, naming the invalid endpoint."""
     urls = [url for url in text.split(",") if url.strip()]
     if not urls:
         raise ValueError(ENDPOINT_EXPECTED)
@@ -251,10 +251,11 @@ def endpoints(text: str) -> tuple[str, ...]:
 
 
 def split_user(user: str, password: str = "") -> tuple[str, str | None]:
-    """Return user and password from etcdctl's ``--user name[:password]`` and ``--password``.
+    """Return the user and password from etcdctl's ``--user name[:password]`` and ``--password``.
 
-    With ``--password``, all of `user` is the name, colons included; otherwise the first colon separates the
-    two (``etcdctl/ctlv3/command/global.go``, authCfgFromCmd). The password is None if it must be asked for.
+    With ``--password``, all of `user` is the name, including colons. Otherwise the first colon separates name
+    and password (``etcdctl/ctlv3/command/global.go``, authCfgFromCmd). The password is None if it must be
+    prompted for.
     """
     if not user:
         return "", None

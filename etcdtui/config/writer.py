@@ -1,4 +1,4 @@
-"""Adds a profile to a configuration file and keeps its comments."""
+"""Adds a profile to a configuration file while preserving the file's comments."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from etcdtui.model.text import sanitize
 from etcdtui.paths import replace_file
 
 Value = Any
-"""Text, numbers, true or false, lists and mappings of them."""
+"""A YAML value: a string, number, boolean, list or mapping."""
 
 
 def as_yaml(mapping: Mapping[str, Value], indent: int = 0) -> str:
-    """Return a mapping as YAML in block style, with lists in flow style.
+    """Format a mapping as block-style YAML, with lists in flow style.
 
     Args:
-        indent: columns before every line.
+        indent: number of spaces before every line.
     """
     return "".join(" " * indent + line + "\n" for line in _lines(mapping))
 
@@ -52,29 +52,30 @@ def _lines(mapping: Mapping[str, Value]) -> Iterator[str]:
 
 
 INDENT = 2
-"""Columns by which the first profile is indented."""
+"""Indentation of the first profile in a file."""
 
 
 @dataclass(frozen=True, slots=True)
 class Written:
-    """The text of a configuration file with an added profile, not saved yet."""
+    """A pending edit that adds a profile to a configuration file."""
 
     file: Path
     before: str
-    """Empty when there is no file."""
+    """The file's original text. Empty if the file does not exist."""
     after: str
     profile: Profile
     """The added profile, as parsed from `after`."""
 
 
 def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: bool = False) -> Written:
-    """Return the configuration file with an added profile, without saving it.
+    """Prepare an edit that adds a profile to the configuration file, without saving it.
 
     Args:
-        mapping: the profile's keys as the file has them.
-        replace: whether to replace a profile of the same name.
+        mapping: the profile's settings as they appear in the file.
+        replace: whether to replace an existing profile with the same name.
 
-    Raises ConfigError: the file cannot be read or changed, the profile exists, or the new one is invalid.
+    Raises ConfigError if the file cannot be read or edited, the profile exists, or the new profile is
+    invalid.
     """
     before = _read(file)
     root = compose(str(file), before)
@@ -96,15 +97,15 @@ def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: 
 
 
 def save(written: Written) -> Path | None:
-    """Save the file atomically; return the path of the backup.
+    """Save the edit atomically, and return the path of the backup file.
 
-    Raises ConfigError: the file was changed meanwhile, or cannot be written.
+    Raises ConfigError if the file has changed since it was read, or cannot be written.
     """
     file = written.file
     if _read(file) != written.before:
         raise ConfigError(str(file), None, "", "changed by another program; nothing was written")
     try:
-        # A symbolic link is kept: its target is replaced.
+        # If the file is a symlink, keep the link and replace its target.
         real = file.resolve()
         real.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         mode = stat.S_IMODE(real.stat().st_mode) if real.exists() else 0o600
@@ -129,7 +130,7 @@ def check_writable(file: Path) -> None:
 
 
 def _read(file: Path) -> str:
-    """Return the current text; empty if there is no file. Raises ConfigError."""
+    """Return the file's text, or an empty string if it does not exist. Raises ConfigError."""
     try:
         return read_text(file)
     except FileNotFoundError:
@@ -137,10 +138,13 @@ def _read(file: Path) -> str:
 
 
 def _verify(file: Path, before: str, after: str, name: str) -> Profile:
-    """Parse the new text; return the profile if all others are unchanged. Raises ConfigError."""
+    """Parse the new text, check that other settings are unchanged, and return the profile.
+
+    Raises ConfigError.
+    """
     root = compose(str(file), after)
     old = compose(str(file), before)
-    assert root is not None  # noqa: S101  # it has a profile
+    assert root is not None  # noqa: S101  # the text contains the new profile
     config = parse(Tree(str(file), root), file, None)
     if old is not None:
         was = parse(Tree(str(file), old), file, None)
@@ -150,7 +154,7 @@ def _verify(file: Path, before: str, after: str, name: str) -> Profile:
 
 
 def _others(config: Config, name: str) -> dict[str, Profile | None]:
-    """Return all profiles but one; None for those with an error."""
+    """Return all profiles except `name`. Invalid profiles map to None."""
     every = {**dict.fromkeys(config.errors), **config.profiles}
     return {key: value for key, value in every.items() if key != name}
 
@@ -161,7 +165,7 @@ def _pairs(node: yaml.Node | None) -> dict[str, tuple[yaml.Node, yaml.Node]]:
     return {key.value: (key, value) for key, value in node.value if isinstance(key, yaml.ScalarNode)}
 
 
-# -- the places for a profile ------------------------------------------------------------------
+# -- inserting a profile -----------------------------------------------------------------------
 
 
 def _block(name: str, mapping: Mapping[str, Any], indent: int) -> list[str]:
@@ -171,7 +175,7 @@ def _block(name: str, mapping: Mapping[str, Any], indent: int) -> list[str]:
 def _add_first(
     text: str, profiles: tuple[yaml.Node, yaml.Node] | None, name: str, mapping: Mapping[str, Any]
 ) -> str:
-    """Add the first profile."""
+    """Add a profile to a file that has none yet."""
     lines = text.removeprefix("\ufeff").splitlines()
     block = _block(name, mapping, INDENT)
     if profiles is None:
@@ -210,7 +214,7 @@ def _add_in_block(
     name: str,
     mapping: Mapping[str, Any],
 ) -> str:
-    """Add a profile after the last one, or replace the one of the same name."""
+    """Append a profile to a block-style mapping, or replace the profile with the same name."""
     lines = text.splitlines()
     column = node.start_mark.column
     block = _block(name, mapping, column)
@@ -225,7 +229,7 @@ def _add_in_block(
 
 
 def _end(lines: list[str], value: yaml.Node, column: int) -> int:
-    """Return the line after a profile and its indented comments."""
+    """Return the index of the first line after a profile and its indented comments."""
     last = _last_leaf(value)
     at = last.end_mark.line + (1 if last.end_mark.column or last is value else 0)
     end = at

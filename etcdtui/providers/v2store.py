@@ -1,12 +1,12 @@
-"""``etcdutl check v2store`` beside a running member: etcd 3.6 panics on keys written through the v2 API."""
+"""Runs ``etcdutl check v2store`` for a running member. etcd 3.6 panics on keys written through the v2 API."""
 
 from __future__ import annotations
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 
-# etcdutl renames snapshot files that it cannot read, and etcd may be writing one: so it gets copies. It only
-# reads the WAL, and accepts its incomplete end.
+# etcdutl renames snapshot files that it cannot read, and etcd may be writing one, so give it copies. The WAL
+# needs no copy: etcdutl only reads it and tolerates an incomplete last record.
 SCRIPT = """
 tool=$1; [ -x "$tool" ] || tool=$(command -v etcdutl) || { echo "there is no etcdutl"; exit 0; }
 work=$(mktemp -d) || exit 1
@@ -15,9 +15,9 @@ mkdir -p "$work/member/snap"
 cp "$2"/member/snap/*.snap "$work/member/snap/" 2>/dev/null
 "$tool" check v2store --data-dir "$work" --wal-dir "$3" 2>&1
 """
-"""Its arguments are the path of etcdutl, the data directory and the directory of the WAL."""
+"""Script arguments: the path of etcdutl, the data directory and the WAL directory."""
 TIMEOUT = 120.0
-"""Seconds that it may take to read the WAL since the last snapshot."""
+"""Timeout in seconds for reading the WAL since the last snapshot."""
 
 
 def describe(data_dir: str) -> str:
@@ -26,7 +26,7 @@ def describe(data_dir: str) -> str:
 
 
 def judge(node: str, code: int, text: str) -> str:
-    """Return the script's result in words. Raises NodeError if etcd 3.6 would reject the data."""
+    """Turn the script's output into a message. Raises NodeError if etcd 3.6 would reject the data."""
     verdict = next((line.strip() for line in reversed(text.splitlines()) if line.strip()), "")
     if "custom" in verdict and code:
         raise NodeError(

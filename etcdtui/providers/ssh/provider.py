@@ -1,4 +1,4 @@
-"""SshProvider: the hosts of a profile, their connections, and which of them serves an endpoint."""
+"""SshProvider: manages a profile's hosts and their connections, and maps endpoints to hosts."""
 
 from __future__ import annotations
 
@@ -41,16 +41,16 @@ if TYPE_CHECKING:
 
 CLIENT_PORT = 2379
 PROBE_WAIT = 1.3
-"""Seconds one listing of the nodes waits for the slowest host."""
+"""Maximum seconds that `nodes` waits for the slowest host's probe."""
 
 
 class SshProvider(NodeCapabilities, LoggedIn):
-    """The hosts of a profile. Nothing is imported or connected before it is needed.
+    """Provider for etcd on SSH hosts. Imports and connections are deferred until they are needed.
 
     Args:
-        tls: the TLS files of this machine; None for those on the hosts.
+        tls: local TLS files. None to use the files on the hosts.
         credentials: the etcd user.
-        prompter: answers when a host wants a password or has an unknown key.
+        prompter: asks the user for passwords and host key confirmations.
     """
 
     kind = "ssh"
@@ -76,7 +76,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._connections: dict[tuple[Hop, ...], Connection] = {}
         self._lock = threading.RLock()
         self._closed = False
-        # Whoever dialed closes them; `close` closes those that are left.
+        # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._discovered = float("-inf")
         self._events: list[Event] = []
@@ -86,9 +86,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self.notes: tuple[str, ...] = ()
 
     def hosts(self) -> dict[str, EtcdHost]:
-        """Return the hosts by name; the first call imports paramiko and starts connecting.
+        """Return the hosts by name. The first call imports paramiko and starts connecting.
 
-        Raises ProviderError: the profile or ssh's configuration cannot be used; the provider is closed.
+        Raises ProviderError if the profile or ssh_config is invalid, or if the provider is closed.
         """
         with self._lock:
             if self._closed:
@@ -103,14 +103,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
             return dict(self._hosts)
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the hosts, those from the member list included."""
+        """Return the hosts as profile keys, including hosts discovered from the member list."""
         given = {parse_host(text).host: text for text in self.profile.hosts}
         return {"hosts": [given.get(name, name) for name in self._hosts] or list(self.profile.hosts)}
 
     def _open(self, texts: Sequence[str]) -> None:
         from etcdtui.providers.ssh.connection.route import host_settings
 
-        # ssh reads its configuration while paramiko is loaded.
+        # Start `ssh -G` now, so that it runs while paramiko is being imported.
         route = self._route
         from etcdtui.providers.ssh.connection.shell import Shell
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -129,7 +129,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             host.connection.open()
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
-        """Return how etcd is run on a host: as its `host_settings` say, else as the whole profile says."""
+        """Return a host's service settings from its `host_settings`, falling back to the profile's settings."""
         del name
         return own if any((own.unit, own.manifest, own.pid_file, own.command, own.log_file)) else self.profile
 
@@ -154,11 +154,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._connections[hops]
 
     def connect(self, timeout: float) -> str:
-        """Connect to all hosts, probe each once, and return the result as a line.
+        """Connect to all hosts, probe each one, and return a one-line summary.
 
-        Blocks for at most `timeout` seconds, a person's answers not counted.
+        Blocks for at most `timeout` seconds, not counting time spent in prompts.
 
-        Raises ProviderError: no host can be reached; the message says why for the first.
+        Raises ProviderError, with the first host's error, if no host is reachable.
         """
         from etcdtui.providers.ssh.connection.connection import Status
 
@@ -192,14 +192,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
             connection.hurry()
 
     def seeds(self) -> tuple[str, ...]:
-        """Return the client URLs that the hosts' etcds advertise, or the usual one of each host."""
+        """Return the client URLs that etcd advertises on each host, or the host's default URL."""
         out: dict[str, None] = {}
         for host in [host for host in self._hosts.values() if not host.available]:
             out.update(dict.fromkeys(self._urls(host)))
         return tuple(out)
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of an endpoint, through the host that serves it."""
+        """Return a client for an endpoint, tunneled through the host that serves it."""
         from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 
         endpoint = TunneledEndpoint(url, self)
@@ -208,7 +208,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return cast(EtcdWriter, endpoint)
 
     def close(self) -> None:
-        """Close all tunnels and connections; does not wait."""
+        """Close all tunnels and connections without waiting."""
         with self._lock:
             self._closed = True
             endpoints, connections = list(self._endpoints), list(self._connections.values())
@@ -220,17 +220,17 @@ class SshProvider(NodeCapabilities, LoggedIn):
             delete_directory(self._directory)
 
     def new_events(self) -> tuple[Event, ...]:
-        """Return connections that were lost, re-established or refused since the last call."""
+        """Return events for connections that were lost, re-established or refused since the last call."""
         with self._lock:
             events, self._events = self._events, []
         return tuple(events)
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Call back when a connection was made or lost."""
+        """Register a callback that runs when a connection is established or lost."""
         self._on_change = callback
 
     def add_event(self, severity: Severity, text: str) -> None:
-        """Add an event for `new_events`."""
+        """Queue an event for `new_events`."""
         with self._lock:
             self._events.append(Event(time.time(), "provider", severity, sanitize(text, 300)))
 
@@ -240,7 +240,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if new is Status.REFUSED:
             self.add_event(Severity.CRITICAL, connection.reason)
         elif new is Status.LOST and (connection.via is None or connection.via.status is Status.UP):
-            # When a jump host is lost, so are all hosts behind it: one event is enough.
+            # If a jump host is lost, all hosts behind it are lost too. Report only the jump host.
             self.add_event(Severity.WARNING, connection.reason)
         elif new is Status.UP and connection.reconnects:
             self.add_event(Severity.OK, f"connected to {connection.hop.label} again")
@@ -248,7 +248,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
             self._on_change()
 
     def nodes(self) -> tuple[Node, ...]:
-        """Return the nodes as they are now; hosts that do not respond in time have an unknown state."""
+        """Probe the hosts and return their nodes.
+
+        A host that does not respond in time has an unknown state.
+        """
         hosts = self.hosts()
         if self.profile.discover or len(self.profile.hosts) == 1:
             self._discover()
@@ -260,7 +263,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return tuple(self._node(host, late=not in_time) for host, in_time in seen if not host.available)
 
     def note(self) -> str:
-        """Return the hosts that are available for a member."""
+        """Return a note that lists the hosts that are free for a new member."""
         free = [host.name for host in list(self._hosts.values()) if host.available]
         return f"free: {sanitize(', '.join(free))}" if free else ""
 
@@ -281,7 +284,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None)
 
     def _discover(self) -> None:
-        """Connect to hosts of members that no host serves, at most every ten seconds."""
+        """Connect to the hosts of members that are not in the profile. Runs at most every ten seconds."""
         now = time.monotonic()
         if now - self._discovered < 10:
             return
@@ -320,17 +323,17 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
-        """Return the client URLs of a host's etcd, as they are told apart from those of other hosts."""
+        """Return the client URLs of a host's etcd, with loopback addresses replaced so that they are unique."""
         return tuple(own_urls(host)) or (self._usual_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
-        """Return the host with the name or address in a URL, else one that says it serves it, else any."""
+        """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
         from etcdtui.providers.ssh.connection.connection import Status
 
         hosts = self.hosts()
         named = [host for host in hosts.values() if _is_at(host, url)]
         serving = [host for host in hosts.values() if url in (*own_urls(host), *host.etcd.client_urls)]
-        # The name counts before what a host claims to serve; hosts with one address differ in their ports.
+        # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
             if host not in serving and not host.probed and url == self._usual_url(host) and not self._tls:
                 self._wait_for(host)
@@ -339,7 +342,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return up[0] if up else next(iter(hosts.values()))
 
     def _wait_for(self, host: EtcdHost) -> None:
-        """Wait until the host is probed: its URL was only guessed. Raises ProviderError if that is wrong."""
+        """Probe a host to confirm its guessed default URL. Raises ProviderError if the guess was wrong."""
         host.connection.transport(1.0)
         host.start_probe()
         host.wait(1.0)
@@ -349,7 +352,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             raise ProviderError(f"etcd of {host.name} serves at {', '.join(self._urls(host))}")
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
-        """Return the profile's TLS files, or those on the host."""
+        """Return the profile's local TLS files, or the TLS files on the host."""
         if self._tls is not None:
             return self._tls
         from etcdtui.providers.ssh.endpoint import tls_files
@@ -357,44 +360,47 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return host.client_tls(tls_files(host, self.profile.host_tls))
 
     def renew_credentials(self) -> None:
-        """See `etcdtui.providers.base.Credentialed`; files on the hosts are read when they are used next."""
+        """See `etcdtui.providers.base.Credentialed`. TLS files on the hosts are reread on next use."""
         super().renew_credentials()
         for host in list(self._hosts.values()):
             host.forget_client_tls()
 
     def login(self) -> Login:
-        """Return the etcd user, which may change."""
+        """Return the etcd login, which can be updated later."""
         known = [url for host in self._hosts.values() for url in host.etcd.client_urls]
         configured = self._tls is not None or self.profile.host_tls is not None
         self._login.tls_only = configured or any(url.startswith("https:") for url in known)
         return self._login
 
     def socket_path(self) -> Path:
-        """Return a path in a directory that only this user may enter."""
+        """Return a new socket path in a directory that only this user can access."""
         with self._lock:
             if self._directory is None:
                 self._directory = make_directory()
             return new_path(self._directory)
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
-        """Return whether the host's etcdctl is used: by the profile, or because sshd does not forward."""
+        """Return whether to use etcdctl on the host, because the profile says so or sshd forbids forwarding."""
         return self.profile.etcdctl or host.name in self._forbidden
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
-        """Return whether the host's etcdctl is used, and the profile's client certificate is here."""
+        """Return whether etcdctl on the host is used although the profile has only a local client
+        certificate.
+        """
         here = self._tls is not None and bool(self._tls.cert)
         return here and self.profile.host_tls is None and self.uses_etcdctl(host)
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
-        """Return whether a host's own etcd runs with ``--auto-tls`` and the profile has no TLS files."""
+        """Return whether the host's etcd runs with ``--auto-tls`` and the profile has no TLS files."""
         own = host.etcd.settings.get("auto-tls")
         configured = self._tls is not None or self.profile.host_tls is not None
-        # The certificate is not verified: on the way to another host somebody could intercept the traffic.
+        # The certificate is not verified, so allow only this host's own etcd. Traffic to another host could
+        # be intercepted.
         there = _is_at(host, url) or url in host.etcd.client_urls
         return there and not configured and own is not None and own.lower() in ("", "true")
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
-        """Use the host's etcdctl from now on."""
+        """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
         with self._lock:
             if host.name not in self._forbidden:
                 self._forbidden.add(host.name)
@@ -404,19 +410,22 @@ class SshProvider(NodeCapabilities, LoggedIn):
     # -- Lockable -------------------------------------------------------------------------------------
 
     def nodes_locked(self) -> NodesLocked | None:
-        """Return who holds the hosts; None for nobody. Raises ProviderError."""
+        """Return the error that names the lock holder, or None if the hosts are not locked.
+
+        Raises ProviderError.
+        """
         from etcdtui.providers.ssh.host.node_lock import who_locked
 
         return who_locked(self._data_dirs())
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
-        """Lock all hosts that can be reached. Raises NodesLocked or ProviderError."""
+        """Lock all reachable hosts. Raises NodesLocked or ProviderError."""
         from etcdtui.providers.ssh.host.node_lock import lock_hosts
 
         return lock_hosts(self._data_dirs(), holder, force=force)
 
     def _data_dirs(self) -> dict[EtcdHost, str]:
-        """Return where the data of each host's member is, or will be; empty where that is not known."""
+        """Return each host's data directory, or its service or unit name if that is unknown."""
         hosts = self.hosts().values()
         return {host: host.etcd.data_dir or host.etcd.service or host.etcd.unit for host in hosts}
 
@@ -429,56 +438,59 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return Provisioning(self.name, self.hosts, self.dial, self._planned)
 
     def _planned(self, host: str) -> NewNode | None:
-        """Return the member that the profile plans for a host."""
+        """Return the member that the profile defines for a host.
+
+        None here; the bootstrap provider overrides it.
+        """
         del host
         return None
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return so many hosts of the profile that run no member."""
+        """Return `count` hosts of the profile that do not run a member."""
         return self._provisioning.propose(count)
 
     def available_nodes(self) -> tuple[NewNode, ...]:
-        """Return the hosts of the profile that run no member."""
+        """Return all hosts of the profile that do not run a member."""
         return self._provisioning.available()
 
     def describe_prepare(self, node: NewNode) -> str:
-        """Return what is written there, and like which host."""
+        """Describe the files that will be written, and name the host that serves as their template."""
         host = self._own(node.name)
         return self._provisioning.describe_prepare(host, self._advertising(host, node))
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Write what etcd needs there to join."""
+        """Write the files that etcd needs on the host to join the cluster."""
         host = self._host(node.name)
         if not host.probed or host.available:
             host.refresh()
         return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
 
     def _advertising(self, host: EtcdHost, node: NewNode) -> NewNode:
-        """Return a node with the client URL that its host advertises, where that is another one here."""
+        """Return the node with the client URL that its host advertises, which may differ from our local
+        alias.
+        """
         return replace(node, client_url=served_at(host, node.client_url))
 
     def describe_require_data(self, node: str) -> str:
-        """Return which setting is changed."""
         return f"set initial-cluster of {node} to itself alone"
 
     def require_data(self, node: str) -> str:
         return self._host(node).data_dir.require()
 
     def describe_decommission(self, node: str) -> str:
-        """Return which files are moved where."""
+        """Describe which files are moved, and to where."""
         from etcdtui.providers.ssh.host.provisioning import describe_decommission
 
         return describe_decommission(self._own(node))
 
     def decommission_node(self, node: str) -> str:
-        """Archive the data of a stopped node and the files that start its etcd."""
+        """Archive a stopped node's data and the files that start its etcd."""
         from etcdtui.providers.ssh.host.provisioning import decommission
 
         host = self._own(node)
         return f"{node}: decommissioned already" if host.available else decommission(host)
 
     def describe_archive_old_data(self, node: str) -> str:
-        """Return the exact command."""
         return self._own(node).data_dir.describe_archive("aside-<time>")
 
     def archive_old_data(self, node: str) -> str:
@@ -486,5 +498,5 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
 
 def _is_at(host: EtcdHost, url: str) -> bool:
-    """Return whether a URL has the name or address of a host."""
+    """Return whether a URL contains the host's name or address."""
     return (urlsplit(url).hostname or "").lower() in (host.connection.hop.host.lower(), host.name.lower())

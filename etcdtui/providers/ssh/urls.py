@@ -1,4 +1,7 @@
-"""The client URLs of hosts, which many members share: etcd and k0s advertise their own machine by default."""
+"""Makes the client URLs of hosts unique.
+
+By default, etcd and k0s advertise the same loopback URL everywhere.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,9 @@ if TYPE_CHECKING:
 
 
 def own_urls(host: Host) -> dict[str, str]:
-    """Return the URLs that a host's etcd advertises, by those that it has here.
+    """Map the URLs that etcdtui uses for a host's etcd to the URLs that etcd advertises.
 
-    Here a loopback address is replaced by that of the host, which tells it from other hosts.
+    etcdtui replaces a loopback address with the host's address, so that each host has a distinct URL.
     """
     address, given = host.connection.hop.host, host.etcd.client_urls
     if is_loopback(f"//{address}") or not all(map(is_loopback, given)):
@@ -24,5 +27,5 @@ def own_urls(host: Host) -> dict[str, str]:
 
 
 def served_at(host: Host, url: str) -> str:
-    """Return the URL at which a host itself reaches the etcd that has this one here."""
+    """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
     return own_urls(host).get(url, url)
