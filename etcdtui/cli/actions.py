@@ -67,7 +67,7 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     from etcdtui.ops.engine.plan import plan_object
 
     path = Path(args.save).expanduser()
-    action = next(each for each in session.actions() if each.id == plan.action)
+    action = next(candidate for candidate in session.actions() if candidate.id == plan.action)
     if any(field.kind is Kind.SECRET for field in action.fields):
         raise UsageError(f"{sanitize(plan.title)}: plans with passwords cannot be saved", "run it directly")
     text = json.dumps(plan_object(plan, session.profile), indent=2)
@@ -209,7 +209,7 @@ def plans(args: argparse.Namespace) -> int:
         for problem in session.changes.store.problems:
             print_error(problem)
     if args.output == "json":
-        print_json([_object(each) for each in interrupted])
+        print_json([_object(plan) for plan in interrupted])
     elif interrupted:
         rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
         print(table(("ID", "started", "plan", "reason"), rows))

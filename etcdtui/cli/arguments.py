@@ -33,11 +33,11 @@ class Parser(argparse.ArgumentParser):
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Parse a full command line. Old command and flag names from earlier releases are accepted too."""
-        found, rest = self.parse_known_args(_with_todays_names(args or ()), namespace)
+        parsed, rest = self.parse_known_args(_with_current_names(args or ()), namespace)
         if rest:
-            command = found.command.removesuffix("-node")
+            command = parsed.command.removesuffix("-node")
             raise UsageError(f"unrecognized arguments: {' '.join(rest)}", f"{self.prog} {command} --help")
-        return found
+        return parsed
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Allow options between positional arguments, as in ``scale 5 --yes prod``.
@@ -82,7 +82,7 @@ class Parser(argparse.ArgumentParser):
         raise UsageError(message, f"{self.prog} --help")
 
 
-def _with_todays_names(args: Sequence[str]) -> list[str]:
+def _with_current_names(args: Sequence[str]) -> list[str]:
     """Replace old command and flag names with their current names, and print a notice for each."""
     if not args:
         return []
@@ -146,8 +146,8 @@ def add_deadline(command: argparse.ArgumentParser, help_text: str) -> None:
 
 def span(text: str) -> float:
     """Parse a duration of any length, such as 90, 5m or 2h, for argparse."""
-    found = re.fullmatch(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text)
-    seconds = float(found[1]) * {"ms": 0.001, "s": 1, "": 1, "m": 60, "h": 3600}[found[2]] if found else 0
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text)
+    seconds = float(match[1]) * {"ms": 0.001, "s": 1, "": 1, "m": 60, "h": 3600}[match[2]] if match else 0
     if not seconds:
         raise argparse.ArgumentTypeError(f"expected a duration such as 90, 5m or 2h, got {text!r}")
     return seconds

@@ -29,7 +29,7 @@ def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
     """Return the valid config keys of a plan, at the top level or in the nested mapping `place`."""
     if place == "release":
         return ("version", "sha256", *Source)
-    keys = [each.key for each, _ in settings_of(plan)]
+    keys = [setting.key for setting, _ in settings_of(plan)]
     start = f"{place}." if place else ""
     return tuple(dict.fromkeys(k.removeprefix(start).partition(".")[0] for k in keys if k.startswith(start)))
 
@@ -73,28 +73,28 @@ def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
     return replace(filled(plan, value), settings=_settings(places[""]))
 
 
-def _value(tree: Tree, key: str, each: About) -> Any:
+def _value(tree: Tree, key: str, setting: About) -> Any:
     """Parse the value of a key, or return its default."""
-    if each.kind is Kind.CHOICE:
-        return type(each.default)(tree.choice(key, each.choices, each.default))
-    if each.kind is Kind.BOOL:
+    if setting.kind is Kind.CHOICE:
+        return type(setting.default)(tree.choice(key, setting.choices, setting.default))
+    if setting.kind is Kind.BOOL:
         return tree.boolean(key)
-    if each.kind is Kind.INT:
-        number = tree.integer(key, *each.limits)
-        return each.default if number is None else number
-    if each.kind is Kind.FILE:
+    if setting.kind is Kind.INT:
+        number = tree.integer(key, *setting.limits)
+        return setting.default if number is None else number
+    if setting.kind is Kind.FILE:
         return str(tree.path(key) or "")
-    if each.kind is Kind.ENDPOINTS:
+    if setting.kind is Kind.ENDPOINTS:
         return tree.endpoints(key)
-    if each.kind is Kind.NAMES:
-        names = tree.texts(key, each.expected)
-        if names and len(names) != len(each.default):
-            tree.fail(f"expected {each.expected}", name=key)
-        return names or each.default
-    if each.kind is Kind.TEXT:
-        text = tree.text(key, each.expected, each.default)
-        return "" if text == each.nothing else each.clean(text)
-    return each.default
+    if setting.kind is Kind.NAMES:
+        names = tree.texts(key, setting.expected)
+        if names and len(names) != len(setting.default):
+            tree.fail(f"expected {setting.expected}", name=key)
+        return names or setting.default
+    if setting.kind is Kind.TEXT:
+        text = tree.text(key, setting.expected, setting.default)
+        return "" if text == setting.nothing else setting.clean(text)
+    return setting.default
 
 
 def _checked(tree: Tree, plan: _Plan, client: bool) -> _Plan:
@@ -138,16 +138,16 @@ def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
 
 def _settings(tree: Tree) -> dict[str, Setting]:
     """Parse the additional etcd settings. Only scalar values are allowed."""
-    found = tree.child("settings")
-    if found is None:
+    section = tree.child("settings")
+    if section is None:
         return {}
     out: dict[str, Setting] = {}
-    for name, (_, node) in found.items.items():
-        if not isinstance(node, yaml.ScalarNode) or not found.has(name):
-            found.fail("expected text, a number, true or false", node, name, got=True)
+    for name, (_, node) in section.items.items():
+        if not isinstance(node, yaml.ScalarNode) or not section.has(name):
+            section.fail("expected text, a number, true or false", node, name, got=True)
         value = yaml.safe_load(yaml.serialize(node))
         if not isinstance(value, Setting):
-            found.fail("expected text, an integer, true or false", node, name, got=True)
+            section.fail("expected text, an integer, true or false", node, name, got=True)
         out[name] = value
     return out
 
@@ -158,19 +158,19 @@ def _settings(tree: Tree) -> dict[str, Setting]:
 def section_of(plan: Any) -> dict[str, Any]:
     """Convert a plan or one of its members to a config mapping, omitting most default values."""
     values = {}
-    for each, value in settings_of(plan):
-        if each.key != "release.source" and (each.saved or value != each.default):
-            key = f"release.{plan.release.source}" if each.key == "release.where" else each.key
-            values[key] = _plain(each, value)
+    for setting, value in settings_of(plan):
+        if setting.key != "release.source" and (setting.saved or value != setting.default):
+            key = f"release.{plan.release.source}" if setting.key == "release.where" else setting.key
+            values[key] = _plain(setting, value)
     return nested(values)
 
 
-def _plain(each: About, value: Any) -> Any:
-    if each.kind is Kind.CHOICE:
+def _plain(setting: About, value: Any) -> Any:
+    if setting.kind is Kind.CHOICE:
         return str(value)
     if isinstance(value, tuple):
         return [section_of(one) if isinstance(one, MemberPlan) else one for one in value]
-    return value or each.nothing or value
+    return value or setting.nothing or value
 
 
 def nested(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -79,7 +79,7 @@ def _by_source(about: About) -> list[About]:
 
 def _all_fields() -> tuple[About, ...]:
     """Return the fields in wizard order. A dependent field follows the choice that it depends on."""
-    found = [
+    fields = [
         _field("name", "Cluster name", "also the profile name, as in `etcdtui launch NAME`", default="etcd"),
         _field("kind", "Location", "hosts over SSH, or Kubernetes", default=HOSTS, kind=Kind.CHOICE),
     ]
@@ -88,13 +88,13 @@ def _all_fields() -> tuple[About, ...]:
         for about, _ in settings_of(plan):
             if about.label and (not location or about.key not in common):
                 page = PLAN if location == KUBE and not about.needs else HOW
-                found += [replace(each, page=page, location=location) for each in _by_source(about)]
-    found += _PROFILE
+                fields += [replace(item, page=page, location=location) for item in _by_source(about)]
+    fields += _PROFILE
     return tuple(
         one
-        for each in found
-        if not each.needs
-        for one in (each, *(other for other in found if other.needs[:1] == (each.key,)))
+        for item in fields
+        if not item.needs
+        for one in (item, *(other for other in fields if other.needs[:1] == (item.key,)))
     )
 
 
@@ -124,7 +124,7 @@ class Draft:
 
     def field(self, key: str) -> About:
         """Look up a field for the selected location."""
-        return next(each for each in FIELDS if each.key == key and each.location in ("", self.kind))
+        return next(about for about in FIELDS if about.key == key and about.location in ("", self.kind))
 
     def text(self, key: str) -> str:
         """Return the value of a field, or its default."""
@@ -157,7 +157,7 @@ class Draft:
     def mapping(self) -> dict[str, Any]:
         """Return the profile as a config mapping, omitting most default values."""
         plan = self.plan()
-        own = {each.key: self._value(each) for each in _PROFILE if self.shows(each)}
+        own = {about.key: self._value(about) for about in _PROFILE if self.shows(about)}
         if isinstance(plan, HostsBootstrap):
             start = {"kind": "ssh", "hosts": [member.host for member in plan.members]}
             own |= {"tls.ca": plan.provided.ca, "etcd_user": "root" if plan.auth else ""}
@@ -224,9 +224,9 @@ class Draft:
 
     def _typed(self) -> Iterator[tuple[About, str, str]]:
         """Yield the definition, text and name of each relevant field and table cell."""
-        for each in FIELDS:
-            if self.shows(each):
-                yield each, self.text(each.key), each.key
+        for visible in FIELDS:
+            if self.shows(visible):
+                yield visible, self.text(visible.key), visible.key
         for row in range(len(self.rows)) if self.kind == HOSTS else ():
             for column, about in COLUMNS.items():
                 yield about, self.cell(row, column), f"members[{row}].{column}"

@@ -84,15 +84,15 @@ def _endpoints(value: str) -> tuple[str, ...]:
         import csv
 
         fields = next(csv.reader([value]), [])
-    found = []
+    urls = []
     for item in filter(None, map(str.strip, fields)):
         try:
-            found.append(endpoint(item))
+            urls.append(endpoint(item))
         except ValueError as error:
             # Docker does not strip the quotes from values in an --env-file.
             hint = "leave out the quotes" if set(item) & set("'\"") or '"' in value else ""
             raise UsageError(f"ETCDCTL_ENDPOINTS: {error}, got {sanitize(item, 60)!r}", hint) from None
-    return tuple(found)
+    return tuple(urls)
 
 
 def boolean(environ: Mapping[str, str], variable: str, *, default: bool) -> bool:

@@ -206,8 +206,8 @@ def seconds(text: str) -> float:
 
     Raises ValueError if the text is invalid, below 0.1 s or above one hour.
     """
-    found = _SPAN.fullmatch(text.strip())
-    span = float(found[1]) * _UNITS[found[2]] if found else 0.0
+    match = _SPAN.fullmatch(text.strip())
+    span = float(match[1]) * _UNITS[match[2]] if match else 0.0
     if span < MIN_SPAN:
         raise ValueError(SPAN_EXPECTED)
     if span > MAX_SPAN:

@@ -115,11 +115,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.connection.shell import Shell
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-        ways = {text: route.hops(text) for text in texts}
+        routes = {text: route.hops(text) for text in texts}
         if route.note and route.note not in self.notes:
             self.notes += (route.note,)
             self.add_event(Severity.WARNING, route.note)
-        for text, hops in ways.items():
+        for text, hops in routes.items():
             name = parse_host(text).host
             connection = self._connection(hops)
             configured = self._service_settings(name, host_settings(self.profile, text))
@@ -336,12 +336,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
             if host not in serving and not host.probed and url == self._usual_url(host) and not self._tls:
-                self._wait_for(host)
+                self._verify_default_url(host)
             return host
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         return up[0] if up else next(iter(hosts.values()))
 
-    def _wait_for(self, host: EtcdHost) -> None:
+    def _verify_default_url(self, host: EtcdHost) -> None:
         """Probe a host to confirm its guessed default URL. Raises ProviderError if the guess was wrong."""
         host.connection.transport(1.0)
         host.start_probe()
@@ -367,9 +367,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def login(self) -> Login:
         """Return the etcd login, which can be updated later."""
-        known = [url for host in self._hosts.values() for url in host.etcd.client_urls]
+        urls = [url for host in self._hosts.values() for url in host.etcd.client_urls]
         configured = self._tls is not None or self.profile.host_tls is not None
-        self._login.tls_only = configured or any(url.startswith("https:") for url in known)
+        self._login.tls_only = configured or any(url.startswith("https:") for url in urls)
         return self._login
 
     def socket_path(self) -> Path:
@@ -392,12 +392,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
         """Return whether the host's etcd runs with ``--auto-tls`` and the profile has no TLS files."""
-        own = host.etcd.settings.get("auto-tls")
+        auto_tls = host.etcd.settings.get("auto-tls")
         configured = self._tls is not None or self.profile.host_tls is not None
         # The certificate is not verified, so allow only this host's own etcd. Traffic to another host could
         # be intercepted.
-        there = _is_at(host, url) or url in host.etcd.client_urls
-        return there and not configured and own is not None and own.lower() in ("", "true")
+        is_own_url = _is_at(host, url) or url in host.etcd.client_urls
+        return is_own_url and not configured and auto_tls is not None and auto_tls.lower() in ("", "true")
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
         """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
