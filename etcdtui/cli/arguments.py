@@ -203,7 +203,7 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     group.add_argument(
         "--insecure-skip-tls-verify",
         action="store_true",
-        help="accept any certificate of the members (insecure)",
+        help="do not verify the members' certificates (insecure)",
     )
     group.add_argument(
         "--user",
@@ -242,5 +242,5 @@ def add_several(command: Parser) -> None:
         "--parallel",
         type=number(1, 1000),
         metavar="N",
-        help="with several clusters: how many at once (default: 8)",
+        help="with several clusters: number to process in parallel (default: 8)",
     )

@@ -66,9 +66,9 @@ def _places(tree: Tree, plan: _Plan) -> dict[str, Tree]:
 def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
     """Build a plan from the settings in the file."""
 
-    def value(each: About) -> Any:
-        place, _, key = each.key.rpartition(".")
-        return _value(places[place], key, each) if place in places else each.default
+    def value(setting: About) -> Any:
+        place, _, key = setting.key.rpartition(".")
+        return _value(places[place], key, setting) if place in places else setting.default
 
     return replace(filled(plan, value), settings=_settings(places[""]))
 
@@ -118,7 +118,7 @@ def _members(tree: Tree, hosts: tuple[str, ...]) -> tuple[MemberPlan, ...]:
 
 def _member(tree: Tree, hosts: tuple[str, ...]) -> MemberPlan:
     tree.only(keys_of(MemberPlan()))
-    member = filled(MemberPlan, lambda each: _value(tree, each.key, each))
+    member = filled(MemberPlan, lambda setting: _value(tree, setting.key, setting))
     if not member.host:
         tree.fail("expected the key host")
     if member.host not in hosts:

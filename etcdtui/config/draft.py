@@ -171,8 +171,8 @@ class Draft:
         settings = {key: value for key, value in self.mapping().items() if key != "bootstrap"}
         root = compose("draft", as_yaml(settings))
         assert root is not None  # noqa: S101  # the mapping always contains `kind`
-        found: Any = parse.profile("draft", Tree("draft", root))
-        return cast(Profile, replace(found, name=self.name, bootstrap=self.plan()))
+        base: Any = parse.profile("draft", Tree("draft", root))
+        return cast(Profile, replace(base, name=self.name, bootstrap=self.plan()))
 
     def _value(self, about: About) -> Any:
         """Return the value of a setting, or its default if the value is invalid or the field is hidden."""
@@ -196,12 +196,12 @@ class Draft:
 
     def problems(self) -> tuple[Problem, ...]:
         """Return errors, followed by recommendations. `Problem.where` names a field or a table cell."""
-        found = [*self._invalid()]
-        places = {problem.where for problem in found}
-        found += [problem for problem in bootstrap.problems(self.plan()) if problem.where not in places]
+        collected = [*self._invalid()]
+        places = {problem.where for problem in collected}
+        collected += [problem for problem in bootstrap.problems(self.plan()) if problem.where not in places]
         # Report only one error for a row that is still empty.
         empty = tuple(f"members[{n}]." for n in range(len(self.rows)) if not self.cell(n, "host"))
-        shown = [p for p in found if not p.where.startswith(empty) or p.where.endswith(".host")]
+        shown = [p for p in collected if not p.where.startswith(empty) or p.where.endswith(".host")]
         return tuple(sorted(dict.fromkeys(shown), key=lambda problem: not problem.hard))
 
     def _invalid(self) -> Iterator[Problem]:

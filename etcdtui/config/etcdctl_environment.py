@@ -90,7 +90,7 @@ def _endpoints(value: str) -> tuple[str, ...]:
             urls.append(endpoint(item))
         except ValueError as error:
             # Docker does not strip the quotes from values in an --env-file.
-            hint = "leave out the quotes" if set(item) & set("'\"") or '"' in value else ""
+            hint = "remove the quotes" if set(item) & set("'\"") or '"' in value else ""
             raise UsageError(f"ETCDCTL_ENDPOINTS: {error}, got {sanitize(item, 60)!r}", hint) from None
     return tuple(urls)
 
@@ -119,5 +119,7 @@ def timeout(environ: Mapping[str, str], variable: str) -> float | None:
             f"{variable}: {sanitize(value, 60)!r} is not a duration", "write it as 5s, 500ms or 1m30s"
         ) from None
     if not seconds:
-        raise UsageError(f"{variable}: {sanitize(value, 60)!r} leaves no time", "set it to 5s, for example")
+        raise UsageError(
+            f"{variable}: {sanitize(value, 60)!r} must be greater than zero", "set it to 5s, for example"
+        )
     return seconds

@@ -103,7 +103,7 @@ def save(written: Written) -> Path | None:
     """
     file = written.file
     if _read(file) != written.before:
-        raise ConfigError(str(file), None, "", "changed by another program; nothing was written")
+        raise ConfigError(str(file), None, "", "changed by another process; nothing was written")
     try:
         # If the file is a symlink, keep the link and replace its target.
         real = file.resolve()

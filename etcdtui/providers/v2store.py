@@ -30,7 +30,7 @@ def judge(node: str, code: int, text: str) -> str:
     verdict = next((line.strip() for line in reversed(text.splitlines()) if line.strip()), "")
     if "custom" in verdict and code:
         raise NodeError(
-            f"{node}: {sanitize(verdict, 200)}: etcd 3.6 does not start on it",
+            f"{node}: {sanitize(verdict, 200)}: etcd 3.6 does not start with this data",
             "migrate the keys that are needed to v3, remove --enable-v2 and restart the member once with "
             "--snapshot-count=1 (etcd.io/docs/latest/upgrades/upgrade_3_6)",
         )

@@ -64,9 +64,9 @@ def test_user_and_password(user: str, password: str, found: tuple[str, str | Non
         ("ETCDCTL_DIAL_TIMEOUT", "5", "is not a duration"),
         ("ETCDCTL_DIAL_TIMEOUT", "-5s", "is not a duration"),
         ("ETCDCTL_COMMAND_TIMEOUT", "soon", "is not a duration"),
-        ("ETCDCTL_COMMAND_TIMEOUT", "0s", "leaves no time"),
+        ("ETCDCTL_COMMAND_TIMEOUT", "0s", "must be greater than zero"),
         ("ETCDCTL_ENDPOINTS", "etcd-a", "expected host:port"),
-        ("ETCDCTL_ENDPOINTS", '"a:2379,b:2379"', "leave out the quotes"),
+        ("ETCDCTL_ENDPOINTS", '"a:2379,b:2379"', "remove the quotes"),
     ],
 )
 def test_bad_values_name_the_variable(variable: str, value: str, words: str) -> None:

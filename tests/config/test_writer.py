@@ -99,7 +99,7 @@ def test_no_profile_is_lost(tmp_path: Path) -> None:
         with_profile(file, "new", {"kind": "ssh"})
     written = with_profile(file, "new", NEW)
     file.write_text(KEPT + "# more\n")
-    with pytest.raises(ConfigError, match="changed by another program"):
+    with pytest.raises(ConfigError, match="changed by another process"):
         save(written)
     assert file.read_text() == KEPT + "# more\n"
 

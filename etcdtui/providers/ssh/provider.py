@@ -129,7 +129,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
             host.connection.open()
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
-        """Return a host's service settings from its `host_settings`, falling back to the profile's settings."""
+        """Return a host's service settings from its `host_settings`, falling back to
+        the profile's settings.
+        """
         del name
         return own if any((own.unit, own.manifest, own.pid_file, own.command, own.log_file)) else self.profile
 
@@ -243,7 +245,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             # If a jump host is lost, all hosts behind it are lost too. Report only the jump host.
             self.add_event(Severity.WARNING, connection.reason)
         elif new is Status.UP and connection.reconnects:
-            self.add_event(Severity.OK, f"connected to {connection.hop.label} again")
+            self.add_event(Severity.OK, f"reconnected to {connection.hop.label}")
         if Status.UP in (old, new):
             self._on_change()
 
@@ -323,7 +325,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
-        """Return the client URLs of a host's etcd, with loopback addresses replaced so that they are unique."""
+        """Return the client URLs of a host's etcd, with loopback addresses replaced so that
+        they are unique.
+        """
         return tuple(own_urls(host)) or (self._usual_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
@@ -349,7 +353,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if why := host.unprobed():
             raise why
         if self._usual_url(host) not in self._urls(host):
-            raise ProviderError(f"etcd of {host.name} serves at {', '.join(self._urls(host))}")
+            raise ProviderError(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         """Return the profile's local TLS files, or the TLS files on the host."""
@@ -380,7 +384,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
             return new_path(self._directory)
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
-        """Return whether to use etcdctl on the host, because the profile says so or sshd forbids forwarding."""
+        """Return whether to use etcdctl on the host, because the profile says so or
+        sshd forbids forwarding.
+        """
         return self.profile.etcdctl or host.name in self._forbidden
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
@@ -472,7 +478,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(node, client_url=served_at(host, node.client_url))
 
     def describe_require_data(self, node: str) -> str:
-        return f"set initial-cluster of {node} to itself alone"
+        return f"set initial-cluster of {node} to list only itself"
 
     def require_data(self, node: str) -> str:
         return self._host(node).data_dir.require()
@@ -488,7 +494,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.host.provisioning import decommission
 
         host = self._own(node)
-        return f"{node}: decommissioned already" if host.available else decommission(host)
+        return f"{node}: already decommissioned" if host.available else decommission(host)
 
     def describe_archive_old_data(self, node: str) -> str:
         return self._own(node).data_dir.describe_archive("aside-<time>")
