@@ -1,6 +1,6 @@
-"""Further capabilities of providers: nodes for new members, data directories, releases of etcd.
+"""Optional provider capabilities for new nodes, data directories and etcd versions.
 
-They are separate from `etcdtui.providers.base`, because a launch does not need them.
+They are kept out of `etcdtui.providers.base`, because startup does not need them.
 """
 
 from __future__ import annotations
@@ -17,13 +17,13 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class NewNode:
-    """A node for an additional member, as a provider proposes it."""
+    """A node that a provider proposes for a new member."""
 
     name: str
     peer_url: str
     client_url: str
     member: str = ""
-    """The ``--name`` of its member; empty if the provider chooses it."""
+    """The member's ``--name``; empty if the provider chooses it."""
 
 
 @runtime_checkable
@@ -31,19 +31,19 @@ class Growable(Protocol):
     """A provider that can prepare nodes for new members and decommission nodes. Data is never deleted."""
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return names and URLs for that many new nodes; changes nothing. Raises ProviderError."""
+        """Return names and URLs for `count` new nodes, without changing anything. Raises ProviderError."""
 
     def describe_prepare(self, node: NewNode) -> str:
         """Describe `prepare_node`."""
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Write the settings with which etcd joins: name, URLs, ``--initial-cluster-state existing``.
+        """Write the settings that etcd needs to join: name, URLs, ``--initial-cluster-state existing``.
 
-        Idempotent. The node may exist already, for another member. Raises NodeError if the data directory
-        holds a member's data.
+        Idempotent. The node may have belonged to another member before. Raises NodeError if its data
+        directory contains member data.
 
         Args:
-            initial_cluster: by member name, the peer URLs joined by commas; includes the new member.
+            initial_cluster: comma-separated peer URLs by member name, including the new member.
         """
 
     def describe_decommission(self, node: str) -> str:
@@ -56,15 +56,15 @@ class Growable(Protocol):
         """Describe `archive_old_data`."""
 
     def archive_old_data(self, node: str) -> str:
-        """Archive a stopped node's data under the current time; return where it is.
+        """Archive a stopped node's data under a timestamped name and return its location.
 
-        Idempotent: without data nothing is done.
+        Idempotent: does nothing if there is no data.
         """
 
 
 @runtime_checkable
 class HasAvailableNodes(Protocol):
-    """A provider with a fixed set of hosts, from which the one for a new member can be chosen."""
+    """A provider with a fixed set of hosts, one of which can be chosen for a new member."""
 
     def available_nodes(self) -> tuple[NewNode, ...]:
         """Return the hosts without a member, in the order of `propose_nodes`. Raises ProviderError."""
@@ -77,40 +77,41 @@ class Restorable(Protocol):
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Return the command that does the same as `restore_node`, which has the same arguments."""
+        """Return the command that is equivalent to `restore_node` with the same arguments."""
 
     def restore_node(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> str:
-        """Restore with ``etcdutl`` (3.5 and newer) or ``etcdctl`` into the node's empty data directory.
+        """Restore into the node's empty data directory with ``etcdutl`` (3.5 and newer) or ``etcdctl``.
 
         Args:
-            snapshot: path of the file on this machine.
-            initial_cluster: by node, the peer URLs joined by commas, for all of the restored cluster.
-            token: the new ``--initial-cluster-token``, with which the node starts from then on.
-            bump: for ``--bump-revision``, with ``--mark-compacted``, if the tool has them; 0 for none.
+            snapshot: path of the local snapshot file.
+            initial_cluster: comma-separated peer URLs by node, for the whole restored cluster.
+            token: the new ``--initial-cluster-token``, which the node uses from then on.
+            bump: the value for ``--bump-revision`` (with ``--mark-compacted``), if the tool supports it; 0
+                for no bump.
         """
 
 
 @runtime_checkable
 class ForcingNew(Protocol):
-    """A provider that can make the data of a stopped node that of a cluster of its own."""
+    """A provider that can turn a stopped node's data into a single-member cluster."""
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return how `copy_archived` will do it; changes nothing.
+        """Return the method that `copy_archived` will use, without changing anything.
 
-        Raises NodeError if there is no data or no program, or if it could cost writes.
+        Raises NodeError if the data or a required binary is missing, or if writes could be lost.
         """
 
     def describe_copy(self, node: str, archive_id: str, found: SoleMember) -> str:
-        """Describe `copy_archived`, from what `check_force_new` has returned."""
+        """Describe `copy_archived`, given the result of `check_force_new`."""
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        """Copy archived data into the node's empty data directory, as that of the only member. Idempotent.
+        """Copy archived data into the node's empty data directory as a single-member cluster. Idempotent.
 
         Args:
-            keep: whether the archive stays as it is, which takes more space.
-            bump: revisions to move ahead, if the node's tool can.
+            keep: whether to leave the archive unchanged, which needs more disk space.
+            bump: the number of revisions to skip ahead, if the node's tool supports it.
         """
 
 
@@ -122,46 +123,46 @@ class Archivable(Protocol):
         """Describe `archive`."""
 
     def archive(self, node: str, archive_id: str) -> str:
-        """Archive the data beside its directory, with a note of how the node started.
+        """Archive the data next to its directory, together with the node's start settings.
 
-        So that the empty node does not bootstrap a cluster, it starts as ``existing`` until it is restored,
-        prepared or unarchived. Idempotent. Raises NodeError if it is running, or if that archive exists and
-        the node holds other data.
+        The empty node then has the cluster state ``existing`` until it is restored, prepared or unarchived,
+        so that it cannot bootstrap a new cluster. Idempotent. Raises NodeError if the node is running, or if
+        the archive already exists and the node has different data.
         """
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
         """Describe `unarchive`."""
 
     def unarchive(self, node: str, archive_id: str) -> str:
-        """Move the data back and have the node start as before. Idempotent; does nothing without an archive.
+        """Move the data back and restore the start settings. Idempotent; does nothing without an archive.
 
-        Raises NodeError if the node is running or holds other data.
+        Raises NodeError if the node is running or has different data.
         """
 
 
 @runtime_checkable
 class DataRequiring(Protocol):
-    """A provider whose nodes can be kept from starting without their data.
+    """A provider that can prevent a node from starting without its data.
 
-    A new member names the others, to join them. As long as it does, it also starts with an empty disk, and
-    votes as the member that it was, without the writes that it had acknowledged.
+    A new member lists the other members in ``--initial-cluster`` in order to join. While it does, it can also
+    start with an empty disk. It then votes under its old identity, without the writes that it acknowledged.
     """
 
     def describe_require_data(self, node: str) -> str:
         """Describe `require_data`; empty if the node has no settings of its own."""
 
     def require_data(self, node: str) -> str:
-        """Have a member that has joined name only itself from its next start on. Idempotent."""
+        """Reduce a joined member's ``--initial-cluster`` to itself, from its next start on. Idempotent."""
 
 
 @runtime_checkable
 class DataInspectable(Protocol):
-    """A provider that can tell what the data directory of a stopped node holds."""
+    """A provider that can inspect the data directory of a stopped node."""
 
     def inspect_data(self, node: str) -> StoredData:
-        """Return cluster, member, raft index, revision, size and date; changes nothing.
+        """Return the cluster and member IDs, raft index, revision, size and date. Read-only.
 
-        Raises ProviderError if it cannot be read, NodeError if it is damaged.
+        Raises ProviderError if the data cannot be read, or NodeError if it is damaged.
         """
 
 
@@ -170,9 +171,9 @@ class Release:
     """A version of etcd that a provider can run."""
 
     version: str
-    """Such as ``3.5.1``."""
+    """For example ``3.5.1``."""
     where: str
-    """Its path, directory or image."""
+    """The path, directory or image."""
 
 
 @runtime_checkable
@@ -183,7 +184,7 @@ class OldStoreChecked(Protocol):
         """Describe `check_v2_store`."""
 
     def check_v2_store(self, node: str) -> str:
-        """Return the result in words; changes nothing. Raises NodeError if etcd 3.6 would panic."""
+        """Return a summary of the check. Read-only. Raises NodeError if etcd 3.6 would panic on the data."""
 
 
 @runtime_checkable
@@ -191,10 +192,10 @@ class Upgradable(Protocol):
     """A provider that can run a node with another version of etcd."""
 
     def releases(self) -> tuple[Release, ...]:
-        """Return the installed releases, oldest first."""
+        """Return the installed versions, oldest first."""
 
     def node_release(self, node: str) -> str:
-        """Return the version with which the node starts next; empty if unknown."""
+        """Return the version for the node's next start; empty if unknown."""
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         """Return the settings of the node's etcd, and where each is defined. May block for some seconds."""
@@ -203,10 +204,10 @@ class Upgradable(Protocol):
         """Describe `switch_release`."""
 
     def describe_start_with(self, node: str, version: str) -> str:
-        """Describe the start of the node with that release."""
+        """Describe starting the node with this version."""
 
     def switch_release(self, node: str, version: str) -> str:
-        """Have the node start with that release from now on. Idempotent."""
+        """Make the node start with this version from now on. Idempotent."""
 
 
 @runtime_checkable
@@ -214,14 +215,13 @@ class ReleaseInstaller(Protocol):
     """A provider that can install a release of etcd on its nodes."""
 
     def describe_install(self, version: str, source: str, sha256: str) -> str:
-        """Return what `install_release` does. Raises ProviderError for a URL without a checksum."""
+        """Describe `install_release`. Raises ProviderError for a URL without a checksum."""
 
     def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
-        """Install a version on all nodes that have a member; restart none. Idempotent.
+        """Install a version on all nodes that have a member, without restarting them. Idempotent.
 
         Args:
-            source: path or URL of its tarball; empty to only check that it is installed.
+            source: path or URL of the tarball; empty to only check that the version is installed.
 
-        Raises:
-            ProviderError: it is missing on a node, or the node cannot be switched to another release.
+        Raises ProviderError if the version is missing on a node, or a node cannot switch versions.
         """

@@ -1,7 +1,7 @@
-"""Reads what the data directory of a stopped member holds; the same for all providers.
+"""Inspects the data directory of a stopped member. Shared by all providers.
 
-It reads a few pages of the database and the end of the write-ahead log, however large they are. It needs no
-tool of etcd and writes nothing.
+It reads only a few pages of the database and the end of the WAL, regardless of their size. It needs no etcd
+tools and writes nothing.
 """
 
 from __future__ import annotations
@@ -22,60 +22,61 @@ from etcdtui.model.text import sanitize, si_bytes
 
 DATABASE = "snap/db"
 _SETTLING = 5
-"""How often a node's files are read again that look damaged."""
+"""The number of times to reread files that look damaged."""
 LATEST = 253402300799
 """Unix seconds at the end of the year 9999."""
 
 
 @dataclass(frozen=True, slots=True)
 class StoredData:
-    """What a stopped member's data directory holds; all zeros without a member's data."""
+    """A summary of a stopped member's data directory. All numbers are 0 if it has no member data."""
 
     path: str
     """The data directory."""
     cluster_id: int = 0
     member_id: int = 0
     raft_term: int = 0
-    """Of the last entry in the raft log. The member with the highest term, then index, is elected."""
+    """The term of the last raft log entry. The member with the highest term, then index, wins an election."""
     raft_index: int = 0
-    """The last entry in the raft log, whether it was committed or not."""
+    """The index of the last raft log entry, whether committed or not."""
     revision: int = 0
     """The last revision in the database."""
     replayed: int = 0
-    """Entries of the raft log that the database lacks, as after a SIGKILL; they may hold newer revisions."""
+    """The number of log entries not yet applied, for example after a SIGKILL. They may hold newer revisions.
+    """
     size: int = 0
-    """Of the database, in bytes."""
+    """The database size in bytes."""
     modified: int = 0
-    """The time of the last write, in Unix seconds of the node's clock."""
+    """The time of the last write, as Unix time by the node's clock."""
     members: int = 0
-    """The number of members that this one knew."""
+    """The number of members in this member's database."""
     peers: tuple[tuple[int, tuple[str, ...]], ...] = ()
-    """ID and peer URLs of each of them, as far as they could be read."""
+    """The ID and peer URLs of each member that could be read."""
     removed: int = 0
-    """The number of former members that it would turn away."""
+    """The number of removed members, whose messages this member would reject."""
     ahead: bool = False
-    """Whether the database has applied entries that a crash has cost the raft log."""
+    """Whether the database has applied entries that the raft log lost in a crash."""
     committed: int = 0
-    """The highest raft index that its files prove to be committed."""
+    """The highest raft index that the files prove to be committed."""
     archived: str = ""
-    """Where a restore or recovery has put the data that is missing here; empty if it is not known."""
+    """The location to which a restore or recovery moved the missing data; empty if unknown."""
 
     @property
     def empty(self) -> bool:
-        """Whether there is no member's data, so that etcd would start with an empty database."""
+        """Whether there is no member data, so that etcd would start with an empty database."""
         return not self.member_id
 
     @property
     def progress(self) -> tuple[int, int]:
-        """Raft term and index, as they are compared in an election."""
+        """The raft term and index, in the order in which an election compares them."""
         return self.raft_term, self.raft_index
 
     def sentence(self) -> str:
-        """Return what it holds, in words."""
+        """Describe the data in one line."""
         if self.empty:
             archived = f", and an operation has archived some in {sanitize(self.archived)}"
             return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"
-        # The owner of a file can set any time.
+        # Clamp the time, because a file's owner can set it to any value.
         written = min(max(0, self.modified), LATEST)
         when = datetime.fromtimestamp(written, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
         later = " or later" if self.replayed else ""
@@ -85,23 +86,26 @@ class StoredData:
 
 @dataclass(frozen=True, slots=True)
 class Gap:
-    """What a quorum of nodes lacks, and could elect a leader without, as after their disks were set back."""
+    """Committed entries that a quorum of nodes lacks, for example after their disks were rolled back.
+
+    Those nodes could elect a leader without the entries.
+    """
 
     keeper: str
-    """The node whose files prove it."""
+    """The node whose files prove that the entries were committed."""
     lacks: Mapping[str, int]
-    """How many committed entries of the raft log each of the others lacks, the newest data first."""
+    """The number of committed entries that each lagging node lacks, starting with the newest data."""
     can_lead: bool
-    """Whether the keeper would win an election in which all take part."""
+    """Whether the keeper would win an election in which all nodes take part."""
 
     def sentence(self) -> str:
-        """Return who lacks how much."""
+        """Describe how many entries each node lacks."""
         lacks = ", ".join(f"{sanitize(name)} lacks {count}" for name, count in self.lacks.items())
         return f"of the raft log entries that {sanitize(self.keeper)} has and were committed, {lacks}"
 
 
 def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
-    """Return what a quorum of the nodes lacks; None if every quorum has all that is known to be committed."""
+    """Return the gap if a quorum of nodes lacks entries that are known to be committed, otherwise None."""
     keeper = max(held, key=lambda name: held[name].committed, default="")
     if not keeper:
         return None
@@ -125,13 +129,13 @@ class DataFiles(Protocol):
     """The data directory."""
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        """Return size and time of the database (`DATABASE`) and of every file of the log (``wal/...``).
+        """Return the size and mtime of the database (`DATABASE`) and of every WAL file (``wal/...``).
 
-        Empty if there is no such directory. Raises ProviderError if it cannot be read.
+        Empty if the directory does not exist. Raises ProviderError if it cannot be read.
         """
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
-        """Return parts of a file; one that reaches beyond its end is shorter."""
+        """Return parts of a file. A part that extends past the end of the file is truncated."""
 
 
 def newest(held: Iterable[StoredData]) -> StoredData | None:
@@ -141,11 +145,9 @@ def newest(held: Iterable[StoredData]) -> StoredData | None:
 
 
 def inspect(node: str, files: DataFiles) -> StoredData:
-    """Return what the data directory of a stopped node holds.
+    """Inspect the data directory of a stopped node.
 
-    Raises:
-        ProviderError: it cannot be read.
-        NodeError: it is damaged.
+    Raises ProviderError if it cannot be read, or NodeError if it is damaged.
     """
     found = files.list()
     logs = sorted(name for name in found if name.startswith("wal/") and name.endswith(".wal"))
@@ -173,9 +175,9 @@ def _open(files: DataFiles, name: str, size: int) -> File:
 
 
 def inspect_survivor(node: str, files: DataFiles) -> StoredData:
-    """Return what the data directory of a node holds that may run, but can commit nothing; else as `inspect`.
+    """Like `inspect`, but for a node that may be running without quorum.
 
-    Its etcd may still write what came before, which makes the files look damaged for a moment.
+    Its etcd may still be writing earlier entries, which briefly makes the files look damaged.
     """
     for _ in range(_SETTLING):
         with contextlib.suppress(NodeError):
@@ -185,7 +187,7 @@ def inspect_survivor(node: str, files: DataFiles) -> StoredData:
 
 
 class LocalFiles:
-    """The files of a data directory of this machine."""
+    """The files of a local data directory."""
 
     def __init__(self, data_dir: Path) -> None:
         self.path = str(data_dir)
@@ -227,11 +229,11 @@ for part; do dd if="$file" bs=512 skip="${part%:*}" count="${part#*:}" 2>/dev/nu
 
 
 class ShellFiles:
-    """The files of a data directory on another machine, read with ``stat`` and ``dd``.
+    """The files of a remote data directory, read with ``stat`` and ``dd``.
 
     Args:
-        run: runs a command there and returns its output; raises ProviderError.
-        wal_dir: of the write-ahead log, if it is outside of the data directory.
+        run: runs a remote command and returns its output; raises ProviderError.
+        wal_dir: the WAL directory, if it is outside the data directory.
     """
 
     def __init__(self, data_dir: str, run: Callable[[Sequence[str]], bytes], wal_dir: str = "") -> None:

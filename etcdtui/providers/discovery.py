@@ -1,4 +1,4 @@
-"""Finds clusters without a profile: on this machine, and in the contexts of the kubeconfig."""
+"""Discovers clusters that have no profile, on this machine and in the kubeconfig's contexts."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from etcdtui.model.text import plural, sanitize
 LOCAL = ("127.0.0.1", 2379)
 """The default client address of an etcd on this machine."""
 Found = tuple[tuple[Profile, ...], str]
-"""The clusters at one place, and a line about it."""
+"""The clusters found in one location, and a status line about the search."""
 
 
 def search(
@@ -29,12 +29,12 @@ def search(
     *,
     log_in: bool = False,
 ) -> None:
-    """Search all places at the same time; does not block.
+    """Search all locations in parallel, without blocking.
 
     Args:
-        known: profiles whose clusters are left out.
-        found: receives the clusters at each place and a line about it; called from other threads.
-        log_in: whether to run the login plug-ins of all contexts, each of which may open a browser.
+        known: profiles whose clusters are skipped.
+        found: called from other threads with each location's clusters and status line.
+        log_in: whether to run the login plugins of all contexts. Each plugin may open a browser.
     """
     known = tuple(known)
 
@@ -96,7 +96,7 @@ def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
 
 
 def _is_known(profile: Profile, known: Iterable[Profile]) -> bool:
-    """Return whether a known profile is of the same cluster."""
+    """Return whether a known profile refers to the same cluster."""
     if isinstance(profile, EndpointsProfile):
         addresses = {f"{host}:{LOCAL[1]}" for host in ("127.0.0.1", "localhost", "[::1]")}
         return any(

@@ -1,4 +1,4 @@
-"""The capability of a provider that can tell how much space a restore has on its nodes."""
+"""The provider capability for measuring the disk space that is available for a restore."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ class Disk:
     """A file system that a restore writes to."""
 
     name: str
-    """Tells it from all others, also from those of other nodes."""
+    """An identifier that is unique across all file systems of all nodes."""
     path: str
-    """Where the restore writes on it."""
+    """The path that the restore writes to."""
     free: int
-    """Bytes that it can take."""
+    """The free space in bytes."""
 
 
 @runtime_checkable
@@ -24,9 +24,9 @@ class HasDisks(Protocol):
     """A provider that can measure the file systems of its nodes."""
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return where a restore of the node writes: first its data, then each copy of the snapshot.
+        """Return the file systems that a restore writes to: first for the data, then for each snapshot copy.
 
-        Empty if that is unknown. Raises ProviderError.
+        Empty if they are unknown. Raises ProviderError.
         """
 
 
@@ -40,15 +40,15 @@ done
 
 
 def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tuple[Disk, ...]:
-    """Return the file systems of these paths on another machine, which need not exist yet.
+    """Return the file systems of these remote paths. The paths need not exist yet.
 
     Args:
-        run: runs a command there and returns its output; raises ProviderError.
+        run: runs a remote command and returns its output; raises ProviderError.
     """
     found = []
     for line in run(["sh", "-c", _MEASURE, "sh", *paths]).decode(errors="replace").splitlines():
         words = line.split(" ", 3)
-        # A path that this account may not see has no figures.
+        # The numbers are missing if this account may not access the path.
         if len(words) == 4 and all(word.isdecimal() for word in words[:3]):
             found.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
     return tuple(found)

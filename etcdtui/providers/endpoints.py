@@ -1,4 +1,4 @@
-"""The provider of a cluster of which only client URLs are known; parses such URLs."""
+"""The provider for a cluster that is known only by its client URLs, and the parser for those URLs."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ _HINT = "write it as host:2379, https://host:2379, http://[::1]:2379 or unix:///
 def normalize(url: str, *, tls: bool = False) -> str:
     """Return the endpoint as a full URL: ``scheme://host:port`` or ``unix:///path``.
 
-    Without a scheme it is ``https`` if `tls` and otherwise ``http``, as in etcd's client
+    The default scheme is ``https`` if `tls` is set, otherwise ``http``, as in etcd's client
     (``client/v3/internal/endpoint/endpoint.go``).
 
-    Raises UsageError: it is not an endpoint; the message names it, without a password.
+    Raises UsageError if the endpoint is invalid. The message never includes a password.
     """
     text = url.strip()
     if "@" in text:
-        # What comes before the @ may be a password: the message does not repeat it.
+        # The part before the @ may be a password, so leave it out of the message.
         raise UsageError(
             f"endpoint {_shown(text.rsplit('@', 1)[1])}: an endpoint cannot contain a user",
             "use --user",
@@ -52,9 +52,9 @@ def is_tls(url: str) -> bool:
 
 
 def target(url: str, tls: ClientTls | None = None, login: Login | None = None) -> Target:
-    """Return how to connect to `url`; TLS files are used only if the URL uses TLS.
+    """Return the connection settings for `url`. The TLS files are used only if the URL uses TLS.
 
-    Raises UsageError: it is not an endpoint.
+    Raises UsageError if the URL is not a valid endpoint.
     """
     full = normalize(url, tls=tls is not None)
     scheme, rest = full.split("://", 1)
@@ -78,7 +78,7 @@ def _host_and_port(text: str, original: str) -> str:
         port = parts.port
     except ValueError as error:
         raise UsageError(f"endpoint {_shown(original)}: {sanitize(str(error), 80)}", _HINT) from None
-    # Not parts.hostname: it lower-cases, and the member list may spell the same host with capitals.
+    # Avoid parts.hostname: it converts to lower case, but the member list may spell the host with capitals.
     host = parts.netloc.rpartition(":")[0].strip("[]")
     if not parts.hostname:
         raise UsageError(f"endpoint {_shown(original)}: the host is missing", _HINT)
@@ -96,15 +96,15 @@ def _shown(text: str) -> str:
 
 
 class EndpointsProvider(LoggedIn):
-    """A cluster of which only client URLs are known, so that its nodes cannot be managed.
+    """A cluster that is known only by its client URLs, so its nodes cannot be managed.
 
     Args:
         name: the profile's name.
-        urls: endpoints as the operator writes them, at least one; see `normalize`.
-        tls: None for plain text; also used for members that are found later and advertise an https URL.
+        urls: one or more endpoints as the user wrote them; see `normalize`.
+        tls: None for plain text. Also used for members discovered later that advertise an https URL.
         credentials: the etcd user; None without authentication.
 
-    Raises UsageError: there is no endpoint, or an invalid one.
+    Raises UsageError if there is no endpoint or an endpoint is invalid.
     """
 
     kind = "endpoints"
@@ -121,7 +121,7 @@ class EndpointsProvider(LoggedIn):
             raise UsageError(f"{name}: no endpoint is given", "use --endpoints host:2379")
         self.name = name
         self._tls = tls
-        # In order and without duplicates.
+        # Remove duplicates, keeping the order.
         self._seeds = tuple(dict.fromkeys(normalize(url, tls=tls is not None) for url in urls))
         self._login = Login(credentials, tls_only=any(is_tls(url) for url in self._seeds))
 
@@ -130,9 +130,9 @@ class EndpointsProvider(LoggedIn):
         return self._seeds
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of an endpoint or of an advertised client URL, with the same TLS and user.
+        """Return the API of an endpoint or an advertised client URL, with the profile's TLS and user.
 
-        Raises ProviderError: `url` is not an endpoint: a member may advertise anything.
+        Raises ProviderError if `url` is invalid, since a member can advertise any string.
         """
         from etcdtui.etcd.rpc import dial
 

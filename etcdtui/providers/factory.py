@@ -1,4 +1,4 @@
-"""Makes the provider of a profile: reads its certificates and password, but does not connect."""
+"""Creates the provider for a profile. Reads its certificates and password, but does not connect."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ if TYPE_CHECKING:
     from etcdtui.providers.local.provider import LocalProvider
 
 AskPassword = Callable[[str], str]
-"""Asks the operator; receives the prompt."""
+"""A function that shows a prompt and returns the password that the user enters."""
 
 CONNECT = 30.0
-"""Seconds to connect to all hosts of a provider, after which the console reports those that are missing."""
+"""Seconds to wait for all of a provider's hosts. The console then reports the unconnected hosts."""
 SET_NAME = "etcd"
 """Name of a new StatefulSet if the profile has none."""
 PASSWORD_COMMAND_TIMEOUT = 60.0
-"""Seconds a password command may take: the operator may have to unlock a password store."""
+"""Generous, because the user may have to unlock a password store."""
 
 
 class OpenCluster(NamedTuple):
@@ -41,12 +41,14 @@ class OpenCluster(NamedTuple):
 
     provider: Provider
     prepare: Callable[[], str] | None = None
-    """Connects or starts nodes, which may take seconds; returns the result in words. Raises ProviderError."""
+    """Connects or starts nodes and returns a summary. May take several seconds. Raises ProviderError."""
     instead: Callable[[], Profile | None] = lambda: None
-    """Returns the profile that was chosen during `prepare`, to open instead of this one; None without."""
+    """Returns the profile to open instead, if the user chose one during `prepare`; otherwise None."""
     finish: Callable[[], str] = lambda: ""
-    """Stops what `prepare` has started, unless the profile keeps it running; may be called during `prepare`.
-    Returns a line about what keeps running; empty if nothing does."""
+    """Stops the nodes that `prepare` started, unless the profile keeps them running.
+
+    May be called while `prepare` runs. Returns a line that lists the nodes still running, or an empty string.
+    """
     starts: bool = False
     """Whether `prepare` starts nodes."""
 
@@ -58,16 +60,16 @@ def open_provider(
     ask: AskPassword | None = None,
     prompter: Prompter | None = None,
 ) -> Provider:
-    """Return the provider of a profile; nothing is created, started or stopped.
+    """Return the provider for a profile. Nothing is created, started or stopped.
 
     Args:
-        environ: has ``ETCDCTL_PASSWORD``, for a user without a password in the profile.
-        ask: asks for the password of the etcd user; None without an operator.
-        prompter: asks while connecting, for passwords and unknown keys of hosts; None without an operator.
+        environ: provides ``ETCDCTL_PASSWORD`` if the profile has a user but no password.
+        ask: prompts for the etcd user's password; None if not interactive.
+        prompter: prompts for SSH passwords and unknown host keys; None if not interactive.
 
     Raises:
-        UsageError: a file or a password is missing or wrong.
-        ProviderError: there is no such local cluster.
+        UsageError: if a file or password is missing or invalid.
+        ProviderError: if the local cluster does not exist.
     """
     provider = _open(profile, environ, ask, prompter)
     if isinstance(provider, LoggedIn):
@@ -106,12 +108,12 @@ def open_for_console(
     prompter: Prompter | None = None,
     chooser: Chooser | None = None,
 ) -> OpenCluster:
-    """Return the provider of a profile for a console; a local cluster is created if there is none.
+    """Return a profile's provider for a console. A local cluster is created if it does not exist.
 
-    Arguments and errors are those of `open_provider`.
+    The other arguments and the errors are the same as for `open_provider`.
 
     Args:
-        chooser: asks for the cluster if there are several; None without an operator.
+        chooser: lets the user choose if several clusters match; None if not interactive.
     """
     if profile.kind == "kube":
         pods = cast("KubePods", open_provider(profile, environ=environ, ask=ask))
@@ -128,11 +130,11 @@ def open_for_console(
     )
     provider.keep_running = profile.keep_running
     if not any(node.pid is not None for node in provider.nodes()):
-        # Before the terminal is taken.
+        # Fail now, before the console takes over the terminal.
         provider.require_etcd()
 
     def prepare() -> str:
-        # There is no need to wait for nodes that exit at once: the console watches them all.
+        # Do not wait for nodes that exit immediately: the console monitors all nodes anyway.
         provider.launch(settle=0)
         return "; ".join((f"{len(provider.node_names())} nodes in {provider.directory}", *provider.notes))
 
@@ -148,7 +150,7 @@ def open_for_console(
 
 
 def stop_local(profile: LocalProfile) -> tuple[str, ...]:
-    """Stop every node of a local cluster; return their names. Raises ProviderError."""
+    """Stop every node of a local cluster and return their names. Raises ProviderError."""
     return _attach(profile).shutdown(everything=True)
 
 
@@ -170,7 +172,7 @@ def _endpoints(profile: EndpointsProfile, environ: Mapping[str, str], ask: AskPa
 
 
 def _sources(profile: Profile) -> CredentialSources:
-    """Return where to read the certificates and the password of a profile again."""
+    """Return the sources from which a profile's certificates and password can be reloaded."""
     client = profile
     if profile.kind == "ssh":
         client = _etcd_client(cast("SshProfile", profile))
@@ -189,7 +191,7 @@ def _sources(profile: Profile) -> CredentialSources:
 
 
 def _etcd_client(profile: SshProfile) -> ClientProfile:
-    """Return the client settings for etcd in a profile of hosts, whose `user` is the one of SSH."""
+    """Return the etcd client settings of an SSH profile. The profile's own `user` is the SSH user."""
     return ClientProfile(
         name=profile.name,
         tls=profile.tls,
@@ -200,7 +202,7 @@ def _etcd_client(profile: SshProfile) -> ClientProfile:
 
 
 def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser | None) -> OpenCluster:
-    """Return the provider, and a `prepare` that asks for the StatefulSet if there are several."""
+    """Return the provider with a `prepare` that lets the user choose if several StatefulSets match."""
     from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 
     other: list[Profile] = []
@@ -228,7 +230,7 @@ def _bootstrap_user(boot: Bootstrap | None) -> str:
 
 
 def _with_user(profile: KubeProfile) -> KubeProfile:
-    """Return the profile with the user that its bootstrap creates, if it names none."""
+    """Return the profile, with its user defaulting to the user that the bootstrap creates."""
     return replace(profile, user=profile.user or _bootstrap_user(profile.bootstrap))
 
 
@@ -260,10 +262,10 @@ def _tls(files: TlsPaths | None) -> ClientTls | None:
 def _credentials(
     profile: ClientProfile, environ: Mapping[str, str], ask: AskPassword | None, *, quiet: bool = False
 ) -> Credentials | None:
-    """Return the etcd user, None without one.
+    """Return the etcd user's credentials, or None if the profile has no user.
 
     Args:
-        quiet: whether a password command must not use the terminal, because the console does.
+        quiet: keep a password command off the terminal, because the console is using it.
     """
     if not profile.user:
         return None

@@ -1,4 +1,4 @@
-"""The capability of a provider whose nodes are started by an orchestrator, such as a StatefulSet's pods."""
+"""The capability of providers whose nodes are started by an orchestrator, like a StatefulSet's pods."""
 
 from __future__ import annotations
 
@@ -10,22 +10,22 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 
 RECOVER_HINT = "recover the quorum from a node that has its data"
-"""Hint where nodes must not start because some have lost their data."""
+"""The hint shown when nodes must not start because some of them have lost their data."""
 
 
 @runtime_checkable
 class Orchestrated(Protocol):
     """A provider whose nodes are numbered, are started by an orchestrator and have volumes.
 
-    ``describe_*`` return the exact calls for the review, and raise ProviderError if the call would do harm.
-    Calls that change something are idempotent, do not wait unless they say so, return the result in words,
-    and raise ProviderError.
+    The ``describe_*`` methods return the exact calls for the review, and raise ProviderError if the call
+    would be harmful. Methods that change something are idempotent, do not wait unless documented, return a
+    summary, and raise ProviderError.
     """
 
     # -- start, stop, restart --------------------------------------------------------------
 
     def stop_blocked_reason(self, node: str) -> str:
-        """Return why a node cannot be stopped, and what can be done instead; empty if it can."""
+        """Return the reason a node cannot be stopped, with an alternative; empty if it can be stopped."""
 
     def describe_restart(self, node: str) -> str:
         """Describe `restart_node`."""
@@ -37,10 +37,10 @@ class Orchestrated(Protocol):
         """Describe `stop_all`."""
 
     def stop_all(self) -> str:
-        """Stop all nodes, and store how many there were."""
+        """Stop all nodes and record their number."""
 
     def start_blocked_reason(self) -> str:
-        """Return why stopped nodes must not start, such as missing volumes; empty if they may."""
+        """Return the reason stopped nodes must not start, such as missing volumes; empty if they may."""
 
     def describe_start_all(self) -> str:
         """Describe `start_all`."""
@@ -71,7 +71,7 @@ class Orchestrated(Protocol):
         """Return whether a node adds its member when it starts and removes it when it is decommissioned."""
 
     def next_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return the next nodes; each adds its member itself. Raises ProviderError."""
+        """Return the next nodes, each of which adds its own member. Raises ProviderError."""
 
     def describe_size(self, nodes: int) -> str:
         """Describe `set_size`."""
@@ -80,22 +80,22 @@ class Orchestrated(Protocol):
         """Add one node, or remove the last one."""
 
     def min_available(self) -> int | None:
-        """Return how many nodes must stay available during a drain; None if etcdtui does not manage that."""
+        """Return the number of nodes that must stay available during a drain; None if not managed here."""
 
     def describe_min_available(self, nodes: int) -> str:
         """Describe `set_min_available`."""
 
     def set_min_available(self, nodes: int) -> str:
-        """Set how many nodes must stay available during a drain."""
+        """Set the number of nodes that must stay available during a drain."""
 
     def budget_remarks(self, nodes: int) -> tuple[str, ...]:
-        """Return warnings about disruption budgets of others that do not fit this number of nodes."""
+        """Return warnings about third-party disruption budgets that do not suit this number of nodes."""
 
     def resize_remark(self, members: int) -> str:
-        """Return what must change in the profile for this number of members; empty if nothing."""
+        """Describe the profile change needed for this number of members; empty if none is needed."""
 
     def describe_resize(self, members: int) -> str:
-        """Describe `resize`; empty if the profile has no settings of the nodes."""
+        """Describe `resize`; empty if the profile does not define the nodes' settings."""
 
     def resize(self, members: int) -> str:
         """Update the settings of all nodes for this number of members."""
@@ -109,7 +109,7 @@ class Orchestrated(Protocol):
         """Delete the data of a removed node."""
 
     def volume_uids(self, node: str) -> dict[str, str]:
-        """Return the UIDs of a node's present volumes, which their replacements do not have."""
+        """Return the UIDs of a node's current volumes. Replacement volumes get different UIDs."""
 
     def describe_replace_volume(self, node: str) -> str:
         """Describe `replace_volume`."""
@@ -127,28 +127,28 @@ class Orchestrated(Protocol):
         """Describe `read_database`."""
 
     def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
-        """Return the size in bytes and the content of a stopped node's database.
+        """Return the size in bytes and the contents of a stopped node's database.
 
-        Raises:
-            ProviderError: the node runs or holds no data; while reading: it breaks off, or data is damaged.
+        Raises ProviderError if the node is running or has no data. The iterator raises it if the transfer is
+        interrupted or the data is damaged.
         """
 
 
 @runtime_checkable
 class HasPods(Protocol):
-    """An `Orchestrated` provider whose nodes may return without their data, or not at all, once they end."""
+    """An `Orchestrated` provider whose stopped nodes may come back without their data, or not at all."""
 
     def loss_reason(self, node: str) -> str:
-        """Return why a node's data may be gone once the node ends; empty if it is kept."""
+        """Return the reason a node may lose its data when it stops; empty if the data persists."""
 
     def return_blocked_reason(self, node: str) -> str:
-        """Return why the orchestrator would not start a node again that ends now; empty if it would."""
+        """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
 
     def owner_remarks(self) -> tuple[str, ...]:
-        """Return who else manages the nodes and may set changes back, and how to have a change kept."""
+        """Return warnings about other tools that manage the nodes and may revert changes."""
 
     def removal_remark(self) -> str:
-        """Return what happens to the volumes of nodes that are removed."""
+        """Describe the effect of a removal on the node's volumes."""
 
 
 def orchestrated(provider: Provider) -> Orchestrated:

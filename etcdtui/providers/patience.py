@@ -1,4 +1,4 @@
-"""How long is waited for a machine that is slow to answer: longer while a step of a plan runs."""
+"""Extends the timeouts for slow hosts and API servers while a plan step is running."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 LONG = 30.0
-"""Seconds to wait for an answer without which a plan would end half-way."""
+"""The minimum timeout in seconds during a step, where a timeout would leave the plan half done."""
 
 _patient: ContextVar[bool] = ContextVar("patient", default=False)
 
 
 @contextmanager
 def patiently() -> Iterator[None]:
-    """Have this thread wait longer within the block: nobody looks at what it reads, and a plan needs it."""
+    """Use longer timeouts in this thread within the block, where success matters more than latency."""
     before = _patient.set(True)
     try:
         yield
@@ -23,5 +23,5 @@ def patiently() -> Iterator[None]:
 
 
 def patience(usual: float) -> float:
-    """Return the seconds for which this thread waits for an answer."""
+    """Return the timeout in seconds that applies in this thread."""
     return max(usual, LONG) if _patient.get() else usual

@@ -22,16 +22,16 @@ if TYPE_CHECKING:
 
 
 CA_DAYS, DAYS = 3650, 1825
-"""Days that a CA and its certificates are valid."""
+"""The validity in days of a CA and of the certificates that it issues."""
 SLACK = datetime.timedelta(minutes=5)
-"""Certificates are valid from that long ago, because clocks differ."""
+"""Certificates are backdated by this much to allow for clock skew."""
 LEAST_DAYS = 30
-"""Certificates that are valid for fewer days are issued again."""
+"""A certificate is reissued if it expires in fewer days than this."""
 
 
 @dataclass(frozen=True, slots=True)
 class Pair:
-    """A certificate and its key, PEM."""
+    """A certificate and its key in PEM format."""
 
     cert: bytes
     key: bytes = field(repr=False)
@@ -43,9 +43,9 @@ class Names:
 
     common: str
     hosts: tuple[str, ...] = ()
-    """DNS names and IP addresses it is valid for."""
+    """The DNS names and IP addresses that the certificate is valid for."""
     server: bool = False
-    """Whether it is for a server, and then also for clients: etcd's JSON gateway connects with it."""
+    """Whether this is a server certificate. It also allows client auth, which etcd's JSON gateway needs."""
 
 
 def make_ca(common: str, now: datetime.datetime) -> Pair:
@@ -88,7 +88,7 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
 
 
 def is_reusable(pair: Pair, ca: Pair, names: Names, now: datetime.datetime) -> bool:
-    """Return whether a certificate is of that CA, for the same names, and does not expire soon."""
+    """Return whether a certificate was issued by this CA, has the same names and does not expire soon."""
     from cryptography import x509
     from cryptography.exceptions import InvalidSignature
 
@@ -186,7 +186,7 @@ def _pem(cert: x509.Certificate, key: ec.EllipticCurvePrivateKey) -> Pair:
 
 
 OPERATOR = Names("etcdtui")
-"""The client certificate of the operator."""
+"""The names in the operator's client certificate."""
 
 
 def utc_now() -> datetime.datetime:
@@ -195,9 +195,10 @@ def utc_now() -> datetime.datetime:
 
 
 class PkiStore:
-    """A directory of mode 0700 with ``ca.pem``, ``ca-key.pem`` and two such files for every certificate.
+    """A directory with mode 0700 that holds ``NAME.pem`` and ``NAME-key.pem`` for the CA and each
+    certificate.
 
-    Valid certificates are used again, so that a resumed bootstrap changes nothing.
+    Valid certificates are reused, so that resuming a bootstrap does not change them.
 
     Args:
         now: returns the current time.
@@ -209,12 +210,12 @@ class PkiStore:
         self._now = now
 
     def ca(self) -> Pair:
-        """Return the CA, created if there is none. Raises ProviderError if its files cannot be used."""
+        """Return the CA, creating it if necessary. Raises ProviderError if its files cannot be used."""
         with self._locked():
             return self._read("ca") or self._write("ca", make_ca(f"{self._cluster} etcd CA", self._now()))
 
     def pair(self, name: str, names: Names) -> Pair:
-        """Return the certificate stored under that name, issued again unless it `is_reusable`."""
+        """Return the certificate stored under this name, reissuing it unless it `is_reusable`."""
         ca = self.ca()
         with self._locked():
             found = self._read(name)
@@ -229,11 +230,11 @@ class PkiStore:
 
     @property
     def bundle(self) -> tuple[Path, Path, Path]:
-        """Return the paths of CA, client certificate and key, for etcdctl and the profile."""
+        """Return the paths of the CA, client certificate and key, for etcdctl and the profile."""
         return self._paths("ca")[0], *self._paths("client")
 
     def describe(self) -> str:
-        """Return which files are written on this machine, for the review."""
+        """Describe the files that are written on this machine, for the review."""
         return f"here {self.directory}/ (0700): ca.pem, client.pem, client-key.pem and the rest, each 0600"
 
     # -- files -------------------------------------------------------------------------------------
@@ -243,7 +244,7 @@ class PkiStore:
 
     @contextlib.contextmanager
     def _locked(self) -> Iterator[None]:
-        """Lock the directory for other threads and consoles; create it if needed."""
+        """Lock the directory against other threads and consoles, creating it if needed."""
         try:
             self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
             if stat.S_IMODE(self.directory.stat().st_mode) & 0o077:
@@ -262,7 +263,7 @@ class PkiStore:
         try:
             return Pair(cert.read_bytes(), key.read_bytes())
         except FileNotFoundError as error:
-            # A key without its certificate is left by an interruption: nothing was signed with it.
+            # A key without a certificate is left over from an interruption and has never signed anything.
             if name == "ca" and cert.exists():
                 text = f"{error.filename}: the key of the cluster's CA is missing"
                 raise ProviderError(text, f"restore it, or rename {self.directory} aside") from None

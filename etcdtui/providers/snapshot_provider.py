@@ -1,4 +1,4 @@
-"""Shows a snapshot, or the data directory of a stopped member, as a cluster that is only read."""
+"""Presents a snapshot file, or a stopped member's data directory, as a read-only cluster."""
 
 from __future__ import annotations
 
@@ -19,23 +19,21 @@ _URL = "file:"
 
 
 class SnapshotEndpoint:
-    """The reading calls of `etcdtui.etcd.api.EtcdReader`, as far as a file can answer them."""
+    """Implements the methods of `etcdtui.etcd.api.EtcdReader` that a file can support."""
 
     def __init__(self, file: SnapshotFile) -> None:
         self._file = file
         self.target = Target(_URL, _URL)
 
     def status(self, _timeout: float) -> EndpointStatus:
-        """Return size and revision."""
+        """Return a status with the file's size and revision."""
         size = self._file.path.stat().st_size
         return EndpointStatus(0, _MEMBER, self._file.revision, 0, "", size, _MEMBER, 0)
 
     def member_list(self, _timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:  # noqa: ARG002
-        """Return no members."""
         return ()
 
     def alarms(self, _timeout: float) -> tuple[Alarm, ...]:
-        """Return no alarms."""
         return ()
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
@@ -54,13 +52,13 @@ class SnapshotEndpoint:
         keys_only: bool = False,
         count_only: bool = False,
     ) -> KeyPage:
-        """Return keys as etcd does. Raises Refused: the revision is compacted, or yet to come."""
+        """Return keys like etcd's Range. Raises Refused for a compacted or future revision."""
         if revision and revision < self._file.compacted:
             raise Refused("compacted", details="mvcc: required revision has been compacted")
         if revision > self._file.revision:
             raise Refused("not reached", details="mvcc: required revision is a future revision")
         page = self._file.page(start, end, 0 if count_only else limit or -1, revision)
-        # A lease lives in a running cluster alone.
+        # Leases only exist in a running cluster.
         keys = [kv._replace(value=b"" if keys_only else kv.value, lease=0) for kv in page.keys]
         return KeyPage(keys, page.count, page.more, page.revision)
 
@@ -73,26 +71,21 @@ class SnapshotEndpoint:
         revision: int = 0,  # noqa: ARG002
         previous: bool = False,  # noqa: ARG002
     ) -> Watch:
-        """Raise Refused."""
         raise Refused("a file does not change")
 
     def lease_ttl(self, _lease: int, _timeout: float) -> int:
         return -1
 
     def hash_kv(self, _timeout: float, *, revision: int = 0) -> HashKv:  # noqa: ARG002
-        """Raise Refused."""
         raise Refused("a file has no hash")
 
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
-        """Raise Refused."""
         raise Refused("this is a snapshot already")
 
     def metrics(self, _timeout: float) -> Published:
-        """Raise Refused."""
         raise Refused("a file has no metrics")
 
     def certificate(self, _timeout: float) -> bytes:
-        """Return nothing."""
         return b""
 
     def on_disconnect(self, callback: Callable[[], None]) -> None:
@@ -103,7 +96,7 @@ class SnapshotEndpoint:
 
 
 class SnapshotProvider:
-    """A cluster that is a file."""
+    """A provider that serves a database file instead of a cluster."""
 
     kind = "file"
 
@@ -112,11 +105,11 @@ class SnapshotProvider:
         self._file = file
 
     def seeds(self) -> tuple[str, ...]:
-        """Return a name for the file."""
+        """Return a placeholder URL for the file."""
         return (_URL,)
 
     def dial(self, _url: str) -> EtcdWriter:
-        """Return the file; a read-only session needs no more calls."""
+        """Return an endpoint for the file. It has no write methods, because the session is read-only."""
         return cast("EtcdWriter", SnapshotEndpoint(self._file))
 
     def close(self) -> None:

@@ -1,7 +1,7 @@
-"""Makes the data of one member that of a cluster of its own, with everything that the member had.
+"""Turns one member's data into a single-member cluster without losing any of its writes.
 
-``--force-new-cluster`` on the data itself is not enough: see `forces_soundly`. So etcd applies the rest of
-the log to the database first, where no client reaches it, and the database is restored as a snapshot is.
+``--force-new-cluster`` on the data alone is not enough; see `forces_soundly`. So etcd first applies the
+remaining WAL entries to the database, unreachable for clients. The database is then restored like a snapshot.
 """
 
 from __future__ import annotations
@@ -18,56 +18,57 @@ from etcdtui.model.versions import forces_soundly, parse_version
 from etcdtui.providers.data_dir import StoredData
 
 PART = "etcdtui-part"
-"""Beginning of the name of a directory in the data directory for unfinished work."""
+"""The name prefix of temporary work directories inside the data directory."""
 READY = "ready to serve client requests"
-"""What etcd logs once its own first entry was applied, and so was everything before it."""
+"""The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
 
 
 @dataclass(frozen=True, slots=True)
 class Means:
-    """What a node has for it."""
+    """The binaries and disk space that a node has for the recovery."""
 
     etcd: str
-    """The path of its etcd."""
+    """The path of the etcd binary."""
     version: str
     tool: str = ""
-    """The program that restores snapshots; empty if there is none."""
+    """The binary that restores snapshots; empty if there is none."""
     copies: int = 0
-    """How many copies of its data fit beside it."""
+    """The number of copies of the data that fit on the disk."""
     why: str = ""
-    """Why there is no tool; empty if none was found."""
+    """The reason an existing tool cannot be used; empty if none was found."""
 
 
 @dataclass(frozen=True, slots=True)
 class SoleMember:
-    """How a member's data becomes that of a cluster of its own."""
+    """The method for turning a member's data into a single-member cluster."""
 
     tool: str = ""
-    """The program that restores its database; empty if its log is kept."""
+    """The binary that restores the database; empty if the WAL is kept instead."""
     flags: tuple[str, ...] = ()
-    """Those of ``snapshot restore``."""
+    """The flags for ``snapshot restore``."""
     token: str = ""
-    """Its ``--initial-cluster-token`` from then on."""
+    """The ``--initial-cluster-token`` to use from then on."""
     founds: int | None = None
-    """The new ID of the cluster; None if it keeps its own, so that members which return are turned away."""
+    """The new cluster ID; None if the ID is kept, in which case returning members are rejected as removed."""
     undoable: bool = True
     """Whether there is space to work on a copy."""
     applies: bool = True
-    """Whether the database lacks entries of the log."""
+    """Whether the WAL has entries that the database has not applied."""
 
 
 def choose(node: str, name: str, held: StoredData, token: str, new_token: str, means: Means) -> SoleMember:
-    """Return how the data of a node becomes that of a cluster of its own.
+    """Choose the method for turning a node's data into a single-member cluster.
 
     Args:
-        name: of its member.
-        token: with which the cluster was bootstrapped, as far as the node's settings tell.
-        new_token: for a cluster with another ID.
+        name: the member's name.
+        token: the token that the cluster was bootstrapped with, according to the node's settings.
+        new_token: the token to use if the cluster needs a new ID.
 
-    Raises NodeError: it would cost writes with this release and without a tool or space.
+    Raises NodeError if this etcd version would lose writes and there is no tool or space to avoid that.
     """
     release = parse_version(means.version)
-    # A log that is behind must not be kept: before 3.5.36, 3.6.17 and 3.7.4 its member never starts again.
+    # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
+    # start again.
     sound = release is not None and forces_soundly(release) and not held.ahead
     founders = _founders(name, held, token)
     if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
@@ -92,10 +93,10 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
 
 
 def _founders(name: str, held: StoredData, token: str) -> dict[str, str]:
-    """Return the peer URLs of all members by name, if a restore gives cluster and members the same IDs.
+    """Return all members' peer URLs by name, if a restore would reproduce the cluster and member IDs.
 
-    Otherwise the ID must change. A member that the new cluster does not know, but that has its ID, could
-    overwrite its data: one that was added or removed since the bootstrap.
+    Otherwise the cluster ID must change. A member that was added or removed since the bootstrap would be
+    unknown to the new cluster but share its ID, and could overwrite its data.
     """
     same = {member: member_id(urls, token) for member, urls in held.peers}
     known = len(held.peers) == held.members and held.member_id in same and not held.removed
@@ -105,7 +106,7 @@ def _founders(name: str, held: StoredData, token: str) -> dict[str, str]:
 
 
 def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
-    """Return the flags with which etcd applies a member's log and forgets the others, unseen by clients.
+    """Return the flags that make etcd apply a member's WAL and drop its peers, hidden from clients.
 
     Args:
         client, peer: the URLs to listen on.
@@ -120,8 +121,8 @@ def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
 
 
 _ALONE = " ".join(f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1"))
-# Sockets in a directory of the member's own account, under names that have the form of an address. The link
-# gives etcd another name: no console takes it for the member of the host.
+# etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
+# through a symlink with another name, so that no console mistakes it for the host's member.
 SCRIPT = (
     r"""
 set -e
@@ -185,14 +186,14 @@ mv -nT -- "$from/member" "$data/member"
     .replace("READY", READY)
     .replace("FLAGS", _ALONE)
 )
-"""Makes the data of a sole member from archived data.
+"""Creates the data of a single-member cluster from archived data.
 
-Arguments: the empty data directory; that of the archive; 1 to leave the archive as it is; 1 to apply the log;
-etcd; the tool that restores, or nothing to keep the log; the revision bump; the member's name; the flags of
-the restore.
+Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
+WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; the revision bump; the member's
+name; the restore flags.
 """
 TIMEOUT = 3600.0
-"""Seconds: the database is copied twice, and etcd may read a long log."""
+"""Generous, because the database is copied twice and etcd may have to replay a long WAL."""
 
 
 def arguments(data_dir: str, archive: str, found: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
@@ -202,7 +203,7 @@ def arguments(data_dir: str, archive: str, found: SoleMember, etcd: str, name: s
 
 
 def describe(data_dir: str, archive: str, found: SoleMember) -> str:
-    """Return in one line what `SCRIPT` does."""
+    """Describe the actions of `SCRIPT` in one line."""
     source = f"a copy of {archive}" if found.undoable else archive
     alone = f"etcd --force-new-cluster on {source}, without clients"
     if not found.tool:

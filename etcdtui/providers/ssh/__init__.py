@@ -1,1 +1,1 @@
-"""Hosts over SSH; paramiko is imported here alone, and only once a host is contacted."""
+"""The provider for hosts reached over SSH. paramiko is imported only here, on the first connection."""
