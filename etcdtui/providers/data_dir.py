@@ -21,9 +21,9 @@ from etcdtui.etcd.storage.wal import read_wal
 from etcdtui.model.text import sanitize, si_bytes
 
 DATABASE = "snap/db"
-_SETTLING = 5
+_DAMAGED_READ_RETRIES = 5
 """The number of times to reread files that look damaged."""
-LATEST = 253402300799
+MAX_UNIX_TIME = 253402300799
 """Unix seconds at the end of the year 9999."""
 
 
@@ -77,7 +77,7 @@ class StoredData:
             archived = f", and an operation has archived some in {sanitize(self.archived)}"
             return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"
         # Clamp the time, because a file's owner can set it to any value.
-        written = min(max(0, self.modified), LATEST)
+        written = min(max(0, self.modified), MAX_UNIX_TIME)
         when = datetime.fromtimestamp(written, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
         later = " or later" if self.replayed else ""
         text = f"revision {self.revision}{later}, raft index {self.raft_index} in term {self.raft_term}"
@@ -140,8 +140,8 @@ class DataFiles(Protocol):
 
 def newest(held: Iterable[StoredData]) -> StoredData | None:
     """Return the data of the member that would win an election; None if all are empty."""
-    full = [each for each in held if not each.empty]
-    return max(full, key=lambda each: each.progress, default=None)
+    non_empty = [data for data in held if not data.empty]
+    return max(non_empty, key=lambda data: data.progress, default=None)
 
 
 def inspect(node: str, files: DataFiles) -> StoredData:
@@ -149,24 +149,24 @@ def inspect(node: str, files: DataFiles) -> StoredData:
 
     Raises ProviderError if it cannot be read, or NodeError if it is damaged.
     """
-    found = files.list()
-    logs = sorted(name for name in found if name.startswith("wal/") and name.endswith(".wal"))
+    listing = files.list()
+    logs = sorted(name for name in listing if name.startswith("wal/") and name.endswith(".wal"))
     if not logs:
         return StoredData(files.path)
     try:
-        log, committed = read_wal(_open(files, logs[-1], found[logs[-1]][0]), logs[-1])
-        if DATABASE not in found:
+        log, committed = read_wal(_open(files, logs[-1], listing[logs[-1]][0]), logs[-1])
+        if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
-        size, modified = found[DATABASE]
+        size, modified = listing[DATABASE]
         database = read_database(_open(files, DATABASE, size))
     except DAMAGED as error:
         hint = "replace the member, or restore a snapshot"
         raise NodeError(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
-    latest = max(modified, found[logs[-1]][1])
-    left = log[-1] - database.applied
+    latest = max(modified, listing[logs[-1]][1])
+    unapplied = log[-1] - database.applied
     return StoredData(
-        files.path, *log, database.revision, max(0, left), size, latest,
-        database.members, database.peers, len(database.removed), left < 0, max(committed, database.applied),
+        files.path, *log, database.revision, max(0, unapplied), size, latest,
+        database.members, database.peers, len(database.removed), unapplied < 0, max(committed, database.applied),
     )  # fmt: skip
 
 
@@ -179,7 +179,7 @@ def inspect_survivor(node: str, files: DataFiles) -> StoredData:
 
     Its etcd may still be writing earlier entries, which briefly makes the files look damaged.
     """
-    for _ in range(_SETTLING):
+    for _ in range(_DAMAGED_READ_RETRIES):
         with contextlib.suppress(NodeError):
             return inspect(node, files)
         time.sleep(0.2)
@@ -195,7 +195,7 @@ class LocalFiles:
 
     def list(self) -> Mapping[str, tuple[int, int]]:
         try:
-            found = {
+            stats = {
                 p: p.stat()
                 for p in (self._member / DATABASE, *(self._member / "wal").glob("*.wal"))
                 if p.exists()
@@ -203,7 +203,7 @@ class LocalFiles:
         except OSError as error:
             raise NodeError(f"{error.filename}: cannot be read: {error.strerror}") from None
         return {
-            str(p.relative_to(self._member)): (info.st_size, int(info.st_mtime)) for p, info in found.items()
+            str(p.relative_to(self._member)): (info.st_size, int(info.st_mtime)) for p, info in stats.items()
         }
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
@@ -243,13 +243,13 @@ class ShellFiles:
         self._sizes: dict[str, int] = {}
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        found: dict[str, tuple[int, int]] = {}
+        listing: dict[str, tuple[int, int]] = {}
         for line in self._run(["sh", "-c", _LIST, "sh", self.path, self._wal]).decode().splitlines():
             size, modified, path = line.split(" ", 2)
             name = path.removeprefix(f"{self._wal}/")
-            found[DATABASE if name == path else f"wal/{name}"] = int(size), int(modified)
-        self._sizes = {name: size for name, (size, _) in found.items()}
-        return found
+            listing[DATABASE if name == path else f"wal/{name}"] = int(size), int(modified)
+        self._sizes = {name: size for name, (size, _) in listing.items()}
+        return listing
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         path = f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"

@@ -83,16 +83,16 @@ def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
             return (), f"{name}: {sanitize(error.message, 200)}"
     profiles = tuple(
         KubeProfile(
-            name=f"{sanitize(context)}/{found.label}",
+            name=f"{sanitize(context)}/{candidate.label}",
             context=context,
-            namespace=found.namespace,
-            statefulset=found.statefulset,
-            static_pods=found.static,
+            namespace=candidate.namespace,
+            statefulset=candidate.statefulset,
+            static_pods=candidate.static,
         )
-        for found in candidates
+        for candidate in candidates
     )
-    what = plural(len(profiles), "cluster") if profiles else "no etcd that you may read"
-    return profiles, f"{name}: {what}"
+    summary = plural(len(profiles), "cluster") if profiles else "no etcd that you may read"
+    return profiles, f"{name}: {summary}"
 
 
 def _is_known(profile: Profile, known: Iterable[Profile]) -> bool:

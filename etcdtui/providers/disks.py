@@ -45,10 +45,10 @@ def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tu
     Args:
         run: runs a remote command and returns its output; raises ProviderError.
     """
-    found = []
+    disks = []
     for line in run(["sh", "-c", _MEASURE, "sh", *paths]).decode(errors="replace").splitlines():
         words = line.split(" ", 3)
         # The numbers are missing if this account may not access the path.
         if len(words) == 4 and all(word.isdecimal() for word in words[:3]):
-            found.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
-    return tuple(found)
+            disks.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
+    return tuple(disks)

@@ -211,13 +211,17 @@ def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser
         try:
             return provider.connect_and_check()
         except AmbiguousTarget as error:
-            found = error.candidates
-            at = chooser.choose(error.question, [(c.label, c.summary) for c in found]) if chooser else None
+            candidates = error.candidates
+            at = (
+                chooser.choose(error.question, [(c.label, c.summary) for c in candidates])
+                if chooser
+                else None
+            )
             if chooser is None or at is None:
                 raise
-            it = found[at]
-            named = replace(profile, namespace=it.namespace, statefulset=it.statefulset)
-            other.append(replace(named, static_pods=it.static))
+            chosen = candidates[at]
+            named = replace(profile, namespace=chosen.namespace, statefulset=chosen.statefulset)
+            other.append(replace(named, static_pods=chosen.static))
             chooser.leave()
             return ""
 
@@ -289,21 +293,21 @@ def _credentials(
 
 
 def _read_password(profile: str, file: Path) -> str:
-    what = f"profile {profile}: password_file {file}"
+    source = f"profile {profile}: password_file {file}"
     try:
         data = read_user_file(file)
     except OSError as error:
-        raise UsageError(f"{what}: {error.strerror}") from None
-    return _password_in(data, f"{what} is empty")
+        raise UsageError(f"{source}: {error.strerror}") from None
+    return _password_in(data, f"{source} is empty")
 
 
 def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) -> str:
     import subprocess
 
-    what = f"profile {profile}: password_command {sanitize(command[0])}"
+    source = f"profile {profile}: password_command {sanitize(command[0])}"
     try:
         # A password store prompts and reports errors on stderr, which is the terminal.
-        done = subprocess.run(
+        result = subprocess.run(
             command,
             stdin=subprocess.DEVNULL if quiet else None,
             stdout=subprocess.PIPE,
@@ -313,12 +317,12 @@ def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) 
             start_new_session=quiet,
         )
     except OSError as error:
-        raise UsageError(f"{what}: {error.strerror}") from None
+        raise UsageError(f"{source}: {error.strerror}") from None
     except subprocess.TimeoutExpired:
-        raise UsageError(f"{what} did not end within {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
-    if done.returncode:
-        raise UsageError(f"{what} exited with {done.returncode}")
-    return _password_in(done.stdout, f"{what} printed nothing")
+        raise UsageError(f"{source} did not end within {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
+    if result.returncode:
+        raise UsageError(f"{source} exited with {result.returncode}")
+    return _password_in(result.stdout, f"{source} printed nothing")
 
 
 def _password_in(data: bytes, empty: str) -> str:

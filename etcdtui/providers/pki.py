@@ -25,7 +25,7 @@ CA_DAYS, DAYS = 3650, 1825
 """The validity in days of a CA and of the certificates that it issues."""
 SLACK = datetime.timedelta(minutes=5)
 """Certificates are backdated by this much to allow for clock skew."""
-LEAST_DAYS = 30
+MIN_VALID_DAYS = 30
 """A certificate is reissued if it expires in fewer days than this."""
 
 
@@ -73,7 +73,7 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
     from cryptography.hazmat.primitives.asymmetric import ec
     from cryptography.x509.oid import ExtendedKeyUsageOID
 
-    parent, parent_key = _loaded(ca)
+    parent, parent_key = _load_pair(ca)
     key = ec.generate_private_key(ec.SECP256R1())
     builder = _builder(_name(names.common), parent.subject, key.public_key(), now, DAYS)
     builder = builder.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
@@ -83,7 +83,7 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
         usages.insert(0, ExtendedKeyUsageOID.SERVER_AUTH)
     builder = builder.add_extension(x509.ExtendedKeyUsage(usages), critical=False)
     if names.hosts:
-        builder = builder.add_extension(_alternatives(names.hosts), critical=False)
+        builder = builder.add_extension(_subject_alt_names(names.hosts), critical=False)
     return _pem(builder.sign(parent_key, hashes.SHA256()), key)
 
 
@@ -93,23 +93,23 @@ def is_reusable(pair: Pair, ca: Pair, names: Names, now: datetime.datetime) -> b
     from cryptography.exceptions import InvalidSignature
 
     try:
-        cert, key = _loaded(pair)
-        parent, _ = _loaded(ca)
+        cert, key = _load_pair(pair)
+        parent, _ = _load_pair(ca)
         cert.verify_directly_issued_by(parent)
     except (ProviderError, ValueError, TypeError, InvalidSignature):
         return False
     if cert.public_key() != key.public_key() or cert.subject != _name(names.common):
         return False
-    if cert.not_valid_after_utc - now < datetime.timedelta(days=LEAST_DAYS):
+    if cert.not_valid_after_utc - now < datetime.timedelta(days=MIN_VALID_DAYS):
         return False
     try:
-        found = cert.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+        alt_names = cert.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
         return not names.hosts
-    return set(found) == set(_alternatives(names.hosts))
+    return set(alt_names) == set(_subject_alt_names(names.hosts))
 
 
-def _loaded(pair: Pair) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
+def _load_pair(pair: Pair) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
     from cryptography.hazmat.primitives.asymmetric import ec
@@ -162,7 +162,7 @@ def _usage(*, ca: bool) -> x509.KeyUsage:
     )  # fmt: skip
 
 
-def _alternatives(hosts: Sequence[str]) -> x509.SubjectAlternativeName:
+def _subject_alt_names(hosts: Sequence[str]) -> x509.SubjectAlternativeName:
     from cryptography import x509
 
     out: list[x509.GeneralName] = []
@@ -218,9 +218,9 @@ class PkiStore:
         """Return the certificate stored under this name, reissuing it unless it `is_reusable`."""
         ca = self.ca()
         with self._locked():
-            found = self._read(name)
-            if found is not None and is_reusable(found, ca, names, self._now()):
-                return found
+            stored = self._read(name)
+            if stored is not None and is_reusable(stored, ca, names, self._now()):
+                return stored
             return self._write(name, issue(ca, names, self._now()))
 
     def client(self) -> ClientTls:

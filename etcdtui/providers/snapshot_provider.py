@@ -37,8 +37,8 @@ class SnapshotEndpoint:
         return ()
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
-        found = self.read_range(key, b"", timeout, limit=1, serializable=serializable).keys
-        return found[0] if found else None
+        keys = self.read_range(key, b"", timeout, limit=1, serializable=serializable).keys
+        return keys[0] if keys else None
 
     def read_range(
         self,

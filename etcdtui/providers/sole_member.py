@@ -70,7 +70,7 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
     # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
     # start again.
     sound = release is not None and forces_soundly(release) and not held.ahead
-    founders = _founders(name, held, token)
+    founders = _original_members(name, held, token)
     if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
         own = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
         if not own:
@@ -92,17 +92,20 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
     )
 
 
-def _founders(name: str, held: StoredData, token: str) -> dict[str, str]:
+def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]:
     """Return all members' peer URLs by name, if a restore would reproduce the cluster and member IDs.
 
     Otherwise the cluster ID must change. A member that was added or removed since the bootstrap would be
     unknown to the new cluster but share its ID, and could overwrite its data.
     """
     same = {member: member_id(urls, token) for member, urls in held.peers}
-    known = len(held.peers) == held.members and held.member_id in same and not held.removed
-    if not known or any(old != new for old, new in same.items()) or cluster_id(same) != held.cluster_id:
+    complete = len(held.peers) == held.members and held.member_id in same and not held.removed
+    if not complete or any(old != new for old, new in same.items()) or cluster_id(same) != held.cluster_id:
         return {}
-    return {name if each == held.member_id else f"{each:x}": ",".join(urls) for each, urls in held.peers}
+    return {
+        name if member_key == held.member_id else f"{member_key:x}": ",".join(urls)
+        for member_key, urls in held.peers
+    }
 
 
 def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
@@ -120,7 +123,9 @@ def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
     ]  # fmt: skip
 
 
-_ALONE = " ".join(f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1"))
+_ISOLATED_FLAGS = " ".join(
+    f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1")
+)
 # etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
 # through a symlink with another name, so that no console mistakes it for the host's member.
 SCRIPT = (
@@ -184,7 +189,7 @@ sync
 mv -nT -- "$from/member" "$data/member"
 """.replace("PART", PART)
     .replace("READY", READY)
-    .replace("FLAGS", _ALONE)
+    .replace("FLAGS", _ISOLATED_FLAGS)
 )
 """Creates the data of a single-member cluster from archived data.
 
@@ -198,8 +203,8 @@ TIMEOUT = 3600.0
 
 def arguments(data_dir: str, archive: str, found: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
     """Return the arguments of `SCRIPT`."""
-    given = str(int(found.undoable)), str(int(found.applies))
-    return [data_dir, archive, *given, etcd, found.tool, str(bump), name, *found.flags]
+    switches = str(int(found.undoable)), str(int(found.applies))
+    return [data_dir, archive, *switches, etcd, found.tool, str(bump), name, *found.flags]
 
 
 def describe(data_dir: str, archive: str, found: SoleMember) -> str:
@@ -214,6 +219,6 @@ def describe(data_dir: str, archive: str, found: SoleMember) -> str:
 
 def failure(node: str, lines: Iterable[str]) -> NodeError:
     """Return the error for the output of a failed `SCRIPT`."""
-    found = list(lines)
-    reason = exit_reason(found) or (found[-1] if found else "no reason given")
+    output = list(lines)
+    reason = exit_reason(output) or (output[-1] if output else "no reason given")
     return NodeError(f"{node}: its data cannot become that of a new cluster: {sanitize(reason, 240)}")
