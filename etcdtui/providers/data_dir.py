@@ -74,7 +74,7 @@ class StoredData:
     def sentence(self) -> str:
         """Describe the data in one line."""
         if self.empty:
-            archived = f", and an operation has archived some in {sanitize(self.archived)}"
+            archived = f"; an operation has archived its data in {sanitize(self.archived)}"
             return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"
         # Clamp the time, because a file's owner can set it to any value.
         written = min(max(0, self.modified), MAX_UNIX_TIME)
@@ -166,7 +166,8 @@ def inspect(node: str, files: DataFiles) -> StoredData:
     unapplied = log[-1] - database.applied
     return StoredData(
         files.path, *log, database.revision, max(0, unapplied), size, latest,
-        database.members, database.peers, len(database.removed), unapplied < 0, max(committed, database.applied),
+        database.members, database.peers, len(database.removed),
+        unapplied < 0, max(committed, database.applied),
     )  # fmt: skip
 
 

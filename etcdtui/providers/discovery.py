@@ -51,7 +51,7 @@ def search(
             places.append(partial(in_context, name, environ))
         else:
             text = f"context {sanitize(name, 60)}: logs in with {sanitize(Path(plugin).name, 40)}"
-            found((), f"{text}: `etcdtui launch --all` does")
+            found((), f"{text}: use `etcdtui launch --all` to search it")
     for place in places:
         threading.Thread(target=search_one, args=(place,), name="etcdtui-search", daemon=True).start()
     if not names:

@@ -85,7 +85,7 @@ def _host_and_port(text: str, original: str) -> str:
     if not port:
         raise UsageError(f"endpoint {_shown(original)}: the port is missing", _HINT)
     if not host.isprintable() or any(ch in " ,;%" for ch in host):
-        raise UsageError(f"endpoint {_shown(original)}: that is no host", _HINT)
+        raise UsageError(f"endpoint {_shown(original)}: invalid host name", _HINT)
     if parts.path not in ("", "/") or parts.query or parts.fragment:
         raise UsageError(f"endpoint {_shown(original)}: nothing may follow the port", _HINT)
     return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"

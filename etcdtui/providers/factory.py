@@ -285,7 +285,7 @@ def _credentials(
         password = ask(f"Password of etcd user {user}: ")
     if password is None:
         raise UsageError(
-            f"profile {profile.name}: the password of user {user!r} is not given", "set ETCDCTL_PASSWORD"
+            f"profile {profile.name}: no password is set for user {user!r}", "set ETCDCTL_PASSWORD"
         )
     from etcdtui.etcd.access import Credentials
 
@@ -319,7 +319,7 @@ def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) 
     except OSError as error:
         raise UsageError(f"{source}: {error.strerror}") from None
     except subprocess.TimeoutExpired:
-        raise UsageError(f"{source} did not end within {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
+        raise UsageError(f"{source} timed out after {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
     if result.returncode:
         raise UsageError(f"{source} exited with {result.returncode}")
     return _password_in(result.stdout, f"{source} printed nothing")

@@ -120,7 +120,7 @@ def _load_pair(pair: Pair) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey
     except (ValueError, TypeError) as error:
         raise ProviderError(f"not a certificate with its key: {error}") from None
     if not isinstance(key, ec.EllipticCurvePrivateKey):
-        raise ProviderError("not an elliptic curve key, as etcdtui generates them")
+        raise ProviderError("expected an elliptic curve key, the type that etcdtui generates")
     return cert, key
 
 
@@ -266,7 +266,7 @@ class PkiStore:
             # A key without a certificate is left over from an interruption and has never signed anything.
             if name == "ca" and cert.exists():
                 text = f"{error.filename}: the key of the cluster's CA is missing"
-                raise ProviderError(text, f"restore it, or rename {self.directory} aside") from None
+                raise ProviderError(text, f"restore it, or move {self.directory} aside") from None
             return None
         except OSError as error:
             raise ProviderError(f"{error.filename}: {error.strerror}") from None

@@ -71,7 +71,7 @@ class SnapshotEndpoint:
         revision: int = 0,  # noqa: ARG002
         previous: bool = False,  # noqa: ARG002
     ) -> Watch:
-        raise Refused("a file does not change")
+        raise Refused("a file cannot be watched")
 
     def lease_ttl(self, _lease: int, _timeout: float) -> int:
         return -1
@@ -80,7 +80,7 @@ class SnapshotEndpoint:
         raise Refused("a file has no hash")
 
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
-        raise Refused("this is a snapshot already")
+        raise Refused("this is already a snapshot")
 
     def metrics(self, _timeout: float) -> Published:
         raise Refused("a file has no metrics")

@@ -74,7 +74,7 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
     if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
         own = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
         if not own:
-            raise NodeError(f"{node}: its data does not name its peer URLs", "restore a snapshot instead")
+            raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
         kept, founds = token, None
         if not founders:
             kept, founds = new_token, cluster_id([member_id(own.split(","), new_token)])
@@ -85,10 +85,12 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
     lacks = "there is no space for a copy of its data"
     if not means.tool:
         lacks = sanitize(means.why, 200) or "there is no etcdutl or etcdctl that restores data"
-    text = f"{node}: {lacks}, and etcd {sanitize(means.version, 40) or 'of an unknown release'}"
+    text = f"{node}: {lacks}, and etcd {sanitize(means.version, 40) or 'of an unknown version'}"
     raise NodeError(
         f"{text} can lose writes when it forces a new cluster",
-        "free space, or choose another node" if means.tool else "put that of its release beside its etcd",
+        "free space, or choose another node"
+        if means.tool
+        else "install etcdutl of the same version next to the etcd binary",
     )
 
 
@@ -221,4 +223,4 @@ def failure(node: str, lines: Iterable[str]) -> NodeError:
     """Return the error for the output of a failed `SCRIPT`."""
     output = list(lines)
     reason = exit_reason(output) or (output[-1] if output else "no reason given")
-    return NodeError(f"{node}: its data cannot become that of a new cluster: {sanitize(reason, 240)}")
+    return NodeError(f"{node}: cannot create a new cluster from its data: {sanitize(reason, 240)}")

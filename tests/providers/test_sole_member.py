@@ -70,5 +70,7 @@ def test_what_cannot_be_undone_or_would_cost_writes() -> None:
     with pytest.raises(NodeError, match=r"host: there is no space .* etcd 3\.5\.24 can lose writes .*free"):
         chosen(AS_FOUNDED, replace(OLD, copies=0))
     for version in ("3.5.24", "3.6.5", "3.4.45", ""):
-        with pytest.raises(NodeError, match=r"host: there is no etcdutl or etcdctl .*beside its etcd"):
+        with pytest.raises(
+            NodeError, match=r"host: there is no etcdutl or etcdctl .*next to the etcd binary"
+        ):
             chosen(AS_FOUNDED, replace(OLD, version=version, tool=""))

@@ -47,10 +47,10 @@ def test_good_ones(written: str, tls: bool, full: str, address: str) -> None:
         ("ftp://host:21", "unknown scheme 'ftp'"),
         ("http://host:2379/v3", "nothing may follow the port"),
         ("http://host:2379?x=1", "nothing may follow the port"),
-        ("a b:2379", "that is no host"),
+        ("a b:2379", "invalid host name"),
         ("unix://", "the path of the socket is missing"),
         ("\x1b[31m:2379", "endpoint"),
-        ("a\x1b:2379", "that is no host"),
+        ("a\x1b:2379", "invalid host name"),
     ],
 )
 def test_nonsense_is_named(written: str, words: str) -> None:

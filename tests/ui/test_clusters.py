@@ -55,7 +55,7 @@ async def test_trouble_comes_first_and_a_cluster_is_opened_and_left(profiles: li
     app = EtcdtuiApp(nothing, prompter=prompter, fleet=lambda: fleet, from_list=True)
     try:
         async with app.run_test(size=(120, 36), notifications=True) as pilot:
-            text = await shows(app, pilot, "2 healthy", "1 unreachable", "password of user", "refused")
+            text = await shows(app, pilot, "2 healthy", "1 unreachable", "no password is set", "refused")
             lines = [line for line in text.splitlines() if line[:1].isdigit()]
             assert [line.split()[1] for line in lines] == ["gone", "locked", "billing", "shop"]
             # Numbers are those of the profiles, whatever the order.
