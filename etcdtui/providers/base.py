@@ -1,7 +1,7 @@
-"""What a provider can do, as Protocols (StartStop, Logged, ...); prompts; read-only providers.
+"""Provider capabilities as Protocols (StartStop, Logged, ...), prompts, and the read-only wrapper.
 
-An action checks ``isinstance(provider, StartStop)`` and is not offered without the capability. No other code
-asks which kind of provider it has. Unless stated otherwise, calls block and raise ProviderError.
+An action checks for a capability, e.g. ``isinstance(provider, StartStop)``, and is not offered without it.
+Unless stated otherwise, methods may block and raise ProviderError.
 """
 
 from __future__ import annotations
@@ -23,17 +23,17 @@ if TYPE_CHECKING:
 
 
 STOP_TIMEOUT = 90.0
-"""Seconds that a graceful stop may take, as with systemd.
+"""Timeout in seconds for a graceful stop, the same as systemd's default.
 
-etcd waits for clients with watches and then, if it is the leader, for the transfer of its leadership: each
-up to 5 s and two election timeouts, in OpenShift's build 25 s and two. If all members stop at once, no
-transfer succeeds.
+etcd first waits for clients with watches and then, if it is the leader, for a leadership transfer. Each wait
+takes up to 5 s plus two election timeouts (25 s plus two in OpenShift's build). If all members stop at once,
+the transfer cannot succeed and takes the full time.
 """
 
 
 @runtime_checkable
 class Provider(Protocol):
-    """Where members run. Every provider can at least connect to etcd."""
+    """Gives access to the members of a cluster. Every provider can at least connect to etcd."""
 
     @property
     def name(self) -> str:
@@ -47,21 +47,21 @@ class Provider(Protocol):
         """Return the client URLs to use before a member list is known. Must not block."""
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of the endpoint with that client URL, tunneled and authenticated as needed.
+        """Return the API client for a client URL, tunneled and authenticated as needed.
 
-        Must not block: connecting happens on the first call.
+        Must not block. The connection is opened on the first request.
         """
 
     def close(self) -> None:
-        """Release all resources within a second, also while hosts do not respond."""
+        """Release all resources within one second, even if hosts do not respond."""
 
 
 @runtime_checkable
 class Connectable(Protocol):
-    """A provider that must connect and log in first, and may prompt for it."""
+    """A provider that has to connect and log in first, and may prompt the user to do so."""
 
     def connect(self, timeout: float) -> str:
-        """Connect, for at most `timeout` seconds; return the result in one line.
+        """Connect within `timeout` seconds and return a one-line result.
 
         Raises ProviderError only if nothing is reachable.
         """
@@ -69,10 +69,10 @@ class Connectable(Protocol):
 
 @runtime_checkable
 class Reconnectable(Protocol):
-    """A provider that connects again by itself, with growing pauses."""
+    """A provider that reconnects automatically with increasing backoff."""
 
     def connect_now(self) -> None:
-        """Retry failed connections at once, and repeat prompts that were declined. Must not block."""
+        """Retry failed connections immediately and repeat declined prompts. Must not block."""
 
 
 @runtime_checkable
@@ -85,10 +85,10 @@ class HasNodes(Protocol):
 
 @runtime_checkable
 class Described(Protocol):
-    """A provider that detects settings which the profile does not have."""
+    """A provider that detects settings that are not in the profile."""
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the keys of a profile for the same nodes. Must not block."""
+        """Return the profile settings that would select the same nodes. Must not block."""
 
 
 @runtime_checkable
@@ -96,14 +96,14 @@ class Placed(Protocol):
     """A provider that can distinguish clusters of the same name, even if no member is responding."""
 
     def place(self) -> str:
-        """Return a unique identity, such as a UID; empty while it is unknown. Must not block."""
+        """Return a unique cluster identity such as a UID, or "" while it is unknown. Must not block."""
 
 
 class NodeLock(Protocol):
-    """The lock on the nodes of a cluster, while it is held."""
+    """A held lock on the nodes of a cluster."""
 
     def lost(self) -> bool:
-        """Return whether it is no longer held. Must not block."""
+        """Return whether the lock has been lost. Must not block."""
         ...
 
     def release(self) -> None:
@@ -115,52 +115,52 @@ _BOOTTIME = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
 
 
 def boottime() -> float:
-    """Return monotonic seconds that include the time during which this machine is suspended.
+    """Return a monotonic time in seconds that keeps advancing while this machine is suspended.
 
-    Locks expire during that time, and on Linux `time.monotonic` stops.
+    Locks expire during a suspend, but `time.monotonic` stops on Linux.
     """
     return time.clock_gettime(_BOOTTIME)
 
 
 @runtime_checkable
 class Lockable(Protocol):
-    """A provider with a lock that is kept where the nodes run, so that it works while etcd is down.
+    """A provider with a lock that is stored with the nodes, so that it works while etcd is down.
 
-    It is released when the console that holds it ends, or soon after.
+    The lock is released when the console that holds it exits, or shortly after.
     """
 
     def nodes_locked(self) -> NodesLocked | None:
-        """Return who has locked the nodes, None if nobody has; changes nothing. Raises ProviderError."""
+        """Return the lock's holder, or None if it is free. Changes nothing. Raises ProviderError."""
         ...
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Lock the nodes.
 
         Args:
-            holder: one line for others about who holds it.
-            force: whether to take the lock from another console, if that is possible.
+            holder: one-line description of the holder, shown to other consoles.
+            force: take the lock from another console if possible.
 
         Raises:
-            NodesLocked: another console holds the lock.
-            ProviderError: they cannot be locked, for example without permission.
+            NodesLocked: if another console holds the lock.
+            ProviderError: if locking fails, for example because of missing permissions.
         """
         ...
 
 
 @runtime_checkable
 class Authenticated(Protocol):
-    """A provider that authenticates to etcd as a user, which can be changed."""
+    """A provider that authenticates to etcd and can switch to another user."""
 
     def etcd_user(self) -> Credentials | None:
-        """Return the current user; None without authentication."""
+        """Return the current etcd user, or None if not authenticating."""
 
     def log_in(self, user: Credentials | None) -> None:
-        """Use another user, or none, also on open connections. Must not block."""
+        """Switch to another user, or to none, including on open connections. Must not block."""
 
 
 @runtime_checkable
 class Watching(Protocol):
-    """A provider that reports changes, so that its nodes are read at once."""
+    """A provider that signals changes, so that its nodes can be polled immediately."""
 
     def on_change(self, callback: Callable[[], None]) -> None:
         """Register a function that is called from another thread when a node may have changed."""
@@ -168,7 +168,7 @@ class Watching(Protocol):
 
 @runtime_checkable
 class EventSource(Protocol):
-    """A provider with events of its own, as Kubernetes has."""
+    """A provider with its own events, such as Kubernetes events."""
 
     def new_events(self) -> tuple[Event, ...]:
         """Return the events since the last call, oldest first. Must not block."""
@@ -176,10 +176,10 @@ class EventSource(Protocol):
 
 @runtime_checkable
 class Inspected(Protocol):
-    """A provider with findings of its own for the health check."""
+    """A provider that contributes findings to the health check."""
 
     def note(self) -> str:
-        """Return a summary in a few words, as of the last call of `nodes`; may be empty. Must not block."""
+        """Return a short, possibly empty summary as of the last `nodes` call. Must not block."""
 
     def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
         """Return the findings. Must not block."""
@@ -187,21 +187,21 @@ class Inspected(Protocol):
 
 @runtime_checkable
 class PermissionChecked(Protocol):
-    """A provider that can check its permissions beforehand."""
+    """A provider that can check its permissions in advance."""
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each permission; blocks for some seconds.
+        """Return a finding for each permission. Blocks for a few seconds.
 
         Args:
-            read_only: skip what only changes require.
+            read_only: skip the permissions that are only needed for changes.
         """
 
 
 @runtime_checkable
 class StartStop(Protocol):
-    """A provider that can start and stop the etcd of a node.
+    """A provider that can start and stop etcd on a node.
 
-    ``describe_*`` return the exact command, file or call for the review; they change nothing.
+    The ``describe_*`` methods return the exact command, file or API call for the review and change nothing.
     """
 
     def describe_start(self, node: str) -> str:
@@ -211,24 +211,24 @@ class StartStop(Protocol):
         """Describe `stop_node`. Raises ProviderError if it is impossible."""
 
     def start_node(self, node: str) -> str:
-        """Start etcd without waiting until it is healthy; return the result in words.
+        """Start etcd without waiting for it to become healthy, and return a result message.
 
-        Idempotent: a running node is left as it is.
+        Idempotent: does nothing if the node is already running.
         """
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Stop etcd gracefully and wait until it has exited; return the result in words."""
+        """Stop etcd gracefully, wait for it to exit, and return a result message."""
 
 
 @runtime_checkable
 class Killable(Protocol):
-    """A provider that can kill the etcd of a node without warning (SIGKILL)."""
+    """A provider that can kill etcd on a node with SIGKILL."""
 
     def describe_kill(self, node: str) -> str:
         """Describe `kill_node`."""
 
     def kill_node(self, node: str) -> str:
-        """Kill etcd with SIGKILL; return the result in words."""
+        """Kill etcd with SIGKILL and return a result message."""
 
 
 @runtime_checkable
@@ -236,29 +236,29 @@ class Logged(Protocol):
     """A provider that can read the log of a node."""
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last lines of the node's log, oldest first; untrusted text."""
+        """Return the last lines of the node's log, oldest first. The text is untrusted."""
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first lines since a point in time, oldest first; untrusted text.
+        """Return the first lines since a point in time, oldest first. The text is untrusted.
 
         Args:
-            moment: ``YYYY-MM-DD HH:MM:SS`` by the node's clock, as in its log lines.
-            lines: how many at most.
+            moment: ``YYYY-MM-DD HH:MM:SS`` on the node's clock, as used in its log lines.
+            lines: maximum number of lines.
         """
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield new lines until `stop()` is true; untrusted text.
+        """Yield new lines until `stop()` returns True. The text is untrusted.
 
         Args:
-            lines: how many earlier lines to start with, without a gap.
+            lines: number of existing lines to yield first, with no gap before the new ones.
         """
 
 
 class Prompter(Protocol):
-    """Asks the operator; may be called from any thread, and blocks until there is an answer."""
+    """Prompts the operator for credentials. Callable from any thread; blocks until answered."""
 
     def ask_secret(self, prompt: str) -> str | None:
-        """Return a password or passphrase, never echoed; None if there is no answer."""
+        """Prompt for a password or passphrase without echo. Returns None if there is no answer."""
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
         """Return whether to accept the unknown key of `host` and add it to known_hosts.
@@ -269,28 +269,27 @@ class Prompter(Protocol):
 
 
 class Chooser(Protocol):
-    """Asks the operator; may be called from any thread, and blocks until there is an answer."""
+    """Lets the operator choose from a list. Callable from any thread; blocks until answered."""
 
     def choose(self, title: str, choices: Sequence[tuple[str, str]]) -> int | None:
-        """Return the index of the selected choice; None if there is no answer.
+        """Return the index of the selected choice, or None if there is no answer.
 
         Args:
-            choices: each a name and a description.
+            choices: pairs of name and description.
         """
 
     def leave(self) -> None:
-        """Close this console, because another one opens instead."""
+        """Close this console because another console is opening in its place."""
 
 
 class NoPrompter:
-    """A `Prompter` without an operator: it has no passwords and accepts no host keys."""
+    """A non-interactive `Prompter` that provides no passwords and rejects unknown host keys."""
 
     def ask_secret(self, prompt: str) -> str | None:
         del prompt
         return None
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
-        """Return False."""
         del host, fingerprint
         return False
 
@@ -300,27 +299,27 @@ class Credentialed(Protocol):
     """A provider whose certificates and password may be replaced while a console is open."""
 
     def credential_files(self) -> object:
-        """Return a value that changes when a file on this machine is replaced. Must not block."""
+        """Return a value that changes when a local credential file is replaced. Must not block."""
 
     def renew_credentials(self) -> None:
-        """Read certificates and password again, to be used by every later `dial`; may block.
+        """Reload the certificates and the password for all later `dial` calls. May block.
 
-        Raises ProviderError or UsageError: they cannot be read; the old ones are kept.
+        Raises ProviderError or UsageError if they cannot be read. The old credentials are then kept.
         """
 
 
 class CredentialSources(NamedTuple):
-    """How to read certificates and a password again. Both functions raise UsageError."""
+    """Functions that reload the certificates and the password. Both can raise UsageError."""
 
     files: tuple[Path, ...] = ()
     tls: Callable[[], ClientTls | None] | None = None
-    """None if the certificates are not in files of this machine."""
+    """None if the certificates do not come from local files."""
     user: Callable[[], Credentials | None] | None = None
-    """None if the password was typed, or there is no user."""
+    """None if the password was entered interactively or there is no user."""
 
 
 class LoggedIn:
-    """The part of a provider that holds the etcd user and the client certificate (`Credentialed`)."""
+    """Provider mixin that holds the etcd user and the client certificate; implements `Credentialed`."""
 
     _login: Login
     _tls: ClientTls | None
@@ -348,7 +347,7 @@ class LoggedIn:
 
 
 def file_stamp(path: Path) -> tuple[int, ...]:
-    """Return a value that changes when a file is written or replaced; empty if it cannot be read."""
+    """Return a value that changes when a file is written or replaced. Empty if the file is inaccessible."""
     try:
         found = path.stat()
     except OSError:
@@ -364,12 +363,12 @@ _READ_ONLY_CALLS = (
 
 
 class ReadOnlyProvider:
-    """A provider that has only the calls which change nothing.
+    """Wraps a provider and exposes only the methods that change nothing.
 
-    So ``isinstance(provider, StartStop)`` is False, and no action is offered.
+    As a result ``isinstance(provider, StartStop)`` is False, and no mutating action is offered.
 
     Args:
-        more: names of further calls that change nothing with this provider.
+        more: names of additional methods that are read-only for this provider.
     """
 
     def __init__(self, inner: Provider, more: tuple[str, ...] = ()) -> None:
@@ -383,5 +382,5 @@ class ReadOnlyProvider:
                 setattr(self, call, getattr(inner, call))
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API of the endpoint; only its reading calls exist, whatever its type says."""
+        """Return a client that has only the read methods, despite its declared type."""
         return cast(EtcdWriter, ReadOnlyEtcd(self._dial(url)))

@@ -1,7 +1,7 @@
-"""Restores snapshots and recovers a lost quorum.
+"""Actions that restore a snapshot or recover from quorum loss.
 
-A quorum is recovered from the data of one node, which becomes the only member. In Kubernetes, where no pod
-can be started alone, its data is restored on all nodes instead.
+A quorum is recovered from the data of one node, which becomes the only member. In Kubernetes a pod cannot be
+started alone, so that node's data is restored on all nodes instead.
 """
 
 from __future__ import annotations
@@ -33,9 +33,9 @@ from etcdtui.providers.sole_member import SoleMember
 
 
 def newest(request: Request) -> str | None:
-    """Return the newest snapshot of this cluster in etcdtui's own directory; None if there is none.
+    """Return the path of this cluster's newest snapshot in the default directory, or None.
 
-    The directory may also have snapshots of other clusters with the same name.
+    Snapshots of other clusters with the same name are skipped if the cluster ID is known.
     """
     try:
         saved = snapshots.list_snapshots(snapshots.directory_for(request.snapshot.name))
@@ -47,7 +47,7 @@ def newest(request: Request) -> str | None:
 
 
 def plan_restore(request: Request) -> Plan:
-    """Plan to replace the cluster by a new one from a snapshot file, which is read completely."""
+    """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
     given = request.options.get("snapshot") or newest(request)
     if not given:
         raise UsageError("snapshot required", "name its file")
@@ -96,7 +96,7 @@ def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step,
     saved, origin = source.found.revision, source.origin
     if saved is None:
         return (compare_step(),)
-    # An empty store is at revision 1, and its file has 0, which etcd takes for the latest.
+    # An empty store is at revision 1, but its snapshot records 0, which etcd would interpret as "latest".
     revisions = [*([saved + bump] if bump else []), max(saved, 1)]
     keys = origin.keys if origin is not None else None
     return compare_step(), count_step(founds, keys, revisions, source.path)
@@ -158,9 +158,9 @@ RESTORE = Action(
 
 
 def _gone(request: Request, held: Mapping[str, StoredData]) -> Check:
-    """Return the guard that refuses to recover while nodes can be started that bring the quorum back."""
+    """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
     gap = find_gap(held, quorum_to_elect(request.snapshot))
-    # One after the other, they may be started so that the one with all writes leads.
+    # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
     if gap is None or (gap.can_lead and not isinstance(request.provider, Orchestrated)):
         return Check("quorum-gone", {})
     return Check("quorum-gone", {"old": list(gap.lacks)})
@@ -168,7 +168,7 @@ def _gone(request: Request, held: Mapping[str, StoredData]) -> Check:
 
 def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Check) -> ClusterRebuild:
     """Return the steps that restore the data of one node on all nodes. Raises UsageError or ProviderError."""
-    # First, as it raises ProviderError for what the provider lacks.
+    # Do this first, because it raises ProviderError if the provider cannot restore.
     dry_run = recovery_steps.dry_run_step(request.provider)
     known, directory = request.snapshot.cluster_id, request.options.get("directory")
     path = save_snapshot.file_for(request.snapshot, known, node, directory).absolute()
@@ -176,14 +176,17 @@ def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Ch
     token = f"recovered-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, path, token, BUMP, saved)
     stop, *rest = rebuild.steps
-    # With a quorum, further writes could be committed that the saved data lacks.
+    # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
     stop = replace(stop, guards=(gone, *stop.guards))
     proof = (compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
     return ClusterRebuild((*dry_run, stop, *rest, *proof), rebuild.founds)
 
 
 def _read_database_step(request: Request, node: str, path: Path) -> Step:
-    """Return the step that saves the files of a node: its etcd may require a login, which needs a quorum."""
+    """Return the step that copies a node's database file.
+
+    The snapshot API may need a login, which needs a quorum.
+    """
     known = request.snapshot.cluster_id
     return Step(
         verb="data.salvage",
@@ -199,11 +202,11 @@ def _read_database_step(request: Request, node: str, path: Path) -> Step:
 
 
 ALONE_TIMEOUT = 60.0
-"""Seconds until the survivor must serve alone; it replays its log first."""
+"""Timeout in seconds for the survivor to start serving alone. It has to replay its WAL first."""
 
 
 def survivors(request: Request) -> tuple[str, ...]:
-    """Return the nodes from which the cluster can be recovered, the one with the newest data first."""
+    """Return the nodes that the cluster can be recovered from, newest data first."""
     if not request.snapshot.nodes:
         return ()
     pairs = recovery_steps.pairs_of(request)
@@ -212,7 +215,7 @@ def survivors(request: Request) -> tuple[str, ...]:
 
 
 def best(request: Request) -> str | None:
-    """Return the node with the newest data; None if that is unknown."""
+    """Return the node with the newest data, or None if that is unknown."""
     pairs = recovery_steps.pairs_of(request) if request.snapshot.nodes else ()
     return _best(pairs, recovery_steps.held_data(request.provider, pairs))
 
@@ -223,18 +226,18 @@ def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None
 
 
 def _merit(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, bool]:
-    """Return raft term and index of a node, to compare as in an election, and whether its member answers."""
+    """Rank a node's data as an election would: raft term, raft index, then whether its member responds."""
     row, node = pair
     status = row.reading.status if row is not None and row.is_voter and row.reading.answered else None
     if status is not None and status.raft_term:
-        # A member reports its committed index; the rest of its log would be dropped.
+        # A running member reports its committed index. Later entries in its log would be dropped.
         return status.raft_term, status.raft_index, True
     data = held.get(node.name)
     return (data.raft_term, data.raft_index, False) if data is not None else (0, 0, False)
 
 
 def plan_recover_quorum(request: Request) -> Plan:
-    """Plan a new cluster from a surviving node: with that node alone, or with its data on all nodes."""
+    """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
     provider, pairs = request.provider, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
     wanted = request.options.get("node") or _best(pairs, held)
@@ -278,7 +281,7 @@ def _force_new_cluster(
     lost: tuple[str, ...],
     gone: Check,
 ) -> Plan:
-    """Plan to make a new cluster of the chosen node alone, then to archive the data of the others."""
+    """Plan a new single-member cluster on the chosen node, then archive the data of the other nodes."""
     provider, (row, node) = request.provider, chosen
     others = [pair for pair in pairs if pair[1].name != node.name]
     name = sanitize(node.name)
@@ -289,7 +292,7 @@ def _force_new_cluster(
         _copy_step(request, node, found),
         replace(start, undo=nodes.bare_stop(row, node) if found.undoable else None),
         wait_step(f"wait until {name} serves alone", Check("alone", {"node": node.name}), ALONE_TIMEOUT),
-        # Irreversible, as clients write to the cluster from then on.
+        # This step is final, because clients write to the new cluster from here on.
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
         *(recovery_steps.archive_step(provider, other, request.plan_id) for _, other in others),
     )
@@ -303,7 +306,7 @@ def _force_new_cluster(
 
 
 def _copy_step(request: Request, node: Node, found: SoleMember) -> Step:
-    """Return the step that copies the archived data back, as that of the only member."""
+    """Return the step that copies the archived data back as the data of a single-member cluster."""
     archive_id, name = request.plan_id, sanitize(node.name)
     return Step(
         verb="data.copy",
@@ -343,7 +346,7 @@ def _first_start(steps: tuple[Step, ...]) -> int:
 def _writes_lost_by_recovery(
     held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair
 ) -> tuple[str, ...]:
-    """Return which writes will be lost, and what data each node has."""
+    """Describe the writes that will be lost and the data on each node."""
     name = sanitize(chosen[1].name)
     term, index, answers = _merit(held, chosen)
     consequences = [

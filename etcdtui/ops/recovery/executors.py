@@ -17,21 +17,21 @@ UPDATE_TIMEOUT = 10.0
 
 
 def archivable(provider: Provider) -> Archivable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Archivable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Archivable):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot archive data")
     return provider
 
 
 def restorable(provider: Provider) -> Restorable:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `Restorable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Restorable):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restore nodes")
     return provider
 
 
 def forcing(provider: Provider) -> ForcingNew:
-    """Return the provider with this capability. Raises NotOffered."""
+    """Return the provider as `ForcingNew`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, ForcingNew):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot force a new cluster")
     return provider
@@ -39,56 +39,57 @@ def forcing(provider: Provider) -> ForcingNew:
 
 @executor("restore.rehearse")
 def _dry_run(_args: Args, context: Context) -> str:
-    """Try a restore without stopping or changing any node."""
+    """Check that a restore is possible, without stopping or changing any node."""
     return orchestrated(context.provider).dry_run()
 
 
 @executor("data.shelve")
 def _archive(args: Args, context: Context) -> str:
-    """Archive the data of a node. Args: ``node``; ``shelf``, the ID of the archive."""
+    """Archive the data of a node. Args: ``node``, ``shelf`` (the archive ID)."""
     return archivable(context.provider).archive(args["node"], args["shelf"])
 
 
 @executor("data.unshelve")
 def _unarchive(args: Args, context: Context) -> str:
-    """Move archived data back. Args: ``node``; ``shelf``, the ID of the archive."""
+    """Move archived data back. Args: ``node``, ``shelf`` (the archive ID)."""
     provider, node = context.provider, args["node"]
     result = archivable(provider).unarchive(node, args["shelf"])
     if held := stored_data(provider, node):
-        # The node may have had newer data since, which has just been undone: it may start with this.
+        # The node may have been seen with newer data, which was just undone. Allow it to start with this
+        # data.
         accept(node, held)
     return result
 
 
 @executor("node.restore")
 def _restore(args: Args, context: Context) -> str:
-    """Restore a snapshot on a node. Args: those of `Restorable.restore_node`."""
+    """Restore a snapshot on a node. Args: the parameters of `Restorable.restore_node`."""
     provider, node = context.provider, args["node"]
     result = restorable(provider).restore_node(
         node, args["snapshot"], args["initial_cluster"], args["token"], bump=args["bump"]
     )
     if isinstance(provider, Orchestrated):
-        # Reading the data of one pod takes seconds.
+        # Skip reading the initial revision, because inspecting a pod's data takes several seconds.
         return result
     return _founded(result, stored_data(provider, node))
 
 
 def _founded(result: str, data: StoredData | None) -> str:
-    """Return the result with the revision at which the new cluster begins, which an undo asks for."""
+    """Attach the new cluster's initial revision to the result. The undo guard needs it."""
     return Changed(result, {"revision": data.revision}) if data is not None else result
 
 
 @executor("data.copy")
 def _copy(args: Args, context: Context) -> str:
-    """Copy archived data back as that of the only member.
+    """Copy archived data back as the data of a single-member cluster.
 
-    Args: ``node``; ``shelf``, the ID of the archive; ``keep``, whether it stays as it is; ``bump``.
+    Args: ``node``, ``shelf`` (the archive ID), ``keep`` (whether to leave the archive intact), ``bump``.
     """
     provider, node = context.provider, args["node"]
     keep, bump = args.get("keep", True), args.get("bump", BUMP)
     result = forcing(provider).copy_archived(node, args["shelf"], keep=keep, bump=bump)
     if held := stored_data(provider, node):
-        # Its log begins anew: the next start must not take it for older data.
+        # The raft log starts over, so the next start must not mistake it for rolled-back data.
         accept(node, held)
     return _founded(result, held)
 
@@ -106,7 +107,7 @@ def _update_sole_member(args: Args, context: Context) -> str:
 
 @executor("node.force-new")
 def _force_new(args: Args, context: Context) -> str:
-    """Start a node as the only member, as plans of earlier versions do. Args: ``node``."""
+    """Start a node as the only member. Only used by plans from older etcdtui versions. Args: ``node``."""
     provider, node = context.provider, args["node"]
     held = stored_data(provider, node)
     if held is None or held.members != 1:
@@ -117,4 +118,4 @@ def _force_new(args: Args, context: Context) -> str:
 
 
 BUMP = 1_000_000_000
-"""Revisions by which a restore moves ahead, so that none goes back for watchers; etcd's documented value."""
+"""Default revision bump of a restore, so that watchers never see the revision go back. From the etcd docs."""

@@ -25,7 +25,7 @@ from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
 
 HEALTHY_TIMEOUT = 90.0
-"""Seconds until the new cluster must be healthy."""
+"""Timeout in seconds for the new cluster to become healthy."""
 
 Pair = tuple[EndpointRow | None, Node]
 """A node, and the row of its member if that is known."""
@@ -42,7 +42,7 @@ def can_force_new_cluster(provider: Provider) -> bool:
 
 
 def pairs_of(request: Request) -> tuple[Pair, ...]:
-    """Return all reachable nodes, without those of no member if the member list is known.
+    """Return all reachable nodes. If the member list is known, only nodes that run a member.
 
     Raises UsageError if there are none.
     """
@@ -58,19 +58,19 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
 
 
 def elsewhere(request: Request) -> dict[str, bool]:
-    """Return the members that run on no node of this profile, by name, and whether they answer."""
+    """Map the name of each member that has no node in this profile to whether it responds."""
     rows = (row for row in request.snapshot.rows if row.member is not None and row.node is None)
     return {sanitize(row.name): row.reading.answered for row in rows}
 
 
 def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
-    """Return what will happen to the members whose hosts cannot be reached; empty if all can be.
+    """Describe the consequences for members on unreachable hosts. Empty if all hosts are reachable.
 
-    As measured with 3.6, a member that ``--force-new-cluster`` has removed ends by itself as soon as it
-    reaches the survivor. A new cluster ID does not stop the old members.
+    Measured with etcd 3.6: a member that ``--force-new-cluster`` has removed exits as soon as it reaches the
+    survivor. A new cluster ID does not stop the old members.
 
     Args:
-        survivor: the node that keeps the cluster ID; empty if a new cluster is created.
+        survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
     """
     snapshot = request.snapshot
     gone = [sanitize(node.name) for node in snapshot.nodes if node.unreachable]
@@ -96,20 +96,20 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
 
 
 def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData]:
-    """Return the data of the nodes whose members do not answer, by name, as far as it can be read."""
+    """Inspect the data of the nodes whose members do not respond. Unreadable nodes are omitted."""
     silent = [node.name for row, node in pairs if row is None or not row.reading.answered]
     return read_data(provider, silent)
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
-    """Return the IDs of the clusters whose data the nodes have, from their answers or `held_data`."""
+    """Return the IDs of all clusters that the nodes hold data for, from their status or from `held`."""
     answers = [row.reading.status for row, _ in pairs if row is not None and row.reading.answered]
     found = {status.cluster_id for status in answers if status is not None}
     return tuple(sorted(found | {data.cluster_id for data in held.values() if not data.empty}))
 
 
 def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
-    """Return a node's peer URLs if it has moved away from those in the member list; otherwise nothing."""
+    """Return a node's configured peer URLs if they differ from the member list, else an empty tuple."""
     if not isinstance(provider, HasNodeConfig) or set(node.peer_urls) & set(listed):
         return ()
     try:
@@ -119,9 +119,9 @@ def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tupl
 
 
 def move_steps(provider: Provider, pair: Pair, data: StoredData | None) -> tuple[Step, ...]:
-    """Return the step that updates the survivor's peer URLs, if its node has moved.
+    """Return the step that updates the survivor's peer URLs if its address has changed.
 
-    ``--force-new-cluster`` keeps the old URLs, at which new members could not reach the survivor.
+    ``--force-new-cluster`` keeps the old URLs, and new members could not reach the survivor there.
     """
     row, node = pair
     stored = dict(data.peers).get(data.member_id, ()) if data is not None else ()
@@ -145,7 +145,7 @@ def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[
 
 
 def dry_run_step(provider: Provider) -> tuple[Step, ...]:
-    """Return the step that tries a restore, if the provider has one. Raises ProviderError."""
+    """Return a dry run step if the provider supports one. Raises ProviderError if it cannot restore."""
     if not isinstance(provider, Orchestrated):
         return ()
     call = provider.describe_dry_run()
@@ -153,13 +153,14 @@ def dry_run_step(provider: Provider) -> tuple[Step, ...]:
 
 
 def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = True) -> tuple[Step, ...]:
-    """Return the steps that stop all running nodes, the leader last, or all by one call.
+    """Return the steps that stop all running nodes: the leader last, or all with one orchestrator call.
 
     Args:
-        healthy: whether undoing waits until they are healthy; without a quorum they can only run.
+        healthy: whether the undo waits for healthy members. Use False if there is no quorum.
     """
     if isinstance(provider, Orchestrated):
-        # Also failed nodes, which would be restarted; only those that ran are started again.
+        # This also stops failed nodes, which would otherwise be restarted. The undo waits only for the nodes
+        # that were running.
         ran = [node.name for _, node in pairs if not node.run_state.has_ended]
         return (nodes.stop_all_step(provider, "nodes-stopped", _start_all_step(provider, ran)),)
     running = [pair for pair in pairs if not pair[1].run_state.has_ended]
@@ -173,7 +174,7 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
 
 
 def _start_all_step(provider: Orchestrated, names: Sequence[str]) -> Step:
-    """Return the step that starts all nodes by one call, and waits until these run."""
+    """Return the step that starts all nodes with one call and waits until the named nodes are running."""
     return replace(nodes.start_all_step(provider), verify=Check("nodes-run", {"nodes": list(names)}))
 
 
@@ -187,7 +188,7 @@ def start_steps(provider: Provider, pairs: Sequence[Pair], token: str) -> tuple[
 
 def _start_step(provider: Provider, row: EndpointRow | None, node: Node, token: str) -> Step:
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
-    # The restore gives the node its new token; until then `start.call` is the old command.
+    # `start.call` still shows the old command, because the node only gets its new token in the restore.
     call = f"as restored, with --initial-cluster-token {token}: {start.call}"
     return replace(start, call=call, undo=nodes.bare_stop(row, node))
 
@@ -196,7 +197,7 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
     """Return the step that archives the data of a node.
 
     Args:
-        undo: whether undoing it moves the data back.
+        undo: whether to add an undo that moves the data back.
     """
     args = {"node": node.name, "shelf": archive_id}
     back = Step(
@@ -220,7 +221,7 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
 
 @dataclass(frozen=True, slots=True)
 class ClusterRebuild:
-    """The steps that make a new cluster of all nodes from a snapshot."""
+    """The steps that create a new cluster on all nodes from a snapshot."""
 
     steps: tuple[Step, ...]
     founds: int
@@ -240,10 +241,10 @@ def rebuild(
     Raises UsageError or ProviderError.
 
     Args:
-        path: of the snapshot.
+        path: path of the snapshot.
         token: the new ``--initial-cluster-token``.
-        bump: number of revisions to move ahead.
-        stopped: further steps to run as soon as all nodes are stopped.
+        bump: number of revisions to add.
+        stopped: additional steps to run once all nodes are stopped.
     """
     provider, urls = (
         request.provider,

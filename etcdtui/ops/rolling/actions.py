@@ -1,4 +1,4 @@
-"""Rolling restart, upgrade and downgrade; leadership transfer."""
+"""Actions for rolling restarts, upgrades, downgrades and leadership transfers."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ PAUSE_FIELD = Field(
 
 
 def _version_fields(choices: Callable[[Request], tuple[str, ...]], hint: str) -> tuple[Field, ...]:
-    """Return the form of an upgrade or downgrade; the last choice is the default."""
+    """Return the form fields of an upgrade or downgrade. The last choice is the default version."""
 
     def can_install(provider: Provider) -> bool:
         return isinstance(provider, ReleaseInstaller)
@@ -125,7 +125,7 @@ ROLLING_RESTART = Action(
 
 
 def is_stopped(request: Request) -> bool:
-    """Return whether all nodes are stopped, and the provider can start them one by one."""
+    """Return whether all nodes are stopped and the provider can start them individually."""
     known = request.snapshot.nodes
     stopped = bool(known) and all(node.run_state.has_ended for node in known)
     return stopped and not isinstance(request.provider, Orchestrated)
@@ -134,7 +134,7 @@ def is_stopped(request: Request) -> bool:
 def _upgrade_while_stopped(
     request: Request, version: str, checks: tuple[Step, ...], notes: tuple[str, ...]
 ) -> Plan:
-    """Plan to switch all stopped nodes to that release, then to start them.
+    """Plan to switch all stopped nodes to a version and then start them.
 
     Args:
         checks: steps to run first.
@@ -157,14 +157,14 @@ def _upgrade_while_stopped(
 
 
 def can_switch(provider: Provider) -> bool:
-    """Return whether a provider can run nodes with another release."""
+    """Return whether a provider can switch nodes to another etcd version."""
     return nodes.can_start(provider) and isinstance(provider, Upgradable)
 
 
 def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Version]:
-    """Return the requested version, by default the last choice.
+    """Return the requested version, which defaults to the last choice.
 
-    Raises UsageError: the provider neither has it nor can install it.
+    Raises UsageError if the version is not installed and the provider cannot install it.
     """
     provider = upgradable(request.provider)
     if _tarball(request):
@@ -184,14 +184,14 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 
 
 def _require_switchable(request: Request, version: str) -> None:
-    """Raise ProviderError for a node that can run no other release: there, a tarball would not help."""
+    """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
     provider = upgradable(request.provider)
     for node in request.snapshot.nodes if isinstance(provider, ReleaseInstaller) else ():
         provider.describe_switch(node.name, version)
 
 
 def _tarball(request: Request) -> str:
-    """Return the path or URL of the given tarball; empty for none."""
+    """Return the absolute path or URL of the requested tarball, or an empty string."""
     given = str(request.options.get("release") or "")
     return str(Path(given).expanduser().absolute()) if given and "://" not in given else given
 
@@ -209,7 +209,7 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
 
 
 def newer(request: Request) -> tuple[str, ...]:
-    """Return the installed releases to which the cluster can be upgraded, oldest first."""
+    """Return the installed versions that the cluster can be upgraded to, oldest first."""
     low, high, works_as = (f(request.snapshot) for f in (lowest, highest, cluster_version))
     if low is None or high is None or works_as is None or not isinstance(request.provider, Upgradable):
         return ()
@@ -217,7 +217,8 @@ def newer(request: Request) -> tuple[str, ...]:
         release.version
         for release in request.provider.releases()
         if (found := parse_version(release.version)) is not None
-        # Where a downgrade was enabled, an upgrade to the release in use cancels it.
+        # If a downgrade is enabled, also offer the running version, because upgrading to it cancels the
+        # downgrade.
         and (found > low or (found == low and downgrade_target(request.snapshot)))
         and found.minor >= high.minor
         and found.minor <= (works_as[0], works_as[1] + 1)
@@ -225,7 +226,7 @@ def newer(request: Request) -> tuple[str, ...]:
 
 
 def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
-    """Return the order of all members that do not run the target version yet, or are not healthy."""
+    """Return the rolling order, limited to members that are unhealthy or not yet on the target version."""
     rolling = rolling_steps.plan_order(request.snapshot, _pause(request))
     runs = versions_of(request.snapshot)
     left = tuple(
@@ -239,12 +240,12 @@ def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
 
 
 def _gated(steps: tuple[Step, ...], gate: Check) -> tuple[Step, ...]:
-    """Return the steps with another guard before the first one."""
+    """Add a guard to the first step."""
     return (replace(steps[0], guards=(gate, *steps[0].guards)), *steps[1:])
 
 
 def _drops_v2(request: Request, target: Version) -> bool:
-    """Return whether the upgrade leads to 3.6, which does not start on data of the v2 API."""
+    """Return whether this is an upgrade to 3.6, which does not start if there is v2 API data."""
     low = lowest(request.snapshot)
     return target[:2] == (3, 6) and low is not None and low < (3, 6, 0)
 
@@ -272,7 +273,7 @@ def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple
 
 
 def _follow_step(text: str, rolling: rolling_steps.RollingPlan) -> Step:
-    """Return the step that waits until all members run that version, and the cluster version has followed."""
+    """Return the step that waits until all members run a version and the cluster version matches it."""
     check = Check(ALL_RUN, {"version": text, "apart": sorted(rolling.exclude)})
     return wait_step(f"wait until the cluster has moved to etcd {text}", check, 60.0)
 
@@ -285,7 +286,7 @@ def _refuse_closed(gates: Iterable[Gate]) -> None:
 
 
 def plan_upgrade(request: Request) -> Plan:
-    """Plan to switch one node after the other, the leader last; if all are stopped, all together."""
+    """Plan a rolling upgrade with the leader last. If all nodes are stopped, switch them all at once."""
     text, target = _target_version(request, newer(request))
     _refuse_closed(upgrade_gates(request.snapshot, target))
     settings = check_settings(request, target)
@@ -339,7 +340,7 @@ UPGRADE = Action(
 
 
 def older(request: Request) -> tuple[str, ...]:
-    """Return the installed releases that a downgrade can lead to, oldest first; if none, all older ones."""
+    """Return the installed versions that the cluster can be downgraded to, or else all older ones."""
     low, high = lowest(request.snapshot), highest(request.snapshot)
     if low is None or high is None or not isinstance(request.provider, Upgradable):
         return ()
@@ -417,7 +418,7 @@ DOWNGRADE = Action(
 
 
 def plan_move_leader(request: Request) -> Plan:
-    """Plan to move leadership to the selected member, whoever leads by then."""
+    """Plan to transfer leadership to the selected member, regardless of the leader at that time."""
     row, leader = request.row, request.snapshot.leader_row
     if row is None or row.member_id is None:
         raise UsageError("moving leadership needs a member", "select or name one")
@@ -428,7 +429,7 @@ def plan_move_leader(request: Request) -> Plan:
         raise AlreadyDone(f"{name} leads already")
     if row.state is State.LEARNER or not row.is_voter:
         raise UsageError(f"{name} is a learner: it cannot lead", "promote it first")
-    # Without the ID of the old leader, the checks accept no other member as the new one.
+    # With ``from`` set to None, the checks accept only the target as the new leader.
     args = {"from": None, "target": row.member_id}
     step = replace(
         rolling_steps.move_step(leader, row),

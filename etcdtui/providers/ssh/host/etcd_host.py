@@ -1,4 +1,4 @@
-"""One host with all of its parts, and its node as the console shows it."""
+"""Combines a host with its service, log, files, data directory and releases, and reports it as a node."""
 
 from __future__ import annotations
 
@@ -28,24 +28,25 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.service import Service
 
 LASTING = 5.0
-"""Seconds that a running etcd may be silent before its node is described so: it may be starting."""
+"""Time in seconds that a running etcd may be unresponsive before this is reported. It may still be starting.
+"""
 
 
 class EtcdHost(Host):
-    """A host of the profile, with what starts, stops and changes its etcd; thread-safe."""
+    """A host from the profile, with the helpers that start, stop and reconfigure its etcd. Thread-safe."""
 
     def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
         super().__init__(name, connection, shell, configured)
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self.mismatches: tuple[str, ...] = ()
-        """Mismatches between unit, process and data in the last probe."""
+        """Mismatches between the unit, the process and the data, found by the last probe."""
         self.space: tuple[tuple[int, int], ...] = ()
-        """Free and total bytes of the disks of its data and WAL, as of the last probe."""
+        """Free and total bytes of the data and WAL disks, as of the last probe."""
         self.latest = Node(name)
-        """The node as it was seen last."""
+        """The most recently observed state of the node."""
         self._was_connecting = False
-        """Whether the last probe that failed came too early."""
+        """Whether the last probe failed only because the connection was not established yet."""
         self._thread: threading.Thread | None = None
         self._thread_lock = threading.Lock()
         self._client_tls: dict[HostTls, ClientTls] = {}
@@ -53,43 +54,43 @@ class EtcdHost(Host):
 
     @cached_property
     def service(self) -> Service:
-        """Its etcd: start, stop, kill, log."""
+        """Starts, stops and kills etcd."""
         from etcdtui.providers.ssh.host.service import Service
 
         return Service(self, self.log, self.data_dir)
 
     @cached_property
     def log(self) -> Log:
-        """Its log."""
+        """Reads the etcd log."""
         from etcdtui.providers.ssh.host.log import Log
 
         return Log(self)
 
     @cached_property
     def files(self) -> Files:
-        """The files that its etcd is started with."""
+        """Reads and writes etcd's configuration files."""
         from etcdtui.providers.ssh.host.files import Files
 
         return Files(self)
 
     @cached_property
     def data_dir(self) -> DataDir:
-        """The data directory of its etcd."""
+        """Manages etcd's data directory."""
         from etcdtui.providers.ssh.host.data_dir import DataDir
 
         return DataDir(self.files)
 
     @cached_property
     def releases(self) -> Releases:
-        """The etcd releases that are installed there."""
+        """Manages the etcd releases installed on the host."""
         from etcdtui.providers.ssh.host.releases import Releases
 
         return Releases(self.files)
 
-    # -- how it responds -----------------------------------------------------------------------------
+    # -- reachability --------------------------------------------------------------------------------
 
     def unprobed(self) -> ProviderError | None:
-        """Return why it is not known how etcd is run there; None if it is."""
+        """Return an error if the host has not been probed successfully yet, else None."""
         if self.probed:
             return None
         if self.latest.detail and not self._was_connecting:
@@ -97,20 +98,20 @@ class EtcdHost(Host):
         return NotYet(f"detecting how etcd is run on {self.name}")
 
     def set_trouble(self, trouble: str = "") -> None:
-        """Note that its etcd responded, or why it did not although the host was reached."""
+        """Record why etcd did not respond on a reachable host. An empty string clears the error."""
         before, since = self._trouble
         self._trouble = (trouble, since if before and trouble else time.monotonic())
 
     @property
     def trouble(self) -> str:
-        """Why its etcd does not respond, once that has lasted; empty while it does."""
+        """The reason why etcd is unresponsive, once that has lasted longer than the grace period."""
         text, since = self._trouble
         return text if text and time.monotonic() - since > LASTING else ""
 
     # -- in the background ---------------------------------------------------------------------------
 
     def start_probe(self) -> None:
-        """Update `latest` in the background, unless that is under way."""
+        """Update `latest` in a background thread, unless an update is already running."""
         with self._thread_lock:
             if self._thread is None or not self._thread.is_alive():
                 self._thread = threading.Thread(
@@ -122,18 +123,18 @@ class EtcdHost(Host):
         self.latest = self.node()
 
     def wait(self, timeout: float) -> bool:
-        """Wait until `latest` is updated; return whether it was in time."""
+        """Wait for the background update of `latest`. Returns False on timeout."""
         thread = self._thread
         if thread is not None:
             thread.join(max(0.0, timeout))
         return thread is None or not thread.is_alive()
 
-    # -- its TLS files -------------------------------------------------------------------------------
+    # -- TLS files -----------------------------------------------------------------------------------
 
     def client_tls(self, files: HostTls | None) -> ClientTls | None:
-        """Return TLS files of the host, kept in memory only until `forget_client_tls`; None for none.
+        """Read client TLS files from the host. They are cached, in memory only, until `forget_client_tls`.
 
-        Raises NodeError: naming the host and the file.
+        Raises NodeError with the host and the file name if a file cannot be read.
         """
         if files is None:
             return None
@@ -144,7 +145,7 @@ class EtcdHost(Host):
             try:
                 return self.shell.read(path)
             except NodeError:
-                # A key that only root reads: asked for once, where sudo wants a password.
+                # The key may be readable only by root. If sudo needs a password, prompt for it and retry.
                 if self.shell.has_passwordless_root() or not self.shell.unlock():
                     raise
                 return self.shell.read(path)
@@ -158,14 +159,14 @@ class EtcdHost(Host):
             return self._client_tls[files]
 
     def forget_client_tls(self) -> None:
-        """Have TLS files read again when they are needed next: they may have been renewed."""
+        """Clear the cached TLS files, because they may have been renewed."""
         with self._client_tls_lock:
             self._client_tls.clear()
 
-    # -- its node ------------------------------------------------------------------------------------
+    # -- node state ----------------------------------------------------------------------------------
 
     def node(self) -> Node:
-        """Return the node as it is now; a host that is not reached has an unknown state."""
+        """Probe the host and return its node. An unreachable host has the state UNKNOWN."""
         try:
             probe = self.probe()
         except ProviderError as error:
@@ -180,7 +181,7 @@ class EtcdHost(Host):
         return self._node(state, detail, pid)
 
     def _why_failed(self, probe: ProbeResult) -> str:
-        """Return the reason for a failure from its log, which is read once for each failure."""
+        """Return the failure reason from the log. The log is read only once per failure."""
         seen = probe.unit.get("StateChangeTimestamp", "")
         if self._failure[0] != seen:
             with contextlib.suppress(OutcomeUnknown):

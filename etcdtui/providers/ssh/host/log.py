@@ -1,4 +1,4 @@
-"""The log of a host's etcd: the journal, a container's log, or a file."""
+"""Reads a host's etcd log from the journal, a container log or a file."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 
-# Container runtimes put time, stream and F(ull) or P(artial) before each line.
+# CRI runtimes prefix each line with the time, the stream and F (full) or P (partial).
 _CRI = re.compile(r"^\S+ (?:stdout|stderr) [FP] ")
-# What systemd itself writes into the journal of a unit.
+# Matches the messages that systemd itself writes to a unit's journal.
 _MANAGER = re.compile(r"^(\S+\.service: |(Start|Stopp)(ing|ed) |Failed to start )")
 _FIND = """
 f=$(ls -t /var/log/pods/*_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
 if [ -z "$f" ]; then echo 'no log of an etcd container in /var/log/pods' >&2; exit 1; fi
 """
 _POD_TAIL = _FIND + 'exec tail "$@" "$f"'
-# The first lines from a timestamp on; a line without a timestamp belongs to the one before.
+# Prints the first lines at or after a timestamp. A line without a timestamp belongs to the previous line.
 _FROM = r"""
 [ -r "$f" ] || { echo "$f cannot be read" >&2; exit 1; }
 awk -v from="$1" '
@@ -35,29 +35,29 @@ found { print; next }
 }' "$f" | head -n "$2"
 """
 _JOURNAL_FROM = 'journalctl --no-pager -q -o cat -u "$1" --since "$2" | head -n "$3"'
-# etcd writes to standard error, which docker and podman keep apart.
+# etcd logs to stderr, which docker and podman output separately from stdout.
 _CONTAINER = 'exec "$@" 2>&1'
 _CONTAINER_FROM = 'lines=$1; shift; "$@" 2>&1 | head -n "$lines"'
 
 
 class Log:
-    """The log of the etcd of one host.
+    """Reads the etcd log of one host.
 
-    Methods that contact the host raise ProviderError when it cannot be reached.
+    Methods raise ProviderError if the host is unreachable.
     """
 
     def __init__(self, host: Host) -> None:
         self.host = host
 
     def tail(self, lines: int) -> tuple[str, ...]:
-        """Return the last lines, oldest first; untrusted text."""
+        """Return the last lines, oldest first. The text is untrusted."""
         host = self.host
         if not host.probed:
             host.probe()
         return self._read(self._command(lines, follow=False))
 
     def since(self, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first lines from a timestamp of the host's clock on; untrusted text."""
+        """Return the first lines at or after a time on the host's clock. The text is untrusted."""
         host = self.host
         if not host.probed:
             host.probe()
@@ -74,14 +74,14 @@ class Log:
         return self._read(["sh", "-c", *argv])
 
     def follow(self, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield the last lines, and new ones until `stop()`; untrusted text."""
+        """Yield the last lines, then new lines until `stop()` returns True. The text is untrusted."""
         host = self.host
         root = host.shell.has_passwordless_root()
         for line in host.shell.lines(self._command(lines, follow=True), stop, root=root):
             yield self._plain(line)
 
     def last_error(self) -> str:
-        """Return the line of the log that explains best why etcd ended; empty if there is none."""
+        """Return the log line that best explains why etcd exited, or an empty string."""
         try:
             lines = [line for line in self.tail(EXIT_LOG_LINES) if line.strip() and not _MANAGER.match(line)]
         except ProviderError:
@@ -116,7 +116,7 @@ class Log:
         return ["tail", *more, "--", self._file()]
 
     def _container_log(self) -> list[str]:
-        """Return the command for the log of a container, without its options; empty where there is none."""
+        """Return the container runtime's log command without options, or an empty list if there is none."""
         runs = self.host.etcd
         return runs.supervisor.log.split() if runs.supervisor is not None and runs.service else []
 
