@@ -349,10 +349,10 @@ class LoggedIn:
 def file_stamp(path: Path) -> tuple[int, ...]:
     """Return a value that changes when a file is written or replaced. Empty if the file is inaccessible."""
     try:
-        found = path.stat()
+        stat = path.stat()
     except OSError:
         return ()
-    return found.st_ino, found.st_size, found.st_mtime_ns
+    return stat.st_ino, stat.st_size, stat.st_mtime_ns
 
 
 _READ_ONLY_CALLS = (

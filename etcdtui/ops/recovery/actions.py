@@ -41,8 +41,8 @@ def newest(request: Request) -> str | None:
         saved = snapshots.list_snapshots(snapshots.directory_for(request.snapshot.name))
     except snapshots.SnapshotError:
         return None
-    known = request.snapshot.cluster_id
-    ours = [each for each in saved if known is None or each.origin.cluster_id == f"{known:x}"]
+    cluster_id = request.snapshot.cluster_id
+    ours = [entry for entry in saved if cluster_id is None or entry.origin.cluster_id == f"{cluster_id:x}"]
     return str(ours[-1].path) if ours else None
 
 
@@ -74,7 +74,7 @@ def plan_restore(request: Request) -> Plan:
         *_compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),
     )
-    made = make_plan(
+    plan = make_plan(
         request,
         RESTORE.id,
         f"restore {path.name} into a new cluster on {', '.join(sanitize(node.name) for _, node in pairs)}",
@@ -88,7 +88,7 @@ def plan_restore(request: Request) -> Plan:
         dangerous=True,
     )
     clusters = recovery_steps.held_clusters(pairs, held)
-    return replace(made, founds=rebuild.founds, undone_before=_first_start(steps), clusters=clusters)
+    return replace(plan, founds=rebuild.founds, undone_before=_first_start(steps), clusters=clusters)
 
 
 def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
@@ -108,7 +108,7 @@ def _restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ..
         "no reads or writes from the first stop until the new cluster has quorum",
         "the old data directories are archived, and undoing the plan brings them back; "
         "what was written to the new cluster is then archived",
-        f"{_WATCHERS} (every Kubernetes API server and controller)",
+        f"{_WATCHER_NOTE} (every Kubernetes API server and controller)",
     )
 
 
@@ -117,7 +117,7 @@ def _new_cluster_sentence(founds: int, pairs: tuple[Pair, ...]) -> str:
     return f"creates a new cluster, {founds:x}, with {voters} and new member IDs; client URLs do not change"
 
 
-_WATCHERS = (
+_WATCHER_NOTE = (
     "if the restore tool supports it, revisions continue far ahead (--bump-revision --mark-compacted), so "
     "that watchers notice; if not, restart all clients that watch"
 )
@@ -157,7 +157,7 @@ RESTORE = Action(
 )
 
 
-def _gone(request: Request, held: Mapping[str, StoredData]) -> Check:
+def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Check:
     """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
     gap = find_gap(held, quorum_to_elect(request.snapshot))
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
@@ -201,7 +201,7 @@ def _read_database_step(request: Request, node: str, path: Path) -> Step:
     )
 
 
-ALONE_TIMEOUT = 60.0
+SURVIVOR_START_TIMEOUT = 60.0
 """Timeout in seconds for the survivor to start serving alone. It has to replay its WAL first."""
 
 
@@ -211,7 +211,7 @@ def survivors(request: Request) -> tuple[str, ...]:
         return ()
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(request.provider, pairs)
-    return tuple(node.name for _, node in sorted(pairs, key=partial(_merit, held), reverse=True))
+    return tuple(node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True))
 
 
 def best(request: Request) -> str | None:
@@ -221,11 +221,11 @@ def best(request: Request) -> str | None:
 
 
 def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None:
-    found = max(pairs, key=partial(_merit, held), default=None)
-    return found[1].name if found is not None and any(_merit(held, found)) else None
+    pair = max(pairs, key=partial(_data_rank, held), default=None)
+    return pair[1].name if pair is not None and any(_data_rank(held, pair)) else None
 
 
-def _merit(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, bool]:
+def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, bool]:
     """Rank a node's data as an election would: raft term, raft index, then whether its member responds."""
     row, node = pair
     status = row.reading.status if row is not None and row.is_voter and row.reading.answered else None
@@ -240,25 +240,25 @@ def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
     provider, pairs = request.provider, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    wanted = request.options.get("node") or _best(pairs, held)
-    if not wanted:
+    node_name = request.options.get("node") or _best(pairs, held)
+    if not node_name:
         names = ", ".join(sanitize(node.name) for _, node in pairs)
         raise UsageError(
             "no member answers, so it is unknown which one has the newest data",
             f"choose the node to recover from: {names}",
         )
-    chosen = next((pair for pair in pairs if pair[1].name == wanted), None)
+    chosen = next((pair for pair in pairs if pair[1].name == node_name), None)
     if chosen is None:
         raise UsageError(
-            f"{sanitize(str(wanted))}: no member of this cluster runs there, or it is unreachable"
+            f"{sanitize(str(node_name))}: no member of this cluster runs there, or it is unreachable"
         )
     if (data := held.get(chosen[1].name)) is not None and data.empty:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
-    gone = _gone(request, held)
+    gone = _quorum_lost_guard(request, held)
     if isinstance(provider, ForcingNew):
-        found = provider.check_force_new(chosen[1].name, request.plan_id)
-        plan = _force_new_cluster(request, pairs, chosen, found, lost, gone)
+        survivor = provider.check_force_new(chosen[1].name, request.plan_id)
+        plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
         move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
         return replace(plan, steps=(*plan.steps, *move), clusters=clusters)
     rebuild = _rebuild_from(request, pairs, chosen[1].name, gone)
@@ -267,17 +267,17 @@ def plan_recover_quorum(request: Request) -> Plan:
         *lost,
         _new_cluster_sentence(rebuild.founds, pairs),
         "the old data directories are archived, and undoing the plan brings them back",
-        _WATCHERS,
+        _WATCHER_NOTE,
     )
-    made = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone)
-    return replace(made, founds=rebuild.founds, clusters=clusters)
+    rebuild_plan = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone)
+    return replace(rebuild_plan, founds=rebuild.founds, clusters=clusters)
 
 
 def _force_new_cluster(
     request: Request,
     pairs: tuple[Pair, ...],
     chosen: Pair,
-    found: SoleMember,
+    survivor: SoleMember,
     lost: tuple[str, ...],
     gone: Check,
 ) -> Plan:
@@ -289,35 +289,37 @@ def _force_new_cluster(
     steps = (
         *recovery_steps.stop_steps(provider, [*others, chosen], healthy=False),
         recovery_steps.archive_step(provider, node, request.plan_id),
-        _copy_step(request, node, found),
-        replace(start, undo=nodes.bare_stop(row, node) if found.undoable else None),
-        wait_step(f"wait until {name} serves alone", Check("alone", {"node": node.name}), ALONE_TIMEOUT),
+        _copy_step(request, node, survivor),
+        replace(start, undo=nodes.bare_stop(row, node) if survivor.undoable else None),
+        wait_step(
+            f"wait until {name} serves alone", Check("alone", {"node": node.name}), SURVIVOR_START_TIMEOUT
+        ),
         # This step is final, because clients write to the new cluster from here on.
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
         *(recovery_steps.archive_step(provider, other, request.plan_id) for _, other in others),
     )
     sentences = (
-        *recovery_steps.absent_sentences(request, name if found.founds is None else ""),
+        *recovery_steps.absent_sentences(request, name if survivor.founds is None else ""),
         *lost,
-        *_recovery_consequences(request.snapshot, pairs, chosen, found),
+        *_recovery_consequences(request.snapshot, pairs, chosen, survivor),
     )
-    rows = (row,) if row is not None and found.founds is None else ()
-    return replace(_recovery_plan(request, chosen, steps, sentences, rows, gone), founds=found.founds)
+    rows = (row,) if row is not None and survivor.founds is None else ()
+    return replace(_recovery_plan(request, chosen, steps, sentences, rows, gone), founds=survivor.founds)
 
 
-def _copy_step(request: Request, node: Node, found: SoleMember) -> Step:
+def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
     """Return the step that copies the archived data back as the data of a single-member cluster."""
     archive_id, name = request.plan_id, sanitize(node.name)
     return Step(
         verb="data.copy",
-        args={"node": node.name, "shelf": archive_id, "keep": found.undoable, "bump": BUMP},
+        args={"node": node.name, "shelf": archive_id, "keep": survivor.undoable, "bump": BUMP},
         title=f"make {name} the only member, with all of its data",
-        call=forcing(request.provider).describe_copy(node.name, archive_id, found),
+        call=forcing(request.provider).describe_copy(node.name, archive_id, survivor),
         guards=(Check("node-stopped", {"node": node.name}),),
         undo=recovery_steps.archive_step(request.provider, node, f"{archive_id}-forced", undo=False)
-        if found.undoable
+        if survivor.undoable
         else None,
-        final=not found.undoable,
+        final=not survivor.undoable,
     )
 
 
@@ -348,7 +350,7 @@ def _writes_lost_by_recovery(
 ) -> tuple[str, ...]:
     """Describe the writes that will be lost and the data on each node."""
     name = sanitize(chosen[1].name)
-    term, index, answers = _merit(held, chosen)
+    term, index, answers = _data_rank(held, chosen)
     consequences = [
         f"writes that {name} does not know to be committed will be lost, even acknowledged ones: "
         + (f"it has raft index {index} in term {term}" if index else "its raft index is unknown"),
@@ -359,7 +361,7 @@ def _writes_lost_by_recovery(
             "raft stores that a write is committed only with the next one"
         )
     for pair in pairs:
-        other = _merit(held, pair)
+        other = _data_rank(held, pair)
         if other[:2] > (term, index):
             text = f"raft index {other[1]} in term {other[0]}"
             consequences.append(f"warning: {sanitize(pair[1].name)} has newer data than {name}: {text}")
@@ -368,7 +370,7 @@ def _writes_lost_by_recovery(
 
 
 def _recovery_consequences(
-    snapshot: ClusterSnapshot, pairs: tuple[Pair, ...], chosen: Pair, found: SoleMember
+    snapshot: ClusterSnapshot, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
 ) -> tuple[str, ...]:
     node = chosen[1]
     name, count = sanitize(node.name), max(len(snapshot.voters), len(snapshot.nodes))
@@ -376,14 +378,14 @@ def _recovery_consequences(
     others = f"; stopped, with archived data: {rest}" if rest else ""
     undo = (
         f"if {name} does not start alone, everything is undone at once, and it runs as before"
-        if found.undoable
+        if survivor.undoable
         else f"warning: {name} has no space for a copy of its data, so that this cannot be undone"
     )
-    identity = "the same ID" if found.founds is None else f"a new ID, {found.founds:x},"
+    identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
     return (
         undo,
         f"afterwards the cluster has {identity} and one member, {name}{others}",
-        _WATCHERS if found.tool else "restart all clients that watch: revisions may repeat",
+        _WATCHER_NOTE if survivor.tool else "restart all clients that watch: revisions may repeat",
         f"then scale back to {count} voters with S",
         "alternatively, the action restore makes a new cluster of all nodes from a snapshot",
     )

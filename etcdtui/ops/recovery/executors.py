@@ -71,10 +71,10 @@ def _restore(args: Args, context: Context) -> str:
     if isinstance(provider, Orchestrated):
         # Skip reading the initial revision, because inspecting a pod's data takes several seconds.
         return result
-    return _founded(result, stored_data(provider, node))
+    return _with_initial_revision(result, stored_data(provider, node))
 
 
-def _founded(result: str, data: StoredData | None) -> str:
+def _with_initial_revision(result: str, data: StoredData | None) -> str:
     """Attach the new cluster's initial revision to the result. The undo guard needs it."""
     return Changed(result, {"revision": data.revision}) if data is not None else result
 
@@ -91,7 +91,7 @@ def _copy(args: Args, context: Context) -> str:
     if held := stored_data(provider, node):
         # The raft log starts over, so the next start must not mistake it for rolled-back data.
         accept(node, held)
-    return _founded(result, held)
+    return _with_initial_revision(result, held)
 
 
 @executor("member.update-sole")

@@ -104,8 +104,8 @@ def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
     """Return the IDs of all clusters that the nodes hold data for, from their status or from `held`."""
     answers = [row.reading.status for row, _ in pairs if row is not None and row.reading.answered]
-    found = {status.cluster_id for status in answers if status is not None}
-    return tuple(sorted(found | {data.cluster_id for data in held.values() if not data.empty}))
+    running = {status.cluster_id for status in answers if status is not None}
+    return tuple(sorted(running | {data.cluster_id for data in held.values() if not data.empty}))
 
 
 def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
@@ -250,8 +250,8 @@ def rebuild(
         request.provider,
         {node.name: peer_urls(request.provider, row, node) for row, node in pairs},
     )
-    founds = cluster_id(member_id(each, token) for each in urls.values())
-    members = {name: ",".join(each) for name, each in urls.items()}
+    founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
+    members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})
     steps = (
         *stop_steps(provider, pairs),

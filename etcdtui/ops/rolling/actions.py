@@ -210,18 +210,18 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
 
 def newer(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be upgraded to, oldest first."""
-    low, high, works_as = (f(request.snapshot) for f in (lowest, highest, cluster_version))
-    if low is None or high is None or works_as is None or not isinstance(request.provider, Upgradable):
+    low, high, current = (f(request.snapshot) for f in (lowest, highest, cluster_version))
+    if low is None or high is None or current is None or not isinstance(request.provider, Upgradable):
         return ()
     return tuple(
         release.version
         for release in request.provider.releases()
-        if (found := parse_version(release.version)) is not None
+        if (version := parse_version(release.version)) is not None
         # If a downgrade is enabled, also offer the running version, because upgrading to it cancels the
         # downgrade.
-        and (found > low or (found == low and downgrade_target(request.snapshot)))
-        and found.minor >= high.minor
-        and found.minor <= (works_as[0], works_as[1] + 1)
+        and (version > low or (version == low and downgrade_target(request.snapshot)))
+        and version.minor >= high.minor
+        and version.minor <= (current[0], current[1] + 1)
     )
 
 
@@ -272,13 +272,13 @@ def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple
     )
 
 
-def _follow_step(text: str, rolling: rolling_steps.RollingPlan) -> Step:
+def _wait_for_version_step(text: str, rolling: rolling_steps.RollingPlan) -> Step:
     """Return the step that waits until all members run a version and the cluster version matches it."""
     check = Check(ALL_RUN, {"version": text, "apart": sorted(rolling.exclude)})
     return wait_step(f"wait until the cluster has moved to etcd {text}", check, 60.0)
 
 
-def _refuse_closed(gates: Iterable[Gate]) -> None:
+def _require_gates(gates: Iterable[Gate]) -> None:
     """Raise GuardRefused for the first precondition that is not met and cannot be overridden."""
     for gate in gates:
         if gate.hard and not gate.ok:
@@ -288,7 +288,7 @@ def _refuse_closed(gates: Iterable[Gate]) -> None:
 def plan_upgrade(request: Request) -> Plan:
     """Plan a rolling upgrade with the leader last. If all nodes are stopped, switch them all at once."""
     text, target = _target_version(request, newer(request))
-    _refuse_closed(upgrade_gates(request.snapshot, target))
+    _require_gates(upgrade_gates(request.snapshot, target))
     settings = check_settings(request, target)
     if is_stopped(request):
         names = [node.name for node in request.snapshot.nodes]
@@ -319,7 +319,7 @@ def plan_upgrade(request: Request) -> Plan:
         request,
         UPGRADE.id,
         f"upgrade {sanitize(request.snapshot.name)} to etcd {text}",
-        (*steps, _follow_step(text, rolling)),
+        (*steps, _wait_for_version_step(text, rolling)),
         consequences,
         tuple(row for row, _ in rolling.pairs),
         dangerous=True,
@@ -344,8 +344,10 @@ def older(request: Request) -> tuple[str, ...]:
     low, high = lowest(request.snapshot), highest(request.snapshot)
     if low is None or high is None or not isinstance(request.provider, Upgradable):
         return ()
-    found = {r.version: version for r in request.provider.releases() if (version := parse_version(r.version))}
-    below = {text: version for text, version in found.items() if version < high}
+    installed = {
+        r.version: version for r in request.provider.releases() if (version := parse_version(r.version))
+    }
+    below = {text: version for text, version in installed.items() if version < high}
     return tuple(text for text in below if downgrade_gate(low, high, below[text]).ok) or tuple(below)
 
 
@@ -358,7 +360,7 @@ def plan_downgrade(request: Request) -> Plan:
         how = "name the version, and give its tarball as `release`" if installs else "put one on PATH"
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
-    _refuse_closed(downgrade_gates(request.snapshot, target))
+    _require_gates(downgrade_gates(request.snapshot, target))
     settings = check_settings(request, target)
     rolling = _outdated(request, target)
     steps = (
@@ -371,7 +373,7 @@ def plan_downgrade(request: Request) -> Plan:
         request,
         DOWNGRADE.id,
         f"downgrade {sanitize(request.snapshot.name)} to etcd {text}",
-        (*_gated(steps, Check(DOWNGRADE_GATES, {"version": text})), _follow_step(text, rolling)),
+        (*_gated(steps, Check(DOWNGRADE_GATES, {"version": text})), _wait_for_version_step(text, rolling)),
         (
             *settings,
             *cancel_sentences(request.snapshot, target),

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.releases import Releases
     from etcdtui.providers.ssh.host.service import Service
 
-LASTING = 5.0
+UNRESPONSIVE_GRACE = 5.0
 """Time in seconds that a running etcd may be unresponsive before this is reported. It may still be starting.
 """
 
@@ -106,7 +106,7 @@ class EtcdHost(Host):
     def trouble(self) -> str:
         """The reason why etcd is unresponsive, once that has lasted longer than the grace period."""
         text, since = self._trouble
-        return text if text and time.monotonic() - since > LASTING else ""
+        return text if text and time.monotonic() - since > UNRESPONSIVE_GRACE else ""
 
     # -- in the background ---------------------------------------------------------------------------
 

@@ -117,8 +117,8 @@ class Log:
 
     def _container_log(self) -> list[str]:
         """Return the container runtime's log command without options, or an empty list if there is none."""
-        runs = self.host.etcd
-        return runs.supervisor.log.split() if runs.supervisor is not None and runs.service else []
+        detected = self.host.etcd
+        return detected.supervisor.log.split() if detected.supervisor is not None and detected.service else []
 
     def _file(self) -> str:
         host = self.host
