@@ -50,7 +50,7 @@ def plan_restore(request: Request) -> Plan:
     """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
     given = request.options.get("snapshot") or newest(request)
     if not given:
-        raise UsageError("snapshot required", "name its file")
+        raise UsageError("snapshot required", "specify the snapshot file")
     pairs = recovery_steps.pairs_of(request)
     if serving := [name for name, answers in recovery_steps.elsewhere(request).items() if answers]:
         raise UsageError(
@@ -107,7 +107,7 @@ def _restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ..
         _new_cluster_sentence(founds, pairs),
         "no reads or writes from the first stop until the new cluster has quorum",
         "the old data directories are archived, and undoing the plan brings them back; "
-        "what was written to the new cluster is then archived",
+        "any data written to the new cluster is then archived",
         f"{_WATCHER_NOTE} (every Kubernetes API server and controller)",
     )
 
@@ -118,8 +118,8 @@ def _new_cluster_sentence(founds: int, pairs: tuple[Pair, ...]) -> str:
 
 
 _WATCHER_NOTE = (
-    "if the restore tool supports it, revisions continue far ahead (--bump-revision --mark-compacted), so "
-    "that watchers notice; if not, restart all clients that watch"
+    "if the restore tool supports it, the revision is bumped (--bump-revision --mark-compacted), so "
+    "that watchers notice; if not, restart all clients with watches"
 )
 
 
@@ -135,7 +135,7 @@ RESTORE = Action(
             name="snapshot",
             label="Snapshot",
             kind=Kind.PATH,
-            help="its file on this machine, or its address in object storage",
+            help="a local file, or a URL in object storage",
             required=True,
             default=newest,
         ),
@@ -357,8 +357,8 @@ def _writes_lost_by_recovery(
     ]
     if not answers:
         consequences.append(
-            "after a SIGKILL or a power failure, its very last writes may be lost too: "
-            "raft stores that a write is committed only with the next one"
+            "after a SIGKILL or a power failure, its most recent writes may be lost too: "
+            "raft only persists the commit index together with the next write"
         )
     for pair in pairs:
         other = _data_rank(held, pair)
@@ -379,15 +379,15 @@ def _recovery_consequences(
     undo = (
         f"if {name} does not start alone, everything is undone at once, and it runs as before"
         if survivor.undoable
-        else f"warning: {name} has no space for a copy of its data, so that this cannot be undone"
+        else f"warning: {name} has no space for a copy of its data, so this cannot be undone"
     )
     identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
     return (
         undo,
         f"afterwards the cluster has {identity} and one member, {name}{others}",
-        _WATCHER_NOTE if survivor.tool else "restart all clients that watch: revisions may repeat",
+        _WATCHER_NOTE if survivor.tool else "restart all clients with watches: revisions may repeat",
         f"then scale back to {count} voters with S",
-        "alternatively, the action restore makes a new cluster of all nodes from a snapshot",
+        "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )
 
 
@@ -403,7 +403,7 @@ RECOVER_QUORUM = Action(
             name="node",
             label="Node",
             kind=Kind.CHOICE,
-            help="the one with the newest data",
+            help="the node with the newest data",
             default=best,
             choices=survivors,
         ),

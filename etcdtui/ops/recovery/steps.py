@@ -78,7 +78,7 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
     if not gone:
         return ()
     names, voters = ", ".join(gone), max(len(snapshot.voters), len(snapshot.nodes))
-    consequences = [f"warning: unreachable, so that they keep their old data: {names}"]
+    consequences = [f"warning: unreachable nodes keep their old data: {names}"]
     if len(gone) < quorum_of(voters):
         consequences.append(f"{names} alone cannot elect a leader: replace them with R once they are back")
     elif survivor:

@@ -42,7 +42,7 @@ PAUSE_FIELD = Field(
     name="pause",
     label="Minimum healthy time between nodes",
     kind=Kind.DURATION,
-    help="at least 5 s, after which etcd counts a member as connected",
+    help="at least 5 s, after which etcd treats a member as connected",
     default=rolling_steps.STABLE_FOR,
 )
 
@@ -392,17 +392,17 @@ def _downgrade_sentences(snapshot: ClusterSnapshot, target: Version) -> tuple[st
     low = lowest(snapshot)
     if low is not None and target.minor < low.minor == (3, 5):
         return (
-            "the cluster version goes down to 3.4 with the first node; 3.4 reads no users of 3.5: it works "
-            "without users and authentication alone",
-            f"keep {COMPATIBLE} as long as the cluster runs 3.4: its log tells of 3.5 for a while",
+            "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
+            "so it only works without users and authentication",
+            f"keep {COMPATIBLE} as long as the cluster runs 3.4: its WAL refers to 3.5 for a while",
         )
     if not needs_api(snapshot, target):
         return ("the cluster version does not change: members of both versions work together",)
     version = target.minor
     return (
         f"the cluster version goes down to {version} at once: features of newer versions are disabled",
-        "etcd ends the downgrade by itself once every member runs the older version; until the first one "
-        "does, it can be cancelled",
+        "etcd finishes the downgrade automatically once every member runs the older version; "
+        "it can be cancelled until the first member is downgraded",
     )
 
 
@@ -441,7 +441,7 @@ def plan_move_leader(request: Request) -> Plan:
     )
     consequences = (
         f"{name} leads instead of {sanitize(leader.name)}, in a new term",
-        "writes pause for the moment of the transfer; nothing is restarted",
+        "writes pause briefly during the transfer; nothing is restarted",
     )
     title = f"move leadership from {sanitize(leader.name)} to {name}"
     return make_plan(request, MOVE_LEADER.id, title, (step,), consequences, (leader, row))

@@ -214,7 +214,7 @@ def test_a_quorum_is_recovered_with_users_on_and_without_a_host_that_has_no_powe
         with closing(new_console()) as session:
             wait_until(lambda: any(n.unreachable for n in session.fresh(5).nodes), "it is off")
             plan = session.prepare("recover-quorum")
-            assert plan.consequences[0] == "warning: unreachable, so that they keep their old data: n2"
+            assert plan.consequences[0] == "warning: unreachable nodes keep their old data: n2"
             assert "n3: /var/lib/brought/m-n3 holds no data" in plan.consequences
             done(session.execute(plan, override="new"))
             assert value(session) == {"blue"}
@@ -295,7 +295,7 @@ def test_a_snapshot_is_restored_without_a_host_that_has_no_power(
             off.power(False)
             wait_until(lambda: any(n.unreachable for n in session.fresh(5).nodes), "it is off")
             plan = prepare(session, "restore", "", {"snapshot": str(file)})
-            assert plan.consequences[0] == "warning: unreachable, so that they keep their old data: n3"
+            assert plan.consequences[0] == "warning: unreachable nodes keep their old data: n3"
             done(session.execute(plan, override="new"))
             ready(session, 2)
             assert value(session) == {"blue"}

@@ -98,7 +98,7 @@ class Log:
         ):
             raise NodeError(
                 f"{host.name}: {host.connection.hop.user} may not read the journal of {host.etcd.unit}",
-                "put the account into the group systemd-journal, or allow it sudo without a password",
+                "add the account to the systemd-journal group, or give it passwordless sudo",
             )
         return tuple(self._plain(line) for line in text.splitlines())
 
