@@ -1,3 +1,3 @@
-"""etcdtui: the operations console for etcd clusters in the terminal."""
+"""etcdtui, a terminal operations console for etcd clusters."""
 
 __version__ = "0.1.0"

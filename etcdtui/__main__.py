@@ -1,4 +1,4 @@
-"""``python -m etcdtui`` is the command ``etcdtui``."""
+"""Runs the ``etcdtui`` command for ``python -m etcdtui``."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""The errors that etcdtui raises on purpose, each with its exit code."""
+"""The errors that etcdtui raises deliberately, each with its exit code."""
 
 from __future__ import annotations
 
@@ -6,11 +6,11 @@ from etcdtui import exit_codes
 
 
 class EtcdtuiError(Exception):
-    """An error that a user sees as one line.
+    """An error that is shown to the user as one line.
 
     Args:
-        message: what is wrong; names the file, key, host or member.
-        hint: what to do about it; may be empty.
+        message: the problem, naming the file, key, host or member.
+        hint: the suggested fix; may be empty.
     """
 
     exit_code = exit_codes.FAILED
@@ -25,29 +25,29 @@ class EtcdtuiError(Exception):
 
 
 class UsageError(EtcdtuiError):
-    """The command line cannot be carried out as typed."""
+    """The command line is invalid or cannot be run as given."""
 
     exit_code = exit_codes.INVALID
 
 
 class MembersUnknown(UsageError):
-    """The member list could not be read, which an election is enough for: trying again may help."""
+    """The member list could not be read. An election can cause this, so a retry may succeed."""
 
 
 class AlreadyDone(UsageError):
-    """The cluster is already as requested, so there is nothing to do."""
+    """The cluster is already in the requested state."""
 
     exit_code = exit_codes.DONE
 
 
 class ConfigError(EtcdtuiError):
-    """A configuration file is wrong.
+    """A configuration file is invalid.
 
     Args:
         file: path of the file.
-        line: 1-based line, or None for the whole file.
-        key: dotted key, such as ``profiles.prod.hosts``; empty for the whole file.
-        expected: what is wrong, or what was expected there.
+        line: 1-based line number, or None for the whole file.
+        key: dotted key, for example ``profiles.prod.hosts``; empty for the whole file.
+        expected: the problem, or the value that was expected.
     """
 
     exit_code = exit_codes.INVALID
@@ -60,22 +60,22 @@ class ConfigError(EtcdtuiError):
 
 
 class ProviderError(EtcdtuiError):
-    """The provider, which runs the members, did not do what was asked."""
+    """An operation of the provider, which runs the members, failed."""
 
 
 class NodeError(ProviderError):
-    """One node refused or failed; the message starts with its name."""
+    """An operation on one node was refused or failed. The message starts with the node's name."""
 
 
 class AccessDenied(ProviderError):
-    """The provider's account lacks a permission; trying again does not help."""
+    """The provider's account lacks a permission, so a retry will not help."""
 
 
 class NodesLocked(ProviderError):
     """Another console holds the lock on the nodes.
 
     Args:
-        holder: what it has written into the lock; untrusted text.
+        holder: the text that the holder wrote into the lock; untrusted.
         forcible: whether the lock can be taken over.
     """
 
@@ -86,16 +86,16 @@ class NodesLocked(ProviderError):
 
 
 class NotOffered(ProviderError):
-    """The provider does not have the capability that was asked for."""
+    """The provider does not have the requested capability."""
 
     exit_code = exit_codes.INVALID
 
 
 class EtcdError(EtcdtuiError):
-    """etcd answered with an error or did not answer.
+    """etcd returned an error or did not respond.
 
     Args:
-        details: etcd's own text, verbatim and untrusted; may be empty.
+        details: etcd's own message, verbatim and untrusted; may be empty.
     """
 
     def __init__(self, message: str, hint: str = "", details: str = "") -> None:
@@ -104,7 +104,7 @@ class EtcdError(EtcdtuiError):
 
 
 class Unreachable(EtcdError):
-    """Nothing serves etcd there: connection refused or reset, no route, TLS failed."""
+    """The endpoint is unreachable: connection refused or reset, no route, or a TLS failure."""
 
 
 class TlsFailed(Unreachable):
@@ -112,27 +112,27 @@ class TlsFailed(Unreachable):
 
 
 class CertificateRefused(TlsFailed):
-    """The endpoint's certificate or ours was not accepted, so the state of etcd is unknown."""
+    """The server or client certificate was rejected, so the state of etcd is unknown."""
 
 
 class ConnectionLost(ProviderError, Unreachable):
-    """There is no route to an endpoint, so the state of etcd is unknown; nothing was sent."""
+    """The tunnel or route to an endpoint is down, so the state of etcd is unknown. Nothing was sent."""
 
 
 class NotYet(ConnectionLost):
-    """A moment later there may be an answer: a host is being examined, or this machine is too busy."""
+    """No result is available yet, because a host is being probed or this machine is overloaded."""
 
 
 class DeadlineExceeded(EtcdError):
-    """No answer within the deadline; a mutation may or may not have happened."""
+    """There was no response before the deadline. A write may or may not have been applied."""
 
 
 class NoToken(DeadlineExceeded):
-    """The member requires a token and issued none within the deadline; nothing else was sent."""
+    """The member requires an auth token but issued none before the deadline. Nothing else was sent."""
 
 
 class NotPermitted(EtcdError):
-    """Authentication or authorization refused the call."""
+    """The request failed authentication or authorization."""
 
 
 class LoginRefused(NotPermitted):
@@ -140,7 +140,7 @@ class LoginRefused(NotPermitted):
 
 
 class Refused(EtcdError):
-    """etcd understood the call and said no."""
+    """etcd received the request and rejected it."""
 
 
 class AuditError(EtcdtuiError):
@@ -152,15 +152,15 @@ class StoreError(AuditError):
 
 
 class GuardRefused(EtcdtuiError):
-    """A guard says the action would do harm; nothing was done."""
+    """A guard refused the action as unsafe. Nothing was changed."""
 
     exit_code = exit_codes.REFUSED
     overridable = False
-    """Whether it can be overridden with the cluster's name."""
+    """Whether the refusal can be overridden by typing the cluster's name."""
 
 
 class PlanStale(EtcdtuiError):
-    """The cluster is no longer the one the plan was made for; nothing more was done."""
+    """The cluster has changed since the plan was created. No further steps were run."""
 
     exit_code = exit_codes.REFUSED
 

@@ -1,4 +1,4 @@
-"""Runs a command on several clusters, some at a time: a line or an object for each."""
+"""Runs a command on several clusters in parallel and prints one line or JSON object per cluster."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ from etcdtui.runtime.session import Session
 from etcdtui.runtime.worker import spawn
 
 AT_ONCE = 8
-"""How many clusters a command works on at once, unless ``--parallel`` says otherwise."""
+"""The number of clusters that a command processes at once, unless ``--parallel`` is given."""
 _READ_AT_ONCE = 16
 _WAKE = 0.5
-"""Seconds after which the main thread wakes: only then is a signal handled that another thread has got."""
+"""Seconds between wakeups of the main thread, so that it handles signals delivered to other threads."""
 _BY_URGENCY = (
     exit_codes.NO_QUORUM,
     exit_codes.UNKNOWN,
@@ -50,21 +50,21 @@ _BY_URGENCY = (
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """What a command says of one cluster."""
+    """The result of a command for one cluster."""
 
     code: int
-    """The exit code that the command has for this cluster alone."""
+    """The exit code that the command would have for this cluster alone."""
     text: str
-    """One line."""
+    """A one-line summary."""
     details: Mapping[str, Any] = field(default_factory=dict)
-    """What else is in its JSON object."""
+    """Additional fields for the cluster's JSON object."""
 
 
 class Stop(threading.Event):
-    """Set by a signal, upon which the work on each cluster ends in an orderly way.
+    """An event that is set on a signal, to stop the work on each cluster gracefully.
 
     Args:
-        patience: seconds to wait for that.
+        patience: seconds to wait for the work to stop.
     """
 
     def __init__(self, patience: float = 10.0) -> None:
@@ -73,7 +73,7 @@ class Stop(threading.Event):
 
 
 Work = Callable[[Session, float], Reply]
-"""Runs a command on a session, with the timeout of a reading."""
+"""A function that runs a command, given a session and the poll timeout."""
 
 
 def worst(codes: Sequence[int]) -> int:
@@ -92,13 +92,13 @@ def run_on_each(
     patient: bool = False,
     stop: Stop | None = None,
 ) -> int:
-    """Run a command on several clusters and report each as soon as it is done; return the exit code.
+    """Run a command on several clusters, reporting each as it finishes, and return the exit code.
 
     Args:
-        read_only: whether to disable all changes, whatever the configuration says.
-        patient: whether to go on with a cluster that cannot be reached yet.
-        stop: upon which work that is not complete ends with the code INTERRUPTED. A second signal ends it at
-            once, as the first one does without this.
+        read_only: whether to disable all changes, regardless of the configuration.
+        patient: whether to continue with a cluster that is not reachable yet.
+        stop: set on the first signal, so that unfinished work can return INTERRUPTED. A second signal exits
+            immediately. Without `stop`, the first signal does.
     """
     as_json, replies = getattr(args, "output", "") in ("json", "report"), dict[str, Reply]()
     at_once = getattr(args, "parallel", None) or at_once
@@ -116,7 +116,7 @@ def run_on_each(
             ]
         )
     if bad := sorted(name for name, reply in replies.items() if reply.code):
-        # With the reasons: a timer's mail has no more than this.
+        # Include the reasons, because the mail from a cron job or timer may contain only this line.
         reasons = "; ".join(f"{name}: {sanitize(replies[name].text, 200)}" for name in bad)
         print_error(f"{len(bad)} of {plural(len(replies), 'cluster')}: {reasons}")
     return worst([reply.code for reply in replies.values()])
@@ -132,7 +132,7 @@ def _replies(
     patient: bool = False,
     stop: Stop | None = None,
 ) -> Iterator[tuple[str, Reply]]:
-    """Yield name and reply of each cluster as soon as it is done, or once a signal has ended the command."""
+    """Yield each cluster's name and reply as it finishes, or when a signal stops the command."""
     config = read_config(args)
 
     def run(profile: Profile) -> Reply:
@@ -143,7 +143,7 @@ def _replies(
                 return work(session, settings.timeout)
         except EtcdtuiError as error:
             return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))
-        except Exception as error:  # noqa: BLE001  # the edge of the thread
+        except Exception as error:  # noqa: BLE001  # top of the thread
             return Reply(exit_codes.CRASHED, save_crash(error))
 
     waiting, done = deque(profiles), SimpleQueue[tuple[str, Reply] | int]()
@@ -157,7 +157,7 @@ def _replies(
             done.put((profile.name, run(profile)))
 
     with command_signals.handling(_Signals(done).handle):
-        # Before any thread: a signal must not interrupt this import.
+        # Import before starting any thread, because a signal must not interrupt this import.
         with command_signals.held_back():
             import_module(LIBRARY)
         for _ in range(min(at_once, len(profiles))):
@@ -173,7 +173,7 @@ def _replies(
                 deadline = time.monotonic()
                 if stop is not None:
                     stop.set()
-                    # No thread begins with these any more.
+                    # Take the clusters that have not started off the queue, so that no thread picks them up.
                     unbegun = {profile.name for profile in _drained(waiting)}
                     yield from ((name, Reply(code, why)) for name in sorted(unbegun))
                     left -= unbegun
@@ -194,14 +194,14 @@ def _drained(waiting: deque[Profile]) -> Iterator[Profile]:
 
 
 class _Signals:
-    """Puts the first signal into a queue, where it interrupts nothing; the second one raises Stopped."""
+    """Queues the first signal without interrupting anything. The second signal raises Stopped."""
 
     def __init__(self, queue: SimpleQueue[Any]) -> None:
         self._queue = queue
         self._received = False
 
     def handle(self, number: int, frame: FrameType | None) -> None:
-        """Handle a signal; that of a deadline is repeated by itself."""
+        """Handle a signal. The deadline signal repeats automatically, so its repeats are ignored."""
         if not self._received:
             self._received = True
             self._queue.put(number)
@@ -213,7 +213,7 @@ class _Signals:
 
 
 def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
-    """Print a line for each cluster, the one in trouble first; return the most urgent exit code."""
+    """Print one line per cluster, worst first, and return the most urgent exit code."""
     found, codes = list[Summary](), list[int]()
     for name, reply in _replies(profiles, args, _status, _READ_AT_ONCE):
         closed = Condition.CLOSED if reply.code == exit_codes.INVALID else Condition.UNREACHABLE

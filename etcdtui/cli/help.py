@@ -1,4 +1,4 @@
-"""The text of `--help`: the commands by subject, and examples of each."""
+"""The `--help` text: the commands grouped by subject, and examples for each command."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SUBJECTS: Mapping[str, str] = {
     "commands of etcdctl": "get put del txn watch compaction lease endpoint member alarm auth user role "
     "version ctl",
 }
-"""The commands as `etcdtui --help` lists them."""
+"""The commands in the order and groups that `etcdtui --help` shows."""
 
 _EXAMPLES = """
 launch prod --read-only
@@ -120,12 +120,12 @@ ctl --profile prod endpoint health
 
 
 def examples(command: str) -> list[str]:
-    """Return command lines with that command; the tests read and run them."""
+    """Return the example command lines for a command. The tests parse and run them."""
     return [f"etcdtui {line}" for line in _EXAMPLES.split("\n") if f"{line} ".startswith(f"{command} ")]
 
 
 def usage(parser: argparse.ArgumentParser) -> str:
-    """Return what must be typed, without the dozens of options."""
+    """Return a short usage line with only the positional arguments."""
     places = ["COMMAND [PROFILE]"] if parser.prog == "etcdtui" else []
     for action in () if places else parser._actions:
         if not action.option_strings:
@@ -135,7 +135,7 @@ def usage(parser: argparse.ArgumentParser) -> str:
 
 
 def help_text(parser: argparse.ArgumentParser) -> str:
-    """Return what `--help` prints."""
+    """Return the output of `--help`."""
     command = parser.prog.partition(" ")[2]
     if command:
         text = argparse.ArgumentParser.format_help(parser)

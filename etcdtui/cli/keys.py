@@ -1,4 +1,4 @@
-"""The commands `space` and `browse`."""
+"""The `space` and `browse` commands."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def browse(args: argparse.Namespace) -> int:
 
 
 def space(args: argparse.Namespace) -> int:
-    """Read all values below a prefix, and print what takes the space."""
+    """Read all values under a prefix and print the prefixes that use the most space."""
     from etcdtui.cli.printing import table
     from etcdtui.cli.results import print_json
     from etcdtui.cli.session import readable

@@ -1,4 +1,4 @@
-"""The commands `launch` and `demo`."""
+"""The `launch` and `demo` commands."""
 
 from __future__ import annotations
 
@@ -66,10 +66,10 @@ def demo(args: argparse.Namespace) -> int:
 
 
 def console(args: argparse.Namespace, config: Config, profile: Profile, *, begin: str = "") -> int:
-    """Open the console for a profile; return the exit code.
+    """Open the console for a profile and return the exit code.
 
     Args:
-        begin: ID of an action whose review is opened at once.
+        begin: ID of an action whose review is opened immediately.
     """
     settings = settings_for(args, config, profile)
     named = args.command == "demo" or args.profile
@@ -86,10 +86,12 @@ def console(args: argparse.Namespace, config: Config, profile: Profile, *, begin
 
 
 def in_terminal(instead: str, run: Callable[[], int]) -> int:
-    """Run a console, which may end by a signal; return the exit code. Raises UsageError: no terminal.
+    """Run a console with signal handling and return the exit code.
+
+    Raises UsageError if there is no terminal.
 
     Args:
-        instead: what to do without one.
+        instead: the hint for that error, which names an alternative command.
     """
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
         raise UsageError("the console needs a terminal", instead)
@@ -99,7 +101,7 @@ def in_terminal(instead: str, run: Callable[[], int]) -> int:
         except console_signals.Quit:
             code = 0
         except (OSError, termios.error):
-            # The terminal went away together with the signal; everything else is closed already.
+            # The terminal was closed along with the signal. Everything else is already cleaned up.
             if not console_signals.received():
                 raise
             code = 0
@@ -121,7 +123,7 @@ def _open(
         cleanup.close(session.close)
 
         def prepare() -> str:
-            # Imported after the first frame.
+            # Imported here, after the first frame, to keep startup fast.
             from etcdtui.runtime import preparing
 
             return preparing.prepare(cluster)
@@ -155,7 +157,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
 
     prompter = ConsolePrompter()
     with _Cleanup() as cleanup:
-        # Stands behind the list until a cluster is opened.
+        # A placeholder session behind the list, until a cluster is opened.
         nothing = Session(NoCluster(), profile="")
         cleanup.close(nothing.close)
 
@@ -190,18 +192,21 @@ def _fleet(
 
 
 class _Cleanup:
-    """Closes sessions when a console has ended, then stops local clusters."""
+    """Closes the sessions when a console exits, then stops local clusters."""
 
     def __init__(self) -> None:
         self._closes: list[Callable[[], object]] = []
         self._finishes: list[Callable[[], str]] = []
 
     def close(self, close: Callable[[], object]) -> None:
-        """Call `close` when the console has ended."""
+        """Register `close` to be called when the console exits."""
         self._closes.append(close)
 
     def finish(self, finish: Callable[[], str]) -> None:
-        """Call `finish` after all `close`, or if the main thread hangs; print the line it returns."""
+        """Register `finish` to run after all `close` callbacks, or if the main thread hangs.
+
+        The line that it returns is printed.
+        """
         self._finishes.append(finish)
         console_signals.at_last(finish)
 
@@ -219,6 +224,6 @@ class _Cleanup:
 
 def _finish(finish: Callable[[], str]) -> None:
     if left := finish():
-        # Without a terminal, the rest must still be cleaned up.
+        # Continue the cleanup even if the terminal is gone.
         with contextlib.suppress(OSError):
             print_error(left)

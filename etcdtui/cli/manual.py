@@ -1,4 +1,4 @@
-"""The commands `completion` and `man`."""
+"""The `completion` and `man` commands."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def man(_args: argparse.Namespace) -> int:
 
 
 def page(parser: Parser) -> Iterator[str]:
-    """Yield the lines of the manual page, in man(7)'s language."""
+    """Yield the lines of the manual page in man(7) format."""
     commands = dict(_commands(parser))
     shared = {flag for action in commands["status"]._actions for flag in action.option_strings}
     yield f'.TH ETCDTUI 1 "" "etcdtui {etcdtui.__version__}" "User Commands"'
@@ -81,6 +81,6 @@ def _options(actions: Iterable[argparse.Action]) -> Iterator[str]:
 
 
 def _text(text: str) -> str:
-    """Return a text that man(7) takes for nothing else."""
+    """Escape text so that man(7) does not interpret it as markup."""
     text = text.replace("\\", r"\e").replace("-", r"\-").strip()
     return "\n".join(rf"\&{line}" if line[:1] in ".'" else line for line in text.splitlines())

@@ -1,4 +1,4 @@
-"""Commands and their arguments; those of actions are in `etcdtui.cli.action_arguments`."""
+"""The commands and their arguments. The arguments of actions are in `etcdtui.cli.action_arguments`."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configu
 
 
 def build_parser(asked: str = "") -> Parser:
-    """Return the parser of the whole command line.
+    """Return the parser for the whole command line.
 
     Args:
-        asked: the first word typed. Where it is a command, only that one is built: all of them need every
-            action, which takes longer to import than a reading takes.
+        asked: the first argument. If it is a command, only that command's parser is built, because building
+            all of them imports every action, which takes longer than polling a cluster.
     """
     parser = Parser(prog="etcdtui", description="Operations console for etcd clusters.", epilog=EPILOG)
     parser.add_argument("--version", action="version", version=f"etcdtui {etcdtui.__version__}")
@@ -85,7 +85,7 @@ def _demo(commands: Subparsers) -> None:
 
 
 def _reading(name: str, text: str, *forms: str) -> Callable[[Subparsers], None]:
-    """Return a function that adds a command that prints a reading."""
+    """Return a function that adds a read-only command that prints the cluster state."""
 
     def add(commands: Subparsers) -> None:
         command = add_command(commands, name, text)
@@ -360,4 +360,5 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("completion", "man"), _manual),
     *(((name,), partial(etcdctl_arguments.add, name=name, build=build_parser)) for name in LINES),
 )
-"""The commands as help lists them, and what adds them; the names of the actions are in their registry."""
+"""The command names in help order, each with the function that adds them. Action names are in the registry.
+"""

@@ -1,4 +1,4 @@
-"""Plans the action that the arguments name."""
+"""Creates the plan for the action given on the command line."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from etcdtui.runtime.session import Session
 
 
 def prepared(session: Session, timeout: float, args: argparse.Namespace, given: dict[str, Any]) -> Plan:
-    """Return the plan; retry for a while if a failed check may be temporary."""
+    """Return the plan, retrying for a while if a check fails for a temporary reason."""
     if (span := given.get("last")) is not None:
         from etcdtui.runtime.moments import revision_at
 
-        # A command has watched for a moment only, unlike the consoles and recorders before it.
+        # This command has only just started polling, so use the history recorded by consoles and `record`.
         keep = "use --keep or --revision; `etcdtui record` keeps the history"
         revision, _ = revision_at(session.profile, time.time() - span, keep)
         given = {**{name: value for name, value in given.items() if name != "last"}, "revision": revision}
@@ -38,7 +38,7 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
 
 
 def _find_row(snapshot: ClusterSnapshot, word: str) -> EndpointRow:
-    """Return the row with that name, ID or endpoint. Raises UsageError."""
+    """Return the row with this name, ID or endpoint. Raises UsageError."""
     row = snapshot.find(word)
     if row is not None:
         return row

@@ -1,4 +1,4 @@
-"""Prints tables, manifests and errors, and asks before a change."""
+"""Prints tables, manifests and errors, and prompts for confirmation."""
 
 from __future__ import annotations
 
@@ -44,11 +44,11 @@ def print_error(text: str) -> None:
 
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:
-    """Return objects of Kubernetes as YAML."""
+    """Return Kubernetes objects as YAML."""
     import yaml
 
     class Dumper(yaml.SafeDumper):
-        """Writes multi-line text as blocks, and no anchors."""
+        """Writes multi-line text in block style, and never writes anchors."""
 
         def ignore_aliases(self, data: object) -> bool:
             del data
@@ -62,11 +62,11 @@ def manifests(objects: Iterable[Mapping[str, Any]]) -> str:
 
 
 def confirm(question: str, instead: str, refused: str) -> None:
-    """Ask for confirmation. Raises UsageError without a terminal or if the answer is no.
+    """Ask for confirmation. Raises UsageError if there is no terminal or the answer is no.
 
     Args:
-        instead: the options that make the question needless.
-        refused: what a no means.
+        instead: the options that skip the prompt.
+        refused: the error message if the answer is no.
     """
     if not (sys.stdin.isatty() and sys.stderr.isatty()):
         raise UsageError("no terminal for the prompt", f"use {instead}")

@@ -1,6 +1,7 @@
-"""The command `record`: what a console does while none is open.
+"""The `record` command, which runs a console's background tasks while no console is open.
 
-It keeps the history of a cluster, saves its snapshots at their times, and tells of critical findings."""
+It records a cluster's history, saves scheduled snapshots and sends alerts for critical findings.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +19,6 @@ from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
 
 EVERY = 5.0
-"""Seconds between two readings of the metrics."""
 
 
 def record(args: argparse.Namespace) -> int:
@@ -49,12 +49,12 @@ def record(args: argparse.Namespace) -> int:
 
 
 def _begin(session: Session) -> History:
-    """Start recording a cluster, and say where. Raises UsageError."""
+    """Start recording a cluster and print the path of the history file. Raises UsageError."""
     session.read_metrics(EVERY)
     session.keep_history()
     if session.history is None:
         raise UsageError(session.events()[-1].text)
-    # In one piece, so that the lines of several clusters do not mix.
+    # Print the line and its newline in one write, so that output from several clusters does not interleave.
     line = f"recording {session.profile} in {session.history.file}; press Ctrl+C to stop\n"
     print(line, end="", flush=True)
     session.attend(lambda text: print(f"{session.profile}: {text}\n", end="", flush=True))

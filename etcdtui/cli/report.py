@@ -1,4 +1,4 @@
-"""The command `report`, which writes what happened to a cluster, for a ticket or a post-mortem."""
+"""The `report` command, which summarizes a cluster's recent history for a ticket or a post-mortem."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ from etcdtui.runtime.diagnosis import gather
 from etcdtui.runtime.history import History, history_file
 
 MEASURED = 2.0
-"""Seconds to watch the members for the current state."""
+"""Seconds to observe the members before reporting their current state."""
 _PARTS = 40
-"""Width of a chart in characters."""
+"""In characters."""
 
 
 def report(args: argparse.Namespace) -> int:
@@ -129,10 +129,10 @@ class Report:
 
 
 def _over_time(snapshots: Sequence[ClusterSnapshot], evidence: Iterable[Finding]) -> list[_Seen]:
-    """Return each finding once, with the first and last time it was true; elections are skipped.
+    """Return each finding once, with the first and last time it was true. Elections are skipped.
 
     Args:
-        evidence: findings from logs and other sources than snapshots.
+        evidence: findings from logs and other sources outside the polled state.
     """
     seen: dict[tuple[str, str], _Seen] = {}
     for snapshot in filter(is_settled, snapshots):
@@ -168,7 +168,7 @@ def _cell(text: str) -> str:
 
 
 def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
-    """Yield a table; its cells are untrusted text."""
+    """Yield a Markdown table. The cells are treated as untrusted text."""
     yield f"| {' | '.join(titles)} |"
     yield f"|{'---|' * len(titles)}"
     for row in rows:
@@ -179,7 +179,7 @@ _MARKUP = re.compile(r"[\\`*~\[<&]|(?<![^\W_])_|_(?![^\W_])")
 
 
 def _plain(text: str) -> str:
-    """Return untrusted text so that Markdown shows it as it is, without tags, links or styles."""
+    """Escape untrusted text so that Markdown shows it literally, without tags, links or styles."""
     return _MARKUP.sub(r"\\\g<0>", sanitize(text)).replace("|", "&#124;")
 
 

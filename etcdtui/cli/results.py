@@ -1,4 +1,4 @@
-"""JSON for scripts; `print_outcome` reports how a command ended, with the same keys for all commands."""
+"""JSON output for scripts. `print_outcome` uses the same keys for all commands."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ OUTCOMES = {
     exit_codes.UNKNOWN: "unknown",
     **dict.fromkeys(map(exit_codes.after_signal, (SIGINT, SIGTERM, SIGHUP, SIGALRM)), "cancelled"),
 }
-"""Outcome by exit code, for a command that ends before it has a plan; otherwise ``failed``."""
+"""The outcome for each exit code, if a command exits before it has a plan. Other codes mean ``failed``."""
 
 
 class Output:
-    """State of the running command, for a report if it ends early."""
+    """The state of the running command, used for reporting if it exits early."""
 
     printed = False
-    """Whether its JSON is on stdout."""
+    """Whether the command has already printed its JSON."""
     action = ""
     cluster: str | None = None
     as_etcdctl = False
-    """Whether an error is printed as etcdctl prints it."""
+    """Whether errors are printed in etcdctl's format."""
 
 
 def print_json(value: Any) -> None:
@@ -45,7 +45,7 @@ _JSON = {"-ojson", "-wjson", "--outputjson", "--write-outjson"}
 
 
 def wants_json(args: Sequence[str]) -> bool:
-    """Return whether a command line asks for JSON, also where it is wrong otherwise."""
+    """Return whether a command line requests JSON output, even if it is otherwise invalid."""
     pairs = zip(args, [*args[1:], ""], strict=True)
     return any(one.replace("=", "") in _JSON or one + two in _JSON for one, two in pairs)
 
@@ -60,10 +60,10 @@ def print_outcome(
     overridable: bool = False,
     **more: Any,
 ) -> None:
-    """Print how a command ended as JSON, with the same keys for all commands.
+    """Print a command's outcome as JSON, with the same keys for all commands.
 
     Args:
-        more: further keys, such as ``file``.
+        more: additional keys, for example ``file``.
     """
     cluster = snapshot.name if snapshot is not None else Output.cluster
     ids = _ids_in(plan, snapshot)
@@ -93,7 +93,7 @@ def _ids_in(plan: Plan | None, snapshot: ClusterSnapshot | None) -> frozenset[in
 
 
 def _ids_as_text(value: Any, ids: Collection[int]) -> Any:
-    """Return JSON values with these numbers as hexadecimal text: many JSON parsers round large ones."""
+    """Convert these IDs to hexadecimal strings, because many JSON parsers round large numbers."""
     if isinstance(value, dict):
         return {key: _ids_as_text(each, ids) for key, each in value.items()}
     if isinstance(value, list | tuple):

@@ -1,4 +1,4 @@
-"""The command `rights`, which prints the minimum permissions for a profile, ready to apply."""
+"""The `rights` command, which prints the minimum permissions for a profile in a ready-to-apply form."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ GRANT = "{mark}etcdctl user grant-role {user} root\n"
 
 
 def rights(args: argparse.Namespace) -> int:
-    """Run `etcdtui rights`; contacts no cluster."""
+    """Run `etcdtui rights`, without contacting a cluster."""
     profile = choose(args, read_config(args))
     print(text_for(profile, read_only=args.read_only or profile.read_only), end="")
     return 0
 
 
 def text_for(profile: Profile, *, read_only: bool) -> str:
-    """Return sudoers lines, a Kubernetes Role and commands of etcdctl, as far as a profile needs them."""
+    """Return the sudoers lines, Kubernetes Role and etcdctl commands that a profile needs."""
     parts, user = [], ""
     if isinstance(profile, SshProfile):
         parts.append(NO_ROOT if read_only or not profile.sudo else sudoers(profile))
@@ -56,14 +56,14 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
         parts.append("# None: the nodes are your own processes.\n")
     elif user or not parts:
         user = user or "etcdtui"
-        # The rest of the output is a file for sudo or kubectl, so these lines are comments in it.
+        # The rest of the output is a file for sudo or kubectl, so comment out these lines.
         mark = "# " if parts else ""
         parts.append((ETCD + ("" if read_only else GRANT)).format(user=user, mark=mark))
     return "\n".join(parts)
 
 
 def sudoers(profile: SshProfile) -> str:
-    """Return a file for sudo with the accounts that a profile logs in with. Raises ConfigError."""
+    """Return a sudoers file for the accounts that a profile logs in with. Raises ConfigError."""
     from etcdtui.providers.ssh.connection.route import Route
 
     route, accounts = Route(profile), dict[str, list[str]]()
@@ -79,13 +79,13 @@ def sudoers(profile: SshProfile) -> str:
 
 
 def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
-    """Return a Role with what a profile needs in its namespace."""
+    """Return a Role with the permissions that a profile needs in its namespace."""
     from etcdtui.providers.kube.connection import permissions
     from etcdtui.providers.kube.statefulset.selection import SYSTEM
 
     namespace = profile.namespace
     if profile.static_pods:
-        # The API server cannot start or stop them; without a certificate, etcdctl runs in the pods.
+        # The API server cannot start or stop static pods. Without a certificate, etcdctl runs inside them.
         read_only, namespace = True, namespace or SYSTEM
         wanted = [
             *permissions.STATIC,
@@ -113,7 +113,7 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
 
 
 def _rules(wanted: Iterable[Permission]) -> list[dict[str, list[str]]]:
-    """Return one rule for all resources with the same verbs."""
+    """Return RBAC rules, with one rule for each group of resources that share the same verbs."""
     verbs: dict[tuple[str, str, str], set[str]] = {}
     for right in wanted:
         verbs.setdefault((right.group, right.resource, right.name), set()).add(right.verb)

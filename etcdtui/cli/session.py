@@ -1,4 +1,4 @@
-"""Opens the selected cluster for a command, and waits for its first complete snapshot."""
+"""Opens the selected cluster for a command and waits for its first complete state."""
 
 from __future__ import annotations
 
@@ -24,7 +24,6 @@ from etcdtui.runtime.session import PENDING_WAIT, Session
 LIBRARY = "etcdtui.etcd.rpc"
 """The package that imports gRPC."""
 _PAUSE = 0.02
-"""Seconds between two checks whether the snapshot is complete."""
 
 
 @contextlib.contextmanager
@@ -35,12 +34,12 @@ def opened(
     read_only: bool = True,
     patient: bool = False,
 ) -> Iterator[tuple[Session, float]]:
-    """Yield a running session for the cluster in the arguments, and its timeout.
+    """Yield a running session for the cluster named in the arguments, and its timeout.
 
     Args:
-        config: the configuration, if it has been read already.
-        read_only: whether to disable all changes, whatever the configuration says.
-        patient: whether to go on if no host or API server can be reached yet.
+        config: the configuration, if it has already been read.
+        read_only: whether to disable all changes, regardless of the configuration.
+        patient: whether to continue if no host or API server is reachable yet.
     """
     config = config or read_config(args)
     profile = choose(args, config)
@@ -62,8 +61,8 @@ def running(
     read_only: bool = True,
     patient: bool = False,
 ) -> Iterator[Session]:
-    """Connect a provider and yield a running session for it; the arguments are those of `opened`."""
-    # Imported before the timeout starts: on a busy machine it takes longer than a reading may.
+    """Connect a provider and yield a running session for it. See `opened` for the arguments."""
+    # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
     with held_back():
         import_module(LIBRARY)
     _connect(provider, patient=patient)
@@ -78,7 +77,6 @@ def running(
 
 
 CONNECT = 20.0
-"""Seconds to connect to all hosts."""
 
 
 def _connect(provider: Provider, *, patient: bool) -> None:
@@ -95,12 +93,12 @@ def _connect(provider: Provider, *, patient: bool) -> None:
 
 
 def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
-    """Return a snapshot with the member list and a reading of every endpoint, after an election.
+    """Wait until the member list and every endpoint have been polled and no election is in progress.
 
     Args:
-        timeout: seconds for one reading; this function may take twice that, and longer while a host is
-            being examined or this machine is too busy. It stops waiting if no endpoint responds, except
-            over slow connections to running nodes.
+        timeout: seconds for one poll. This function may take twice as long, or longer while a host is being
+            probed or this machine is overloaded. It stops waiting if no endpoint responds, unless the nodes
+            are running and the connection is slow.
     """
     began = time.monotonic()
     left = usual = 2 * timeout + 0.5
@@ -108,10 +106,10 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
         snapshot = session.fresh(left)
         pending = snapshot.is_pending
         left = began + (max(usual, PENDING_WAIT) if pending else usual) - time.monotonic()
-        # An election is not a lost quorum: it ends within moments.
+        # Wait out an election: it is brief and must not be reported as a lost quorum.
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
         settled = settled and not (session.far and _on_its_way(snapshot))
-        # With less time than a reading takes, healthy members would be reported as unknown.
+        # Do not start a poll that cannot finish, or healthy members would be reported as unknown.
         if settled or left < timeout + _PAUSE:
             return snapshot
         time.sleep(_PAUSE)
@@ -123,7 +121,7 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
 
     session, timeout = stack.enter_context(opened(args, read_only=read_only))
     rows = wait_for_snapshot(session, timeout).rows
-    # Who may not read a status may still read keys.
+    # A user who may not read the status may still be allowed to read keys.
     if not any(row.reading.answered or row.state is State.NOT_PERMITTED for row in rows):
         reasons = dict.fromkeys(sanitize(row.reading.reason) for row in rows if row.reading.reason)
         raise NothingAnswers("no endpoint answers", "; ".join(reasons))
@@ -131,7 +129,7 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
 
 
 def _on_its_way(snapshot: ClusterSnapshot) -> bool:
-    """Return whether a member is running and may still answer over a slow connection."""
+    """Return whether a running member has not responded yet, possibly because its connection is slow."""
     return any(
         row.endpoint
         and row.state in (State.DOWN, State.UNKNOWN)

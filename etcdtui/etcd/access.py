@@ -1,4 +1,4 @@
-"""What it takes to talk to an endpoint: its address, certificates and an etcd user."""
+"""The connection settings for an endpoint: address, certificates and etcd user."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class ClientTls:
-    """What a TLS connection needs, in memory, PEM-encoded; never printed."""
+    """The PEM-encoded TLS files for a connection, held in memory and never printed."""
 
     ca: bytes = field(default=b"", repr=False)
-    """Trusted CA certificates; empty for the system's."""
+    """Trusted CA certificates; empty to use the system's CAs."""
     cert: bytes = field(default=b"", repr=False)
     key: bytes = field(default=b"", repr=False)
     server_name: str = ""
-    """The name to check in the server's certificate instead of the one dialed."""
+    """The name to verify in the server's certificate instead of the host name."""
     verify: bool = True
-    """Whether the server's certificate is checked at all."""
+    """Whether to verify the server's certificate."""
     ca_file: str = field(default="", compare=False)
     """The source of `ca`, for messages: a path or a Secret. `cert_file` is the source of `cert`."""
     cert_file: str = field(default="", compare=False)
 
     def show_in(self, context: ssl.SSLContext) -> None:
-        """Have connections of a context show the certificate. Raises OSError or ssl.SSLError."""
-        # OpenSSL reads keys only from files. These have no name, nor place on a disk that may be read-only.
+        """Load the client certificate into an SSL context. Raises OSError or ssl.SSLError."""
+        # OpenSSL reads keys only from files. Anonymous files leave no path and need no writable disk.
         with anonymous_file() as cert, anonymous_file() as key:
             for file, data in ((cert, self.cert), (key, self.key)):
                 file.write(data)
@@ -49,27 +49,28 @@ def anonymous_file() -> IO[bytes]:
 
 @dataclass(frozen=True, slots=True)
 class Credentials:
-    """An etcd user; the password is never printed."""
+    """An etcd user and password. The password is never printed."""
 
     user: str
     password: str = field(repr=False)
 
 
 class Login:
-    """The etcd user for all endpoints of a provider; it may change while connections are open."""
+    """The etcd user for all endpoints of a provider. It may change while connections are open."""
 
     def __init__(self, credentials: Credentials | None = None, *, tls_only: bool = False) -> None:
         self.credentials = credentials
-        """None for no user."""
+        """None without authentication."""
         self.tls_only = tls_only
-        """Whether the cluster has TLS: then a member that advertises ``http://`` gets no password."""
+        """Whether the cluster uses TLS. If so, no password is sent to a member that advertises ``http://``.
+        """
 
     def for_endpoint(self, url: str) -> Credentials | None:
-        """Return the user for an endpoint; None without one, or if the password would go in plain text."""
+        """Return the credentials for an endpoint; None if there are none or they would be sent unencrypted."""
         return None if self.tls_only and url.startswith("http:") else self.credentials
 
     def refusal(self, url: str) -> NotPermitted | None:
-        """Return the error for an endpoint from which the password is withheld; None for any other."""
+        """Return an error if the password is withheld from this endpoint, otherwise None."""
         if self.credentials is None or self.for_endpoint(url) is not None:
             return None
         return NotPermitted(
@@ -80,13 +81,13 @@ class Login:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """How to dial one endpoint."""
+    """The settings for connecting to one endpoint."""
 
     url: str
-    """The endpoint as the member list or the operator names it; shown in messages."""
+    """The endpoint as given by the member list or the user, for messages."""
     address: str
-    """What gRPC dials: ``host:port`` or ``unix:/path``."""
+    """The gRPC target: ``host:port`` or ``unix:/path``."""
     tls: ClientTls | None = None
     """None for plain text."""
     login: Login | None = None
-    """The etcd user; None for nobody."""
+    """The etcd user; None without authentication."""

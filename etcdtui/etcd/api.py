@@ -1,8 +1,8 @@
-"""The API of one etcd endpoint, as the rest of etcdtui sees it.
+"""The API of one etcd endpoint, as used by the rest of etcdtui.
 
-`EtcdReader` has the calls that change nothing, `EtcdWriter` also those that do; a read-only console gets
-the first alone. `Verbatim` is for the commands of etcdctl. All calls block, take a deadline in seconds and
-raise the `etcdtui.errors.EtcdError` family, nothing else.
+`EtcdReader` has the read-only requests and `EtcdWriter` adds the mutating requests. A read-only console gets
+only the reader. `Verbatim` is for the etcdctl-compatible commands. All methods block, take a timeout in
+seconds and raise only `etcdtui.errors.EtcdError` and its subclasses.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ if TYPE_CHECKING:
 
 @runtime_checkable
 class EtcdReader(Protocol):
-    """Calls that change nothing."""
+    """The read-only requests."""
 
     @property
     def target(self) -> Target:
-        """Return what this endpoint connects to."""
+        """Return the connection settings of this endpoint."""
 
     def status(self, timeout: float) -> EndpointStatus:
-        """Call Maintenance.Status of this endpoint; it reports its local view."""
+        """Call Maintenance.Status, which reports this endpoint's local view."""
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         """Call Cluster.MemberList. Servers before 3.5 ignore `linearizable` and answer from local data."""
@@ -48,11 +48,11 @@ class EtcdReader(Protocol):
         keys_only: bool = False,
         count_only: bool = False,
     ) -> KeyPage:
-        """Call KV.Range, linearizable by default; see `prefix_range` for a prefix.
+        """Call KV.Range, linearizable by default. See `prefix_range` for prefix queries.
 
         Args:
-            end: the first key after the range; empty for `start` alone, ``\\0`` for all from there on.
-            revision: 0 for the latest. Raises Refused for one that was compacted away or is yet to come.
+            end: the first key after the range; empty for only `start`, ``\0`` for all keys from `start`.
+            revision: 0 for the latest. Raises Refused for a compacted or future revision.
         """
 
     def watch(
@@ -64,15 +64,15 @@ class EtcdReader(Protocol):
         revision: int = 0,
         previous: bool = False,
     ) -> Watch:
-        """Call Watch for a range as in `read_range`, from a revision on (0: from now on).
+        """Watch a range (see `read_range`), starting at a revision, or at the current revision for 0.
 
         Args:
-            timeout: seconds until it has begun; it has no deadline.
+            timeout: seconds to wait for the watch to start. The watch itself has no deadline.
             previous: whether to report the value before each change.
         """
 
     def lease_ttl(self, lease: int, timeout: float) -> int:
-        """Call Lease.LeaseTimeToLive; return the seconds until the lease expires, -1 if it has."""
+        """Call Lease.LeaseTimeToLive. Return the remaining seconds, or -1 if the lease has expired."""
 
     def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
         """Call Maintenance.HashKV up to a revision (0: the latest)."""
@@ -81,33 +81,33 @@ class EtcdReader(Protocol):
         """Call Maintenance.Snapshot; yield the database in chunks, followed by its SHA-256."""
 
     def metrics(self, timeout: float) -> Published:
-        """Read `/metrics`. Raises Refused where they are not served."""
+        """Read `/metrics`. Raises Refused if the endpoint does not serve metrics."""
 
     def certificate(self, timeout: float) -> bytes:
-        """Return the certificate that the endpoint shows, in DER; empty without one. Raises Unreachable."""
+        """Return the endpoint's certificate in DER format; empty without TLS. Raises Unreachable."""
 
     def on_disconnect(self, callback: Callable[[], None]) -> None:
-        """Call back, from another thread, whenever an established connection is lost."""
+        """Register a callback that runs in another thread whenever an established connection is lost."""
 
     def close(self) -> None:
-        """Close the channel; calls under way fail with Unreachable."""
+        """Close the channel. Requests in progress fail with Unreachable."""
 
 
 @runtime_checkable
 class EtcdWriter(EtcdReader, Protocol):
-    """Calls that change the cluster or its data."""
+    """The requests that change the cluster or its data."""
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
         """Call KV.Put; return the new revision."""
 
     def delete(self, key: bytes, timeout: float, *, end: bytes = b"") -> int:
-        """Call KV.DeleteRange for a key, or a range as in `read_range`; return how many keys were deleted."""
+        """Call KV.DeleteRange for a key or range (see `read_range`); return the number of deleted keys."""
 
     def delete_if(self, key: bytes, mod_revision: int, timeout: float) -> bool:
-        """Delete a key if its mod revision is `mod_revision`; return whether it was."""
+        """Delete a key if its mod revision is `mod_revision`; return whether it was deleted."""
 
     def put_if(self, key: bytes, value: bytes, mod_revision: int, timeout: float, *, lease: int = 0) -> bool:
-        """Put a key if its mod revision is `mod_revision` (0: it does not exist); return whether it was."""
+        """Put a key if its mod revision is `mod_revision` (0: key absent); return whether it was written."""
 
     def lease_grant(self, ttl: int, timeout: float) -> int:
         """Call Lease.LeaseGrant for `ttl` seconds; return the lease ID."""
@@ -140,7 +140,7 @@ class EtcdWriter(EtcdReader, Protocol):
         """Call KV.Compact."""
 
     def defragment(self, timeout: float) -> None:
-        """Call Maintenance.Defragment of this endpoint, which is blocked meanwhile."""
+        """Call Maintenance.Defragment, which blocks this endpoint while it runs."""
 
     def downgrade(self, action: str, version: str, timeout: float) -> str:
         """Call Maintenance.Downgrade (3.5+) to validate, enable or cancel; return its version."""
@@ -181,13 +181,13 @@ class EtcdWriter(EtcdReader, Protocol):
 
 @runtime_checkable
 class Verbatim(Protocol):
-    """Calls by the names of etcd's API, whose answers are etcd's own messages."""
+    """Requests by their etcd API names, returning etcd's own protobuf messages."""
 
     def ask(self, call: str, timeout: float, /, **fields: Any) -> Any:
-        """Make a call that changes nothing, such as ``Range``."""
+        """Send a read-only request, for example ``Range``."""
 
     def change(self, call: str, timeout: float, /, **fields: Any) -> Any:
-        """Make a call that changes something, such as ``Put``."""
+        """Send a mutating request, for example ``Put``."""
 
     def follow(self, ended: Callable[[], object], **fields: Any) -> Iterator[Any]:
         """Call Watch.Watch with the fields of WatchCreateRequest, until `ended` returns."""
@@ -197,18 +197,18 @@ class Verbatim(Protocol):
 
 
 VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
-"""The names of `Verbatim`."""
+"""The read-only and the mutating methods of `Verbatim`."""
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "certificate", "on_disconnect", "close",
 )  # fmt: skip
-"""The names a read-only console can reach."""
+"""The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)
-"""The names of all others."""
+"""All other methods of `EtcdWriter`."""
 
 
 class ReadOnlyEtcd:
-    """An endpoint with nothing but its reading calls: the others do not exist on it."""
+    """An endpoint that exposes only the read-only methods."""
 
     def __init__(self, inner: EtcdReader) -> None:
         for name in READ_CALLS:
