@@ -32,10 +32,10 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.worker import spawn
 
-AT_ONCE = 8
+DEFAULT_PARALLELISM = 8
 """The number of clusters that a command processes at once, unless ``--parallel`` is given."""
-_READ_AT_ONCE = 16
-_WAKE = 0.5
+_STATUS_PARALLELISM = 16
+_SIGNAL_CHECK_INTERVAL = 0.5
 """Seconds between wakeups of the main thread, so that it handles signals delivered to other threads."""
 _BY_URGENCY = (
     exit_codes.NO_QUORUM,
@@ -87,7 +87,7 @@ def run_on_each(
     args: argparse.Namespace,
     work: Work,
     *,
-    at_once: int = AT_ONCE,
+    at_once: int = DEFAULT_PARALLELISM,
     read_only: bool = True,
     patient: bool = False,
     stop: Stop | None = None,
@@ -162,29 +162,29 @@ def _replies(
             import_module(LIBRARY)
         for _ in range(min(at_once, len(profiles))):
             spawn(serve, "cluster")
-        left, code, why, deadline = {profile.name for profile in profiles}, 0, "", math.inf
-        while left and (wait := deadline - time.monotonic()) > 0:
+        pending, code, reason, deadline = {profile.name for profile in profiles}, 0, "", math.inf
+        while pending and (wait := deadline - time.monotonic()) > 0:
             try:
-                item = done.get(timeout=min(wait, _WAKE))
+                item = done.get(timeout=min(wait, _SIGNAL_CHECK_INTERVAL))
             except Empty:
                 continue
             if isinstance(item, int):
-                code, why = exit_codes.after_signal(item), command_signals.SIGNALS[signal.Signals(item)]
+                code, reason = exit_codes.after_signal(item), command_signals.SIGNALS[signal.Signals(item)]
                 deadline = time.monotonic()
                 if stop is not None:
                     stop.set()
                     # Take the clusters that have not started off the queue, so that no thread picks them up.
-                    unbegun = {profile.name for profile in _drained(waiting)}
-                    yield from ((name, Reply(code, why)) for name in sorted(unbegun))
-                    left -= unbegun
+                    not_started = {profile.name for profile in _drained(waiting)}
+                    yield from ((name, Reply(code, reason)) for name in sorted(not_started))
+                    pending -= not_started
                     deadline += stop.patience
                 continue
             name, reply = item
-            left.discard(name)
+            pending.discard(name)
             if code and reply.code == exit_codes.INTERRUPTED:
-                reply = replace(reply, code=code, text=f"{why}: {reply.text}")
+                reply = replace(reply, code=code, text=f"{reason}: {reply.text}")
             yield name, reply
-        yield from ((name, Reply(code, why)) for name in sorted(left))
+        yield from ((name, Reply(code, reason)) for name in sorted(pending))
 
 
 def _drained(waiting: deque[Profile]) -> Iterator[Profile]:
@@ -214,18 +214,18 @@ class _Signals:
 
 def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     """Print one line per cluster, worst first, and return the most urgent exit code."""
-    found, codes = list[Summary](), list[int]()
-    for name, reply in _replies(profiles, args, _status, _READ_AT_ONCE):
+    summaries, codes = list[Summary](), list[int]()
+    for name, reply in _replies(profiles, args, _status, _STATUS_PARALLELISM):
         closed = Condition.CLOSED if reply.code == exit_codes.INVALID else Condition.UNREACHABLE
-        found.append(reply.details.get("summary") or Summary(name, closed, finding=sanitize(reply.text)))
+        summaries.append(reply.details.get("summary") or Summary(name, closed, finding=sanitize(reply.text)))
         codes.append(reply.code)
-    found.sort(key=lambda summary: summary.rank)
+    summaries.sort(key=lambda summary: summary.rank)
     if args.output == "json":
-        print_json([summary.object() for summary in found])
+        print_json([summary.object() for summary in summaries])
     else:
-        rows = [[cell.text for cell in cells[1:]] for _, cells in sheet(found, {}).rows]
+        rows = [[cell.text for cell in cells[1:]] for _, cells in sheet(summaries, {}).rows]
         print(table([column.title for column in COLUMNS[1:]], rows))
-    if bad := [summary for summary in found if summary.condition is not Condition.HEALTHY]:
+    if bad := [summary for summary in summaries if summary.condition is not Condition.HEALTHY]:
         print_error("unhealthy: " + ", ".join(f"{s.name} ({s.condition.value})" for s in bad))
     return worst(codes)
 

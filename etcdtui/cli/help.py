@@ -140,16 +140,16 @@ def help_text(parser: argparse.ArgumentParser) -> str:
     if command:
         text = argparse.ArgumentParser.format_help(parser)
         return "\n  ".join((f"{text}\nexamples:", *examples(command))) + "\n"
-    (commands,) = (each for each in parser._actions if isinstance(each, argparse._SubParsersAction))
-    known = {each.dest: each for each in commands._choices_actions}
+    (commands,) = (action for action in parser._actions if isinstance(action, argparse._SubParsersAction))
+    ungrouped = {action.dest: action for action in commands._choices_actions}
     formatter = parser._get_formatter()
     formatter.add_usage(usage(parser), (), ())
     formatter.add_text(parser.description)
     subjects = {
-        subject: [known.pop(name) for name in names.split() if name in known]
+        subject: [ungrouped.pop(name) for name in names.split() if name in ungrouped]
         for subject, names in SUBJECTS.items()
     }
-    for subject, listed in {**subjects, "more": list(known.values())}.items():
+    for subject, listed in {**subjects, "more": list(ungrouped.values())}.items():
         formatter.start_section(subject)
         formatter.add_arguments(listed)
         formatter.end_section()

@@ -62,17 +62,19 @@ def space(args: argparse.Namespace) -> int:
         results = deque(KeyReader(readable(args, stack)).space(to_bytes(args.prefix)), maxlen=1)
     total, largest = (results[0].read, results[0].by_bytes) if results else (Usage(0, 0), [])
     if args.output == "json":
-        prefixes = [{"prefix": to_text(key), "keys": each.keys, "bytes": each.bytes} for key, each in largest]
+        prefixes = [
+            {"prefix": to_text(key), "keys": usage.keys, "bytes": usage.bytes} for key, usage in largest
+        ]
         print_json({"prefix": args.prefix, "keys": total.keys, "bytes": total.bytes, "prefixes": prefixes})
         return 0
     rows = (
         (
             sanitize(to_text(key)),
-            si_bytes(each.bytes),
-            f"{100 * each.bytes / max(1, total.bytes):.1f} %",
-            str(each.keys),
+            si_bytes(usage.bytes),
+            f"{100 * usage.bytes / max(1, total.bytes):.1f} %",
+            str(usage.keys),
         )
-        for key, each in largest
+        for key, usage in largest
     )
     if largest:
         print(table(("prefix", "size", "share", "keys"), rows))

@@ -129,9 +129,9 @@ def _open(
             return preparing.prepare(cluster)
 
         def fleet() -> Fleet:
-            made = _fleet(args, config, [profile, *all_profiles(config)], prompter, cleanup)
-            made.adopt(session)
-            return made
+            clusters = _fleet(args, config, [profile, *all_profiles(config)], prompter, cleanup)
+            clusters.adopt(session)
+            return clusters
 
         from etcdtui.ui.app import EtcdtuiApp, run_console
 
@@ -158,16 +158,16 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     prompter = ConsolePrompter()
     with _Cleanup() as cleanup:
         # A placeholder session behind the list, until a cluster is opened.
-        nothing = Session(NoCluster(), profile="")
-        cleanup.close(nothing.close)
+        placeholder = Session(NoCluster(), profile="")
+        cleanup.close(placeholder.close)
 
         def fleet() -> Fleet:
-            made = _fleet(args, config, profiles, prompter, cleanup)
+            clusters = _fleet(args, config, profiles, prompter, cleanup)
             if not args.profile:
-                search(profiles, made.add, log_in=args.all)
-            return made
+                search(profiles, clusters.add, log_in=args.all)
+            return clusters
 
-        app = EtcdtuiApp(nothing, config.ui, prompter=prompter, fleet=fleet, from_list=True)
+        app = EtcdtuiApp(placeholder, config.ui, prompter=prompter, fleet=fleet, from_list=True)
         return run_console(app)
 
 

@@ -52,7 +52,7 @@ def build_parser(asked: str = "") -> Parser:
     return parser
 
 
-def _screen(command: Parser) -> None:
+def _add_console_options(command: Parser) -> None:
     """Add the options of the console."""
     command.add_argument("--read-only", action="store_true", help="disable all changes")
     command.add_argument(
@@ -65,7 +65,7 @@ def _launch(commands: Subparsers) -> None:
     command = add_command(commands, "launch", "open the console on a cluster")
     add_target(command)
     add_all(command)
-    _screen(command)
+    _add_console_options(command)
 
 
 def _demo(commands: Subparsers) -> None:
@@ -81,10 +81,10 @@ def _demo(commands: Subparsers) -> None:
     command.add_argument("--stop", action="store_true", help="stop a running demo cluster and exit")
     add_timeout(command, "--timeout")
     add_config(command)
-    _screen(command)
+    _add_console_options(command)
 
 
-def _reading(name: str, text: str, *forms: str) -> Callable[[Subparsers], None]:
+def _read_command(name: str, text: str, *forms: str) -> Callable[[Subparsers], None]:
     """Return a function that adds a read-only command that prints the cluster state."""
 
     def add(commands: Subparsers) -> None:
@@ -96,12 +96,12 @@ def _reading(name: str, text: str, *forms: str) -> Callable[[Subparsers], None]:
 
 
 def _health(commands: Subparsers) -> None:
-    _reading("health", "check the health of all endpoints and of the cluster", "report")(commands)
+    _read_command("health", "check the health of all endpoints and of the cluster", "report")(commands)
     add_several(commands.choices["health"])
 
 
 def _status(commands: Subparsers) -> None:
-    _reading("status", "print the endpoint status table")(commands)
+    _read_command("status", "print the endpoint status table")(commands)
     add_all(commands.choices["status"])
 
 
@@ -341,7 +341,7 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("launch",), _launch),
     (("demo",), _demo),
     (("status",), _status),
-    (("members",), _reading("members", "print the member list")),
+    (("members",), _read_command("members", "print the member list")),
     (("health",), _health),
     (("wait",), _wait),
     (("diagnose",), _diagnose),

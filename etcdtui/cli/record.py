@@ -18,7 +18,7 @@ from etcdtui.runtime.allocator import share_memory
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
 
-EVERY = 5.0
+METRICS_INTERVAL = 5.0
 
 
 def record(args: argparse.Namespace) -> int:
@@ -31,14 +31,14 @@ def record(args: argparse.Namespace) -> int:
         stop = Stop()
 
         def keep(session: Session, _timeout: float) -> Reply:
-            history = _begin(session)
+            history = _start_recording(session)
             while not history.trouble and not stop.wait(1):
                 pass
             return Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _end(history))
 
         return run_on_each(profiles, args, keep, at_once=len(profiles), patient=True, stop=stop)
     with opened(args, config, patient=True) as (session, _):
-        history = _begin(session)
+        history = _start_recording(session)
         try:
             while not history.trouble:
                 time.sleep(1)
@@ -48,9 +48,9 @@ def record(args: argparse.Namespace) -> int:
         raise UsageError(history.trouble)
 
 
-def _begin(session: Session) -> History:
+def _start_recording(session: Session) -> History:
     """Start recording a cluster and print the path of the history file. Raises UsageError."""
-    session.read_metrics(EVERY)
+    session.read_metrics(METRICS_INTERVAL)
     session.keep_history()
     if session.history is None:
         raise UsageError(session.events()[-1].text)

@@ -25,25 +25,25 @@ from etcdtui.model.text import duration, sanitize
 from etcdtui.runtime.diagnosis import gather
 from etcdtui.runtime.history import History, history_file
 
-MEASURED = 2.0
+SAMPLE_DURATION = 2.0
 """Seconds to observe the members before reporting their current state."""
-_PARTS = 40
+_CHART_WIDTH = 40
 """In characters."""
 
 
 def report(args: argparse.Namespace) -> int:
     """Run `etcdtui report`."""
     with opened(args) as (session, timeout):
-        session.read_metrics(MEASURED / 4)
+        session.read_metrics(SAMPLE_DURATION / 4)
         with closing(_history(session.profile)) as history:
             wait_for_snapshot(session, timeout)
-            time.sleep(MEASURED)
+            time.sleep(SAMPLE_DURATION)
             now = session.snapshot()
-            found = Report(now, history, now.wall_time - args.since, gather(session, now))
+            result = Report(now, history, now.wall_time - args.since, gather(session, now))
     if args.output == "json":
-        print_json(found.object())
+        print_json(result.object())
     else:
-        print("\n".join(found.lines()))
+        print("\n".join(result.lines()))
     return 0
 
 
@@ -55,7 +55,7 @@ def _history(profile: str) -> History:
 
 
 @dataclass(slots=True)
-class _Seen:
+class _FindingSpan:
     """A finding, with the first and last time it was true."""
 
     finding: Finding
@@ -74,7 +74,9 @@ class Report:
         self._events = history.events(now.wall_time, since)
         self._findings = _over_time([*history.changes(since, now.wall_time), now], evidence)
         self._charts = {
-            sanitize(row.name, 60): history.charts(row.key, now.wall_time, now.wall_time - since, _PARTS)
+            sanitize(row.name, 60): history.charts(
+                row.key, now.wall_time, now.wall_time - since, _CHART_WIDTH
+            )
             for row in now.rows
         }
 
@@ -101,9 +103,9 @@ class Report:
     def lines(self) -> Iterator[str]:
         """Yield the report as Markdown."""
         now, span = self._now, duration(self._now.wall_time - self._since)
-        yield from (f"# etcd cluster {_plain(now.name)}", "")
+        yield from (f"# etcd cluster {_escape_markdown(now.name)}", "")
         yield from (
-            f"{_clock(now.wall_time)}, and the {span} before. {_plain(quorum_status(now).sentence())}.",
+            f"{_clock(now.wall_time)}, and the {span} before. {_escape_markdown(quorum_status(now).sentence())}.",
             "",
         )
         columns = [c for c in status_columns(now) if any(c.text(now, row) for row in now.rows)]
@@ -123,28 +125,31 @@ class Report:
         rows = (row for name, charts in self._charts.items() for row in _chart_rows(name, charts))
         yield from _table(("member", "metric", f"{span}, from 0 to the highest", "highest", "last"), rows)
 
-    def _finding(self, seen: _Seen) -> Sequence[str]:
+    def _finding(self, seen: _FindingSpan) -> Sequence[str]:
         last = "now" if seen.last == self._now.wall_time else _clock(seen.last)
         return _clock(seen.first), last, seen.finding.severity.value, seen.finding.check, seen.finding.message
 
 
-def _over_time(snapshots: Sequence[ClusterSnapshot], evidence: Iterable[Finding]) -> list[_Seen]:
+def _over_time(snapshots: Sequence[ClusterSnapshot], evidence: Iterable[Finding]) -> list[_FindingSpan]:
     """Return each finding once, with the first and last time it was true. Elections are skipped.
 
     Args:
         evidence: findings from logs and other sources outside the polled state.
     """
-    seen: dict[tuple[str, str], _Seen] = {}
+    seen: dict[tuple[str, str], _FindingSpan] = {}
     for snapshot in filter(is_settled, snapshots):
         for finding in ranked(findings(snapshot)):
-            known = seen.setdefault(
-                (finding.check, finding.message), _Seen(finding, snapshot.wall_time, snapshot.wall_time)
+            existing = seen.setdefault(
+                (finding.check, finding.message),
+                _FindingSpan(finding, snapshot.wall_time, snapshot.wall_time),
             )
-            known.last = snapshot.wall_time
+            existing.last = snapshot.wall_time
     now = snapshots[-1].wall_time
-    seen |= {(finding.check, finding.message): _Seen(finding, now, now) for finding in ranked(evidence)}
-    order = {id(f): n for n, f in enumerate(ranked(each.finding for each in seen.values()))}
-    return sorted(seen.values(), key=lambda each: order[id(each.finding)])
+    seen |= {
+        (finding.check, finding.message): _FindingSpan(finding, now, now) for finding in ranked(evidence)
+    }
+    order = {id(f): n for n, f in enumerate(ranked(span.finding for span in seen.values()))}
+    return sorted(seen.values(), key=lambda span: order[id(span.finding)])
 
 
 def _event(event: Event) -> Sequence[str]:
@@ -153,10 +158,10 @@ def _event(event: Event) -> Sequence[str]:
 
 def _chart_rows(name: str, charts: dict[str, Values]) -> Iterator[Sequence[str]]:
     for chart in CHARTS:
-        known = [value for value in charts[chart.key] if value is not None]
-        if any(known):
+        values = [value for value in charts[chart.key] if value is not None]
+        if any(values):
             line = _Code(sparkline(charts[chart.key]))
-            yield name, chart.title, line, chart.text(max(known)), chart.text(known[-1])
+            yield name, chart.title, line, chart.text(max(values)), chart.text(values[-1])
 
 
 class _Code(str):
@@ -164,7 +169,7 @@ class _Code(str):
 
 
 def _cell(text: str) -> str:
-    return f"`{text}`" if isinstance(text, _Code) else _plain(text)
+    return f"`{text}`" if isinstance(text, _Code) else _escape_markdown(text)
 
 
 def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -178,7 +183,7 @@ def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str
 _MARKUP = re.compile(r"[\\`*~\[<&]|(?<![^\W_])_|_(?![^\W_])")
 
 
-def _plain(text: str) -> str:
+def _escape_markdown(text: str) -> str:
     """Escape untrusted text so that Markdown shows it literally, without tags, links or styles."""
     return _MARKUP.sub(r"\\\g<0>", sanitize(text)).replace("|", "&#124;")
 

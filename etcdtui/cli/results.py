@@ -84,18 +84,18 @@ def print_outcome(
 
 def _ids_in(plan: Plan | None, snapshot: ClusterSnapshot | None) -> frozenset[int]:
     """Return the IDs of the cluster and of its members."""
-    found: list[int | None] = []
+    ids: list[int | None] = []
     if plan is not None:
-        found += [plan.cluster_id, plan.founds, *plan.member_ids]
+        ids += [plan.cluster_id, plan.founds, *plan.member_ids]
     if snapshot is not None:
-        found += [snapshot.cluster_id, *(member.id for member in snapshot.members)]
-    return frozenset(each for each in found if each)
+        ids += [snapshot.cluster_id, *(member.id for member in snapshot.members)]
+    return frozenset(number for number in ids if number)
 
 
 def _ids_as_text(value: Any, ids: Collection[int]) -> Any:
     """Convert these IDs to hexadecimal strings, because many JSON parsers round large numbers."""
     if isinstance(value, dict):
-        return {key: _ids_as_text(each, ids) for key, each in value.items()}
+        return {key: _ids_as_text(item, ids) for key, item in value.items()}
     if isinstance(value, list | tuple):
-        return [_ids_as_text(each, ids) for each in value]
+        return [_ids_as_text(item, ids) for item in value]
     return f"{value:x}" if type(value) is int and value in ids else value

@@ -87,20 +87,22 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
     if profile.static_pods:
         # The API server cannot start or stop static pods. Without a certificate, etcdctl runs inside them.
         read_only, namespace = True, namespace or SYSTEM
-        wanted = [
+        required = [
             *permissions.STATIC,
             *(permissions.for_certificate(profile.tls_secret) or permissions.EXECUTING),
         ]
     else:
         # Some pods read etcd's options from a ConfigMap.
         files = [
-            right for right in permissions.ACTING if (right.verb, right.resource) == ("get", "configmaps")
+            permission
+            for permission in permissions.ACTING
+            if (permission.verb, permission.resource) == ("get", "configmaps")
         ]
-        wanted = [*permissions.READING, *permissions.for_certificate(profile.tls_secret), *files]
+        required = [*permissions.READING, *permissions.for_certificate(profile.tls_secret), *files]
     if not read_only:
-        wanted += [*permissions.ACTING, *permissions.RESTORING]
+        required += [*permissions.ACTING, *permissions.RESTORING]
         if profile.bootstrap is not None:
-            wanted += permissions.for_bootstrap(secrets=profile.bootstrap.tls is Tls.GENERATED)
+            required += permissions.for_bootstrap(secrets=profile.bootstrap.tls is Tls.GENERATED)
     return {
         "apiVersion": "rbac.authorization.k8s.io/v1",
         "kind": "Role",
@@ -108,24 +110,24 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
             "name": f"etcdtui-{'read-only' if read_only else 'operating'}",
             **({"namespace": namespace} if namespace else {}),
         },
-        "rules": _rules(wanted),
+        "rules": _rules(required),
     }
 
 
 def _rules(wanted: Iterable[Permission]) -> list[dict[str, list[str]]]:
     """Return RBAC rules, with one rule for each group of resources that share the same verbs."""
     verbs: dict[tuple[str, str, str], set[str]] = {}
-    for right in wanted:
-        verbs.setdefault((right.group, right.resource, right.name), set()).add(right.verb)
+    for permission in wanted:
+        verbs.setdefault((permission.group, permission.resource, permission.name), set()).add(permission.verb)
     rules: dict[tuple[str, str, tuple[str, ...]], list[str]] = {}
-    for (group, resource, name), may in verbs.items():
-        rules.setdefault((group, name, tuple(sorted(may))), []).append(resource)
+    for (group, resource, name), allowed in verbs.items():
+        rules.setdefault((group, name, tuple(sorted(allowed))), []).append(resource)
     return [
         {
             "apiGroups": [group],
             "resources": resources,
             **({"resourceNames": [name]} if name else {}),
-            "verbs": list(may),
+            "verbs": list(allowed),
         }
-        for (group, name, may), resources in rules.items()
+        for (group, name, allowed), resources in rules.items()
     ]

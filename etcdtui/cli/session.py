@@ -108,7 +108,7 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
         left = began + (max(usual, PENDING_WAIT) if pending else usual) - time.monotonic()
         # Wait out an election: it is brief and must not be reported as a lost quorum.
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
-        settled = settled and not (session.far and _on_its_way(snapshot))
+        settled = settled and not (session.far and _may_still_respond(snapshot))
         # Do not start a poll that cannot finish, or healthy members would be reported as unknown.
         if settled or left < timeout + _PAUSE:
             return snapshot
@@ -128,7 +128,7 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
     return session
 
 
-def _on_its_way(snapshot: ClusterSnapshot) -> bool:
+def _may_still_respond(snapshot: ClusterSnapshot) -> bool:
     """Return whether a running member has not responded yet, possibly because its connection is slow."""
     return any(
         row.endpoint
