@@ -14,10 +14,8 @@ def add_commands(commands: Any) -> None:
     """Add both commands to the parser."""
     from etcdtui.cli import arguments
 
-    command = arguments.add_command(commands, "space", "list the prefixes whose keys take most space")
-    command.add_argument(
-        "prefix", metavar="PREFIX", help="beginning of the keys, such as /registry/; '' for all keys"
-    )
+    command = arguments.add_command(commands, "space", "list the prefixes whose keys use the most space")
+    command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
     arguments.add_target(command)
     arguments.add_output(command, "table", "json")
     command = arguments.add_command(commands, "browse", "browse the keys in a snapshot or data directory")

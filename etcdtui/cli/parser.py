@@ -114,17 +114,17 @@ def _wait(commands: Subparsers) -> None:
         dest="condition",
         choices=("healthy", "quorum", "leader"),
         default="healthy",
-        help="what to wait for (default: healthy)",
+        help="condition to wait for (default: healthy)",
     )
     add_deadline(command, "give up after this time, such as 5m")
     add_output(command, "text", "json")
 
 
 def _record(commands: Subparsers) -> None:
-    command = add_command(commands, "record", "keep the history of a cluster while no console is open")
+    command = add_command(commands, "record", "record the history of a cluster while no console is open")
     add_target(command)
     add_all(command)
-    add_deadline(command, "end after this time")
+    add_deadline(command, "exit after this time")
 
 
 def _report(commands: Subparsers) -> None:
@@ -141,7 +141,7 @@ def _report(commands: Subparsers) -> None:
 
 
 def _diagnose(commands: Subparsers) -> None:
-    command = add_command(commands, "diagnose", "say what is wrong, why, and what to do")
+    command = add_command(commands, "diagnose", "report problems, their causes and how to fix them")
     add_target(command)
     add_several(command)
     command.add_argument(
@@ -211,7 +211,7 @@ def _snapshots(commands: Subparsers) -> None:
         metavar="ADDRESS",
         help="folder in object storage, such as s3://bucket/prod/; also gs:// and az://",
     )
-    save.add_argument("--recipient", metavar="KEY", help="encrypt it for this public key of age or SSH")
+    save.add_argument("--recipient", metavar="KEY", help="encrypt for this age or SSH public key")
     save.add_argument(
         "--allow-stale",
         action="store_true",
@@ -290,7 +290,9 @@ def _render(commands: Subparsers) -> None:
         "name", nargs="?", metavar="PROFILE", help="after cronjob: profile whose snapshots a CronJob saves"
     )
     add_config(command)
-    command.add_argument("--image", metavar="IMAGE", default="", help="after cronjob: image of etcdtui")
+    command.add_argument(
+        "--image", metavar="IMAGE", default="", help="after cronjob: etcdtui container image"
+    )
     command.add_argument("--existing", action="store_true", help="print them as they are after bootstrapping")
     command.add_argument(
         "--only",
@@ -332,7 +334,7 @@ SHELLS = ("bash", "zsh", "fish")
 
 
 def _manual(commands: Subparsers) -> None:
-    completion = add_command(commands, "completion", "print the completion script of a shell")
+    completion = add_command(commands, "completion", "print the completion script for a shell")
     completion.add_argument("shell", choices=SHELLS, metavar="SHELL", help=", ".join(SHELLS))
     add_command(commands, "man", "print the manual page, for `man -l -`")
 

@@ -43,7 +43,7 @@ def _find_row(snapshot: ClusterSnapshot, word: str) -> EndpointRow:
     if row is not None:
         return row
     if snapshot.answers and not snapshot.members_known:
-        problem = f"{sanitize(snapshot.name)}: no member list was read that may have {sanitize(word)!r}"
+        problem = f"{sanitize(snapshot.name)}: cannot look up {sanitize(word)!r} without the member list"
         raise MembersUnknown(problem, sanitize(snapshot.members_error) or "give its endpoint")
     names = ", ".join(sanitize(row.name) for row in snapshot.rows)
     raise UsageError(

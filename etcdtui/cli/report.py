@@ -103,9 +103,9 @@ class Report:
     def lines(self) -> Iterator[str]:
         """Yield the report as Markdown."""
         now, span = self._now, duration(self._now.wall_time - self._since)
-        yield from (f"# etcd cluster {_escape_markdown(now.name)}", "")
+        yield from (f"# etcd cluster {_escape(now.name)}", "")
         yield from (
-            f"{_clock(now.wall_time)}, and the {span} before. {_escape_markdown(quorum_status(now).sentence())}.",
+            f"{_clock(now.wall_time)}, and the {span} before. {_escape(quorum_status(now).sentence())}.",
             "",
         )
         columns = [c for c in status_columns(now) if any(c.text(now, row) for row in now.rows)]
@@ -169,7 +169,7 @@ class _Code(str):
 
 
 def _cell(text: str) -> str:
-    return f"`{text}`" if isinstance(text, _Code) else _escape_markdown(text)
+    return f"`{text}`" if isinstance(text, _Code) else _escape(text)
 
 
 def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -183,7 +183,7 @@ def _table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str
 _MARKUP = re.compile(r"[\\`*~\[<&]|(?<![^\W_])_|_(?![^\W_])")
 
 
-def _escape_markdown(text: str) -> str:
+def _escape(text: str) -> str:
     """Escape untrusted text so that Markdown shows it literally, without tags, links or styles."""
     return _MARKUP.sub(r"\\\g<0>", sanitize(text)).replace("|", "&#124;")
 

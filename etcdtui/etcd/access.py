@@ -66,7 +66,7 @@ class Login:
         """
 
     def for_endpoint(self, url: str) -> Credentials | None:
-        """Return the credentials for an endpoint; None if there are none or they would be sent unencrypted."""
+        """Return the credentials for an endpoint; None if unset or if they would be sent unencrypted."""
         return None if self.tls_only and url.startswith("http:") else self.credentials
 
     def refusal(self, url: str) -> NotPermitted | None:

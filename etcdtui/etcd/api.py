@@ -51,7 +51,7 @@ class EtcdReader(Protocol):
         """Call KV.Range, linearizable by default. See `prefix_range` for prefix queries.
 
         Args:
-            end: the first key after the range; empty for only `start`, ``\0`` for all keys from `start`.
+            end: the first key after the range; empty for only `start`, ``\\0`` for all keys from `start`.
             revision: 0 for the latest. Raises Refused for a compacted or future revision.
         """
 
