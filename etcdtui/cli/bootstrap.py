@@ -1,4 +1,4 @@
-"""Bootstrap wizard, `render` and `adopt`."""
+"""The bootstrap wizard and the `render` and `adopt` commands."""
 
 from __future__ import annotations
 
@@ -39,19 +39,19 @@ from etcdtui.providers.factory import SET_NAME, open_provider
 from etcdtui.runtime import console_signals
 
 NAMESPACE = "default"
-"""The namespace if neither the profile nor its context names one."""
+"""Namespace to use if neither the profile nor its context sets one."""
 CONNECT = 15.0
-"""Seconds to connect to all hosts; then the preflight checks report those that are missing."""
+"""Timeout in seconds for connecting to all hosts. The preflight checks report any that are not connected."""
 
 
 def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> str:
-    """Return the files for hosts, or the manifests for Kubernetes; never private keys.
+    """Return the host files or Kubernetes manifests of a profile. Private keys are never included.
 
     Args:
-        bootstrapped: whether to return them as they are after bootstrapping.
-        only: one of the manifests, such as ``service/etcd-client``; empty for all.
+        bootstrapped: render them in their state after the bootstrap.
+        only: select one manifest, such as ``service/etcd-client``. Empty for all.
 
-    Raises UsageError: the profile has no `bootstrap` section, or the manifest does not exist.
+    Raises UsageError if the profile has no `bootstrap` section or the manifest does not exist.
     """
     if isinstance(profile, KubeProfile) and profile.bootstrap is not None:
         return _manifests(profile, bootstrapped, only)
@@ -104,13 +104,13 @@ def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]
 
 
 def wants_wizard(args: argparse.Namespace) -> bool:
-    """Return whether to open the wizard: the arguments name no profile, and no way to run its plan."""
+    """Return whether to open the wizard: `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
     named = args.profile or args.local or args.endpoints
     return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
 
 
 def wizard(args: argparse.Namespace) -> int:
-    """Run the wizard, save the profile and open the console with the review."""
+    """Run the wizard, save the profile, and open the console at the bootstrap review."""
     from etcdtui.cli.launch import console
     from etcdtui.ui.prompter import ConsolePrompter
     from etcdtui.ui.wizard.app import WizardApp
@@ -139,7 +139,7 @@ def wizard(args: argparse.Namespace) -> int:
         written = with_profile(file, draft.name, draft.mapping())
         save(written)
     except ConfigError:
-        # Print the profile, so that nothing has to be typed again.
+        # Print the profile, so that the user does not have to enter it again.
         sys.stdout.write(as_yaml({draft.name: draft.mapping()}))
         raise
     print(f"Profile {draft.name} saved to {file}; bootstrap it with `etcdtui bootstrap {draft.name}`")
@@ -147,7 +147,7 @@ def wizard(args: argparse.Namespace) -> int:
 
 
 def first_draft(args: argparse.Namespace) -> Draft:
-    """Return a draft with the values of the arguments."""
+    """Return a wizard draft that is prefilled from the command-line arguments."""
     draft = Draft()
     if args.ssh:
         draft.rows = [{"host": host} for host in args.ssh]
@@ -173,17 +173,20 @@ class CliWizardBackend:
         return str(self._path)
 
     def taken(self, name: str) -> bool:
-        """Return whether a profile has that name."""
+        """Return whether a profile with this name already exists."""
         return name == DEMO or name in self._config.profiles
 
     def preflight(self, draft: Draft) -> tuple[PreflightResult, ...]:
-        """Run the preflight checks; connections are reused while the hosts stay the same."""
+        """Run the preflight checks.
+
+        Connections are reused as long as the connection settings are unchanged.
+        """
         connection = {key: value for key, value in draft.mapping().items() if key != "bootstrap"}
         if self._provider is None or connection != self._connection:
             self.close()
             self._provider, self._connection = self._open(draft.profile()), connection
             if isinstance(self._provider, Connectable) and draft.kind == HOSTS:
-                # The preflight results name the hosts that are unreachable.
+                # Ignore errors here, because the preflight results report unreachable hosts.
                 with contextlib.suppress(ProviderError):
                     self._provider.connect(CONNECT)
         provider = self._provider
@@ -192,7 +195,7 @@ class CliWizardBackend:
         return provider.preflight()
 
     def _open(self, profile: Profile) -> Provider:
-        """Open a provider without an etcd user: authentication is enabled last."""
+        """Open a provider without an etcd user, because authentication is enabled only at the end."""
         if isinstance(profile, SshProfile) and profile.bootstrap is not None:
             profile = replace(profile, etcd_user="", bootstrap=replace(profile.bootstrap, auth=False))
         elif isinstance(profile, KubeProfile) and profile.bootstrap is not None:
@@ -228,7 +231,7 @@ class CliWizardBackend:
 
 
 def render_command(args: argparse.Namespace) -> int:
-    """Run `etcdtui render`; recommendations go to stderr."""
+    """Run `etcdtui render`. Recommendations are printed to stderr."""
     if args.name is not None:
         if args.profile != "cronjob":
             raise UsageError(f"unexpected argument: {sanitize(args.name)}", "etcdtui render cronjob PROFILE")
@@ -277,7 +280,7 @@ def adopt(args: argparse.Namespace) -> int:
 
 
 def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterSnapshot) -> dict[str, Any]:
-    """Return the keys of a profile, as given or detected; without passwords."""
+    """Return the config keys of a profile, both given and detected. Passwords are omitted."""
     found = dict(provider.profile_keys()) if isinstance(provider, Described) else {}
     out: dict[str, Any] = {"kind": profile.kind}
     if isinstance(profile, SshProfile):
@@ -300,12 +303,14 @@ def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterSnapshot) 
 
 
 def _address(endpoint: str) -> str:
-    """Return host and port: etcdctl's endpoints need no scheme, those of the member list have one."""
+    """Return host:port for comparison. etcdctl endpoints may omit the scheme, but member URLs have one."""
     return endpoint.split("://")[-1].rstrip("/")
 
 
 def _kubeconfig() -> str:
-    """Return the file in ``KUBECONFIG``, so that the profile works in other shells."""
+    """Return the path in ``KUBECONFIG`` if there is exactly one, so that the profile also works in other
+    shells.
+    """
     named = [part for part in os.environ.get("KUBECONFIG", "").split(os.pathsep) if part]
     return str(Path(named[0]).expanduser().absolute()) if len(named) == 1 else ""
 

@@ -1,4 +1,4 @@
-"""Ends a command in an orderly way on SIGTERM, SIGHUP and Ctrl+C, and at its deadline."""
+"""Stops a command gracefully on SIGTERM, SIGHUP, Ctrl+C or its deadline."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.runner import Progress
 
 DEADLINE = signal.SIGALRM
-"""The signal at a deadline."""
+"""The signal that is raised when the deadline expires."""
 SIGNALS = {
     signal.SIGINT: "interrupted",
     signal.SIGTERM: "terminated",
@@ -25,12 +25,12 @@ SIGNALS = {
     DEADLINE: "deadline reached",
 }
 _AGAIN = 0.5
-"""Seconds between the signals of a deadline."""
+"""Interval in seconds at which the deadline signal is repeated."""
 Handler = Callable[[int, FrameType | None], None]
 
 
 class Stopped(BaseException):
-    """Ends the command at once; raised in the main thread by a signal."""
+    """Raised in the main thread by a signal handler to abort the command immediately."""
 
     def __init__(self, number: int) -> None:
         super().__init__(SIGNALS.get(signal.Signals(number), ""))
@@ -38,14 +38,14 @@ class Stopped(BaseException):
 
 
 def stop_at_once(number: int, frame: FrameType | None) -> None:
-    """Handle a signal where nothing must be finished. Raises Stopped."""
+    """Signal handler that aborts immediately by raising Stopped."""
     del frame
     raise Stopped(number)
 
 
 @contextlib.contextmanager
 def handling(handler: Handler) -> Iterator[None]:
-    """Handle the signals in this context; those that are ignored, as under nohup, stay ignored."""
+    """Install a signal handler for this context. Signals that are ignored, as under nohup, stay ignored."""
     if threading.current_thread() is not threading.main_thread():
         yield
         return
@@ -62,9 +62,9 @@ def handling(handler: Handler) -> Iterator[None]:
 
 @contextlib.contextmanager
 def unsuspended() -> Iterator[None]:
-    """Ignore Ctrl+Z in this context, as do the programs that it starts.
+    """Ignore Ctrl+Z in this context, including in child processes.
 
-    A suspended plan would leave its node stopped and the cluster locked, until somebody thinks of it.
+    A suspended plan would leave its node stopped and the cluster locked until the operator noticed.
     """
     if threading.current_thread() is not threading.main_thread():
         yield
@@ -78,10 +78,10 @@ def unsuspended() -> Iterator[None]:
 
 @contextlib.contextmanager
 def held_back() -> Iterator[None]:
-    """Delay signals that arrive in this context until its end.
+    """Defer signals until the end of this context.
 
-    An exception while a C library builds its types, such as the messages of etcd's API, causes a segmentation
-    fault.
+    An exception while a C extension is building its types, such as etcd's protobuf messages, causes a
+    segmentation fault.
     """
     received: list[int] = []
     with handling(lambda number, _frame: received.append(number)):
@@ -92,11 +92,11 @@ def held_back() -> Iterator[None]:
 
 @contextlib.contextmanager
 def deadline(seconds: float | None) -> Iterator[None]:
-    """Stop this context after some seconds, as a signal does; None for never."""
+    """Raise the deadline signal in this context after `seconds`. None disables the deadline."""
     if not seconds:
         yield
         return
-    # Repeated, because Python ignores exceptions in some places, such as garbage collection.
+    # Repeat the signal, because Python ignores exceptions in some places, such as garbage collection.
     signal.setitimer(signal.ITIMER_REAL, seconds, _AGAIN)
     try:
         yield
@@ -105,20 +105,19 @@ def deadline(seconds: float | None) -> Iterator[None]:
 
 
 class OrderlyStop:
-    """Cancels a plan on the first signal, see `Progress.end`; the second one raises Stopped."""
+    """Cancels a plan gracefully on the first signal (see `Progress.end`), and raises Stopped on the second."""
 
     def __init__(self, plan: Plan) -> None:
         self.cancel = threading.Event()
         self.number = 0
-        """The first signal; 0 for none."""
+        """Number of the first signal received, or 0."""
         self._plan = plan
         self._end: End | None = None
-        """Where the plan ends; None before its first step."""
+        """The point at which the plan would stop if cancelled. None before its first step."""
         self._begun = 0
-        """Number of steps that have begun."""
+        """Number of steps that have started."""
 
     def handle(self, number: int, frame: FrameType | None) -> None:
-        """Handle a signal."""
         del frame
         if number == self.number == DEADLINE:
             return
@@ -129,7 +128,7 @@ class OrderlyStop:
         text = (
             f"etcdtui: {SIGNALS[signal.Signals(number)]}: stopping {where}; a second signal stops at once\n"
         )
-        # Not print(): the signal may have interrupted one.
+        # Do not use print(), because the signal may have interrupted another print().
         with contextlib.suppress(OSError, ValueError):
             os.write(sys.stderr.fileno(), text.encode())
 
@@ -144,6 +143,6 @@ class OrderlyStop:
         self._end = progress.end
 
     def where(self) -> str:
-        """Return the step that was begun last; empty before the first one."""
+        """Describe the most recently started step. Empty before the first step."""
         at, steps = self._begun, self._plan.steps
         return f"step {at} of {len(steps)} ({steps[at - 1].title})" if at else ""

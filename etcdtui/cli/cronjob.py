@@ -1,4 +1,7 @@
-"""``render cronjob``: a CronJob that saves snapshots to object storage, with no permission in Kubernetes."""
+"""``render cronjob``: a CronJob that saves snapshots to object storage.
+
+It needs no Kubernetes permissions.
+"""
 
 from __future__ import annotations
 
@@ -19,16 +22,19 @@ from etcdtui.ops.backups.address import is_address
 from etcdtui.providers.factory import open_provider
 
 _KUBEADM = "/etc/kubernetes/pki/etcd"
-"""Where kubeadm keeps the certificates of etcd on a node; only root can read the keys."""
+"""kubeadm's directory for etcd certificates on a node. Only root can read the keys."""
 _KUBEADM_FILES = ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key")
 _HOME, _SETTINGS, _TLS, _LOGIN = "/home/etcdtui", "/etc/etcdtui", "/etc/etcdtui-tls", "/etc/etcdtui-login"
 _DAILY = "0 3 * * *"
 _ETCD_TIMEOUT = 30
-"""Seconds to wait for etcd: nobody watches the job, and it may start on a busy machine."""
+"""etcd request timeout in seconds. It is generous because the job is unattended and its node may be busy."""
 
 
 def render(args: argparse.Namespace) -> str:
-    """Return the manifests. Raises UsageError: the profile has no snapshots, or its members run on hosts."""
+    """Return the manifests.
+
+    Raises UsageError if the profile has no object storage or its members run on hosts.
+    """
     config = read_config(args)
     profile = by_name(args.name, config)
     if not is_address(profile.snapshots.to):
@@ -66,7 +72,7 @@ def render(args: argparse.Namespace) -> str:
 
 
 def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> list[str]:
-    """Return the client URLs: of the profile, or those that the members advertise."""
+    """Return the profile's client URLs, or else the URLs that the members advertise."""
     if isinstance(profile, EndpointsProfile):
         return list(profile.endpoints)
     provider = open_provider(profile, prompter=terminal_prompter())
@@ -79,7 +85,7 @@ def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> li
 
 
 def _settings(profile: ClientProfile, endpoints: list[str], *, has_tls: bool) -> dict[str, Any]:
-    """Return the profile as the job needs it."""
+    """Return the profile that the job uses."""
     found: dict[str, Any] = {"kind": "endpoints", "read_only": True, "endpoints": endpoints}
     if has_tls:
         static = isinstance(profile, KubeProfile) and profile.static_pods
@@ -100,7 +106,7 @@ def _pod(name: str, profile: str, image: str, volumes: Mapping[str, Any], *, sta
     names = {_SETTINGS: "settings", _HOME: "home", _TLS: "tls", _LOGIN: "login"}
     mounts = [{"name": names[path], "mountPath": path} for path in volumes if not (static and path == _TLS)]
     if static:
-        # Of all the keys there only the one for this.
+        # Mount only the health check client's files, not the other keys in that directory.
         mounts += [
             {"name": names[_TLS], "mountPath": f"{_TLS}/{file}", "subPath": file} for file in _KUBEADM_FILES
         ]
@@ -151,7 +157,7 @@ def _cronjob(metadata: Mapping[str, Any], profile: Profile, pod: Mapping[str, An
 
 
 def schedule(every: float) -> str:
-    """Return a span as cron has it: the next shorter one that divides an hour or a day."""
+    """Convert an interval to a cron schedule, rounding down to a divisor of an hour or a day."""
     minutes = int(every // 60)
     if not minutes or minutes >= 1440:
         return _DAILY
@@ -161,7 +167,7 @@ def schedule(every: float) -> str:
 
 
 def _notes(name: str, namespace: str, profile: ClientProfile, *, own_tls: bool) -> list[str]:
-    """Return what must be there before the job runs."""
+    """Return comment lines that list the job's prerequisites."""
     create = f"kubectl{f' -n {namespace}' if namespace else ''} create secret generic"
     has, way = {
         "s3": (

@@ -16,14 +16,14 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.session import Session
 
 _STEP_END_WAIT = 86_400.0
-"""Seconds to wait for the end of a step after a signal; a second one stops at once."""
+"""Seconds to wait for the current step to finish after a signal. A second signal stops immediately."""
 
 
 def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: dict[str, Any]) -> int:
-    """Plan and run an action on each cluster; return the most urgent exit code. Raises UsageError.
+    """Plan and run an action on each cluster, and return the most severe exit code. Raises UsageError.
 
     Args:
-        given: the options of the action.
+        given: the action's options.
     """
     if args.save or args.override:
         raise UsageError("--save and --override are for one cluster", "name one")

@@ -1,4 +1,4 @@
-"""Runs a command; converts errors to exit codes; prints tables and errors."""
+"""Runs a command and converts its errors to messages and exit codes."""
 
 from __future__ import annotations
 
@@ -60,44 +60,44 @@ COMMANDS = {
     "man": "manual:man",
     **{name: f"etcdctl.{line.run}" for name, line in LINES.items()},
 }
-"""Module and function of each command; imported only when it runs."""
+"""``module:function`` of each command. The module is imported only when the command runs."""
 ACTING = "actions:act"
-"""Module and function for the commands of all actions."""
+"""``module:function`` that handles all action commands."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the command; return the exit code, see ``docs/exit-codes.md``."""
+    """Run the command and return its exit code. See ``docs/exit-codes.md``."""
     _open_closed_streams()
     _clean_variables()
     try:
         return _guarded(argv)
     finally:
-        # The interpreter flushes both on exit and would change the exit code to 120 on failure.
+        # The interpreter flushes both streams on exit, and changes the exit code to 120 if that fails.
         for stream in (sys.stdout, sys.stderr):
             discard_unwritable(stream)
 
 
 def _open_closed_streams() -> None:
-    """Open the streams that the caller closed (``<&-``): sockets would take their numbers."""
+    """Reopen closed standard streams (``<&-``) on /dev/null, so that sockets cannot take their descriptors."""
     for name, mode in (("stdin", "r"), ("stdout", "w"), ("stderr", "w")):
         if getattr(sys, name) is None:
             setattr(sys, name, open(os.devnull, mode, encoding="utf-8"))  # noqa: SIM115, PTH123
 
 
 def _clean_variables() -> None:
-    """Drop what a file with Windows' line ends leaves at the end of each variable when a shell reads it."""
+    """Strip trailing carriage returns, which remain when a shell sources a file with Windows line endings."""
     for name, value in os.environ.items():
         if value.endswith("\r") and name.startswith(("ETCDCTL_", "ETCDTUI_")):
             os.environ[name] = value.rstrip("\r")
 
 
 def _guarded(argv: Sequence[str] | None) -> int:
-    """Run the command; report errors and return their exit code."""
+    """Run the command, report any error, and return the exit code."""
     args = command_first(sys.argv[1:] if argv is None else argv)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
     try:
         for stream in (sys.stdout, sys.stderr):
-            # A terminal that cannot show a glyph gets a question mark instead of a crash.
+            # Print a question mark instead of crashing if the terminal cannot encode a character.
             if hasattr(stream, "reconfigure"):
                 stream.reconfigure(errors="replace")
         code = _run(args)
@@ -111,18 +111,18 @@ def _guarded(argv: Sequence[str] | None) -> int:
     except BrokenPipeError:
         return exit_codes.BROKEN_PIPE
     except OSError as error:
-        # The disk is full or the terminal has gone: print() names no file, everything else does.
+        # ENOSPC or EIO without a filename comes from print(): the disk is full or the terminal is gone.
         if error.filename is not None or error.errno not in (errno.ENOSPC, errno.EIO):
             return _ended(args, exit_codes.CRASHED, save_crash(error))
         print_error(f"cannot write to standard output: {error.strerror}")
         return exit_codes.FAILED
-    except Exception as error:  # noqa: BLE001  # the last resort: one line for the user, the traceback in a file
+    except Exception as error:  # noqa: BLE001  # last resort: show one line and save the traceback to a file
         return _ended(args, exit_codes.CRASHED, save_crash(error))
     return code
 
 
 def _ended(args: Sequence[str], code: int, text: str) -> int:
-    """Report why a command ended early, as text or JSON; return the exit code."""
+    """Report the reason for an early exit as text or JSON, and return the exit code."""
     if Output.as_etcdctl:
         with contextlib.suppress(OSError, ValueError):
             print("Error:", sanitize(text), file=sys.stderr, flush=True)
@@ -138,7 +138,7 @@ def _ended(args: Sequence[str], code: int, text: str) -> int:
 
 
 def _run(argv: Sequence[str]) -> int:
-    # Start-up creates no garbage; `etcdtui.cli.session` and the console turn the collector on again.
+    # Startup creates no garbage. `etcdtui.cli.session` and the console re-enable the collector.
     gc.disable()
     args = build_parser(argv[0]).parse_args(argv)
     Output.action = getattr(args, "action", args.command)

@@ -1,4 +1,4 @@
-"""Reads and checks the certificates that the operator provides."""
+"""Reads and validates user-provided certificates."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ _BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----.*?-----END \1-----", re.DOTAL
 
 
 def clean_pem(data: bytes) -> bytes:
-    """Return the PEM blocks of a file, as every TLS library reads them; the file itself if it has none.
+    """Extract and normalize the PEM blocks of a file. Return the data unchanged if it has none.
 
-    Editors and web pages leave marks, comments in any encoding, indentation and no-break spaces, for which
-    the libraries miss a block, or refuse the file.
+    Editors and web pages add byte order marks, comments in any encoding, indentation and no-break spaces.
+    These make TLS libraries skip a block or reject the file.
     """
     text = decode_text(data).replace("\N{NO-BREAK SPACE}", " ")
     blocks = [block.group().splitlines() for block in _BLOCK.finditer(text)]
@@ -40,17 +40,17 @@ def clean_pem(data: bytes) -> bytes:
 
 
 def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "") -> ClientTls:
-    """Read the files and check that they match. An empty path means that there is no such file.
+    """Read the TLS files and check that they match. An empty path means that the file is not used.
 
-    Everything is checked here, because gRPC only reports that the handshake failed.
+    We validate everything here, because gRPC reports only that the handshake failed.
 
     Args:
-        ca: file of trusted CA certificates; empty for the system's.
-        cert: file of the client certificate; needs `key`.
-        key: file of its private key, not encrypted.
-        server_name: name to check in the server's certificate instead of the one dialed.
+        ca: file with trusted CA certificates. Empty to use the system's CAs.
+        cert: client certificate file. Requires `key`.
+        key: unencrypted private key file.
+        server_name: name to verify in the server's certificate, instead of the hostname that is dialed.
 
-    Raises UsageError: a file is missing, unreadable or of another kind.
+    Raises UsageError if a file is missing, unreadable or has the wrong content.
     """
     if bool(cert) != bool(key):
         given, absent = (cert, "key") if cert else (key, "certificate")
@@ -73,17 +73,17 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
 
 
 def client_context(ca: str | None = None, data: str | None = None, *, verify: bool = True) -> ssl.SSLContext:
-    """Return a context for HTTPS that trusts the same servers as kubectl, curl and gRPC.
+    """Return an HTTPS context that trusts the same servers as kubectl, curl and gRPC.
 
-    Python's default rejects CAs that lack extensions of RFC 5280 (since 3.13) or are signed by another CA
-    (before 3.13).
+    Python's default context rejects CAs that lack RFC 5280 extensions (since 3.13) and intermediate CAs used
+    as trust anchors (before 3.13).
 
     Args:
-        ca: file of trusted CA certificates.
-        data: such certificates as PEM; without either the system's are trusted.
-        verify: whether the server's certificate is checked at all.
+        ca: file with trusted CA certificates.
+        data: trusted CA certificates as PEM text. Without `ca` or `data`, the system's CAs are trusted.
+        verify: whether to verify the server's certificate.
 
-    Raises OSError: the file cannot be read, or holds no certificates.
+    Raises OSError if the file cannot be read or contains no certificates.
     """
     context = ssl.create_default_context(cafile=ca or None, cadata=data or None)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
@@ -130,14 +130,14 @@ def _reason(error: ssl.SSLError) -> str:
 
 
 SOON = datetime.timedelta(days=30)
-"""Certificates that expire within that time are reported."""
+"""Warn about certificates that expire within this time."""
 Fault = tuple[bool, str]
-"""A problem: whether it prevents the bootstrap, and its description."""
+"""A certificate problem: whether it prevents the bootstrap, and its description."""
 
 
 @dataclass(frozen=True, slots=True)
 class ProvidedCertificates:
-    """A CA, a certificate and its key, PEM, with their names for messages, such as paths."""
+    """A CA, certificate and key in PEM format, each with a name (such as its path) for messages."""
 
     ca: bytes
     cert: bytes
@@ -150,12 +150,12 @@ class ProvidedCertificates:
 def faults(
     it: ProvidedCertificates, hosts: Sequence[str], now: datetime.datetime, *, peer: bool
 ) -> Iterator[Fault]:
-    """Yield why members and clients would reject the certificate.
+    """Yield the reasons why members or clients would reject the certificate.
 
     Args:
-        hosts: names and addresses by which the member is dialed.
-        now: the current time, with its time zone.
-        peer: whether it is a peer certificate, which is also used as a client.
+        hosts: the hostnames and addresses that are used to connect to the member.
+        now: the current time, timezone-aware.
+        peer: whether it is a peer certificate, which is also used as a client certificate.
     """
     from cryptography import x509
 
@@ -201,7 +201,7 @@ def _dates(cert: str, leaf: x509.Certificate, now: datetime.datetime) -> Iterato
 
 
 def _uses(cert: str, leaf: x509.Certificate, *, peer: bool) -> Iterator[tuple[bool, str]]:
-    """Yield problems of the certificate's usages: peers and etcd's JSON gateway use it as clients, too."""
+    """Yield extendedKeyUsage problems. Peers and etcd's JSON gateway also use the certificate as a client."""
     from cryptography import x509
     from cryptography.x509.oid import ExtendedKeyUsageOID as Oid
 
@@ -219,7 +219,7 @@ def _uses(cert: str, leaf: x509.Certificate, *, peer: bool) -> Iterator[tuple[bo
 
 
 def files_of(given: ProvidedTls, member: MemberPlan) -> dict[str, Path]:
-    """Return the paths of a member's certificate files on this machine, by their names on the host."""
+    """Map the names of a member's certificate files on the host to their local paths."""
     paths = {
         "server-ca.pem": given.ca,
         "server.pem": given.cert,
@@ -232,7 +232,7 @@ def files_of(given: ProvidedTls, member: MemberPlan) -> dict[str, Path]:
 
 
 def texts_of(given: ProvidedTls, member: MemberPlan) -> dict[str, str]:
-    """Return the content of these files, by their names on the host. Raises ProviderError."""
+    """Map the names of a member's certificate files on the host to their contents. Raises ProviderError."""
     out = {}
     for name, path in files_of(given, member).items():
         try:
@@ -244,15 +244,15 @@ def texts_of(given: ProvidedTls, member: MemberPlan) -> dict[str, str]:
 
 
 def host_faults(boot: HostsBootstrap, member: MemberPlan, now: datetime.datetime) -> tuple[Fault, ...]:
-    """Return the problems of a member's certificates, each once.
+    """Return the problems of a member's certificates, without duplicates.
 
     Args:
-        now: as in `faults`.
+        now: see `faults`.
     """
     from etcdtui.model.bootstrap import Discovery
 
     files = files_of(boot.provided, member)
-    # Members that discover each other by SRV records require the domain in the peer certificates.
+    # With DNS SRV discovery, the peer certificates must also be valid for the domain.
     domain = boot.discovery.domain.rstrip(".") if boot.discovery.by is Discovery.SRV else ""
     found: list[Fault] = []
     for kind, more in (("server", ""), ("peer", domain)):
@@ -269,11 +269,11 @@ def host_faults(boot: HostsBootstrap, member: MemberPlan, now: datetime.datetime
 
 
 def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.datetime) -> tuple[str, ...]:
-    """Return why members would reject the console's own certificate.
+    """Return the reasons why members would reject etcdtui's client certificate.
 
     Args:
-        client: PEM; empty for none.
-        now: as in `faults`.
+        client: the certificate in PEM format. Empty if there is none.
+        now: see `faults`.
     """
     from etcdtui.model.bootstrap import Tls
 

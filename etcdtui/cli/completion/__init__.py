@@ -1,8 +1,8 @@
-"""Completion of command lines in bash, zsh and fish.
+"""Command-line completion for bash, zsh and fish.
 
-Each shell has a short script here, which asks ``etcdtui --complete WORDS`` for the candidates. So it needs no
-update when commands change, and it knows the current profiles, members and hosts. This module imports no
-command: that takes longer than anybody waits for a completion.
+Each shell has a short script that calls ``etcdtui --complete WORDS`` for the candidates. The scripts
+therefore need no update when commands change, and can complete current profiles, members and hosts. This
+module imports no command modules, because that would be too slow for completion.
 """
 
 from __future__ import annotations
@@ -22,18 +22,18 @@ if TYPE_CHECKING:
 
 
 def complete(words: Sequence[str]) -> int:
-    """Print the candidates for the last word, one a line, each with its description after a tab."""
+    """Print the candidates for the last word, one per line, each followed by a tab and its description."""
     *before, word = words or [""]
     try:
         found = list(_candidates(_table(), before, word))
         print("\n".join(found), end="\n" if found else "")
-    except Exception:  # noqa: BLE001  # a prompt is no place for an error
+    except Exception:  # noqa: BLE001  # never print an error into the user's prompt
         return 1
     return 0
 
 
 def _table() -> Table:
-    """Return the table from the cache, or build it if there is none for this version."""
+    """Return the cached completion table, rebuilding it if it is missing or outdated."""
     import json
 
     sources = (
@@ -65,7 +65,7 @@ def _table() -> Table:
 
 
 def _candidates(table: Table, before: list[str], word: str) -> Iterator[str]:
-    """Yield the candidates for a word after others."""
+    """Yield the candidates for `word`, given the preceding words."""
     name, flags, arguments = _command(table, before)
     known = table[name]
     if before and (kind := known["flags"].get(before[-1], ["", ""])[0]):
@@ -83,7 +83,7 @@ def _candidates(table: Table, before: list[str], word: str) -> Iterator[str]:
 
 
 def _command(table: Table, before: Sequence[str]) -> tuple[str, set[str], list[str]]:
-    """Return the command among the words, the flags that were given, and its arguments so far."""
+    """Parse the preceding words into the command name, the flags used and the positional arguments."""
     name, flags = "", set[str]()
     arguments: list[str] = []
     words = iter(before)
@@ -100,7 +100,7 @@ def _command(table: Table, before: Sequence[str]) -> tuple[str, set[str], list[s
 
 
 def _of_kind(kind: str, word: str) -> Iterator[str]:
-    """Yield the candidates for an argument or the value of a flag."""
+    """Yield the candidates for a positional argument or a flag's value."""
     if kind.startswith("="):
         yield from (choice for choice in kind[1:].split("|") if choice.startswith(word))
         return
@@ -112,7 +112,7 @@ def _of_kind(kind: str, word: str) -> Iterator[str]:
 
 
 def _profiles() -> Iterator[str]:
-    """Yield the profiles of the configuration file, by its indentation: a YAML parser takes longer."""
+    """Yield the profile names in the configuration file. Uses regexes, because a YAML parser is too slow."""
     named = os.environ.get("ETCDTUI_CONFIG")
     text = _read(Path(named).expanduser() if named else paths.config_file())
     found = re.search(
@@ -125,7 +125,7 @@ def _profiles() -> Iterator[str]:
 
 
 def _members() -> Iterator[str]:
-    """Yield the names of all members that were ever seen."""
+    """Yield the names of all members that etcdtui has recorded."""
     import json
 
     for file in sorted((paths.state_dir() / "members").glob("*.json")):
@@ -133,7 +133,7 @@ def _members() -> Iterator[str]:
 
 
 def _hosts() -> Iterator[str]:
-    """Yield the hosts of the SSH configuration."""
+    """Yield the hosts in ~/.ssh/config."""
     for line in re.findall(
         r"^[ \t]*Host[ \t=]+(.+)$", _read(Path.home() / ".ssh/config"), re.MULTILINE | re.I
     ):
@@ -164,12 +164,12 @@ _NAMES: dict[str, Callable[[], Iterator[str]]] = {
 
 
 def script(shell: str) -> str:
-    """Return the script for a shell."""
+    """Return the completion script for a shell."""
     return (Path(__file__).parent / f"etcdtui.{shell}").read_text(encoding="utf-8")
 
 
 def kubectl() -> int:
-    """Complete ``kubectl etcdtui``: kubectl runs this program for it."""
+    """Entry point that kubectl runs to complete ``kubectl etcdtui``."""
     code = complete(sys.argv[1:])
     print(":0")
     return code

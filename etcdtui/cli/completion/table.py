@@ -9,16 +9,16 @@ from etcdtui.cli.etcdctl.lines import LINES
 from etcdtui.cli.parser import build_parser
 
 Table = dict[str, dict[str, Any]]
-"""Per command its flags and the kinds of its arguments."""
+"""Maps each command to its flags, subcommands and argument kinds."""
 _KINDS = {
     "profile": "profiles", "node": "members", "ssh": "hosts", "jump": "hosts", "context": "contexts",
     "write_out": "=simple|json|fields|table|protobuf",
 }  # fmt: skip
-"""Destination of an argument -> kind of its values."""
+"""Maps an argument's argparse `dest` to the kind of value to complete."""
 
 
 def build() -> Table:
-    """Return the table of all commands; the empty name is the program itself."""
+    """Return the table of all commands. The empty name is the top-level `etcdtui` command."""
     found: Table = {}
     _add(found, "", build_parser())
     return found

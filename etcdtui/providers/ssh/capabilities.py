@@ -1,4 +1,4 @@
-"""What can be done with the etcd of one host, by the capabilities that `SshProvider` has."""
+"""The per-node capabilities of `SshProvider`, which delegate to the node's host."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 class NodeCapabilities:
-    """The capabilities whose methods are those of one `EtcdHost`; nodes have the names of their hosts."""
+    """Capability methods that delegate to one `EtcdHost`. Each node is named after its host."""
 
     name: str
 
@@ -42,7 +42,10 @@ class NodeCapabilities:
         return hosts[node]
 
     def _own(self, node: str) -> EtcdHost:
-        """Return a host whose etcd has settings and data that may be changed. Raises GuardRefused if not."""
+        """Return a node's host.
+
+        Raises GuardRefused if etcdtui may not change etcd's settings or data there.
+        """
         from etcdtui.providers.ssh.host.supervision import Action
 
         host = self._host(node)
@@ -52,20 +55,17 @@ class NodeCapabilities:
     # -- StartStop, Killable, Logged -------------------------------------------------------------------
 
     def describe_start(self, node: str) -> str:
-        """Return the exact command."""
         return self._describe(node, "start")
 
     def describe_start_with(self, node: str, version: str) -> str:
-        """Return the exact command, which is the same for every release: it names the link."""
+        """Describe the start command. It runs etcd through a symlink, so it is the same for every version."""
         del version
         return self.describe_start(node)
 
     def describe_stop(self, node: str) -> str:
-        """Return the exact command."""
         return self._describe(node, "stop")
 
     def describe_kill(self, node: str) -> str:
-        """Return the exact command."""
         return self._describe(node, "kill")
 
     def _describe(self, node: str, verb: str) -> str:
@@ -76,7 +76,7 @@ class NodeCapabilities:
         return self._host(node).service.start()
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Stop etcd with SIGTERM and wait until it has ended."""
+        """Stop etcd with SIGTERM and wait until it has exited."""
         return self._host(node).service.stop(timeout)
 
     def kill_node(self, node: str) -> str:
@@ -86,48 +86,46 @@ class NodeCapabilities:
         return self._host(node).log.tail(lines)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first lines of the log from a timestamp on; untrusted text."""
+        """Return the first log lines at or after a timestamp. The text is untrusted."""
         return self._host(node).log.since(moment, lines)
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield the last lines of the log and every new one; untrusted text."""
+        """Yield the last log lines, then follow the log. The text is untrusted."""
         return self._host(node).log.follow(stop, lines)
 
     # -- DataInspectable, Archivable, Restorable, ForcingNew ---------------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
-        """Return what the data directory of a stopped node holds."""
+        """Describe the contents of a stopped node's data directory."""
         return self._host(node).data_dir.inspect()
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the file systems that a restore writes to; see `HasDisks`."""
+        """Return the file systems that a restore writes to. See `HasDisks`."""
         return self._own(node).data_dir.restore_disks()
 
     def describe_archive(self, node: str, archive_id: str) -> str:
-        """Return the exact command."""
         return self._own(node).data_dir.describe_archive(f"shelf-{archive_id}")
 
     def archive(self, node: str, archive_id: str) -> str:
-        """Archive the data of a stopped node under a name."""
+        """Archive a stopped node's data under `archive_id`."""
         return self._own(node).data_dir.archive(archive_id)
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
-        """Return the exact command."""
         return self._own(node).data_dir.describe_unarchive(archive_id)
 
     def unarchive(self, node: str, archive_id: str) -> str:
-        """Move archived data back, and have the node start as it did."""
+        """Move archived data back, and restore the node's previous initial-cluster settings."""
         return self._own(node).data_dir.unarchive(archive_id)
 
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Return the commands that do the same by hand."""
+        """Return the shell commands that are equivalent to `restore_node`."""
         members = self._by_member(initial_cluster)
         return self._own(node).data_dir.describe_restore(snapshot, members, token)
 
     def _by_member(self, nodes: Mapping[str, str]) -> dict[str, str]:
-        """Replace the names of hosts by those of their members."""
+        """Convert a mapping keyed by hostname to one keyed by member name."""
         return {self._host(name).member_name: value for name, value in nodes.items()}
 
     def restore_node(
@@ -138,7 +136,7 @@ class NodeCapabilities:
         return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return how `copy_archived` makes the data of a node that of a new cluster."""
+        """Return the method that `copy_archived` will use to turn the node's data into a one-member cluster."""
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.check(self._own(node), archive_id)
@@ -149,7 +147,7 @@ class NodeCapabilities:
         return recovery.describe_copy(self._own(node), archive_id, found)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        """Copy archived data into the empty data directory of a stopped node, as that of the only member."""
+        """Copy archived data into a stopped node's empty data directory, as the data of a one-member cluster."""
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.copy_archived(self._own(node), archive_id, keep=keep, bump=bump)
@@ -157,7 +155,7 @@ class NodeCapabilities:
     # -- Upgradable, OldStoreChecked -----------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
-        """Return the releases that every connected host with a member can be switched to, oldest first."""
+        """Return the etcd versions that are installed on every connected member host, oldest first."""
         from etcdtui.providers.ssh.host.releases import find_everywhere
 
         found = [there.releases for there in find_everywhere(self._installed()).values()]
@@ -168,7 +166,7 @@ class NodeCapabilities:
         return tuple(Release(version, found[0][version]) for version in order)
 
     def _running(self) -> list[EtcdHost]:
-        """Return the connected hosts that have a member."""
+        """Return the connected hosts that run a member."""
         from etcdtui.providers.ssh.connection.connection import Status
 
         hosts = self.hosts().values()
@@ -178,7 +176,7 @@ class NodeCapabilities:
         return [host.releases for host in self._running()]
 
     def describe_install(self, version: str, source: str, sha256: str) -> str:
-        """Return where the release is taken from, and where to."""
+        """Describe the source and destination of the release to install."""
         from etcdtui.providers.ssh.host.releases import release_at
 
         release, names = release_at(version, source, sha256), ", ".join(host.name for host in self._running())
@@ -188,7 +186,7 @@ class NodeCapabilities:
         return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it beside the current release"
 
     def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
-        """Unpack a release beside the current one on all hosts with a member, unless it is installed."""
+        """Unpack a release next to the current one on every member host that does not have it yet."""
         from etcdtui.providers.ssh.host.releases import install_everywhere, release_at
 
         cache = paths.data_dir() / "releases"
@@ -206,21 +204,20 @@ class NodeCapabilities:
         return read_config(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the settings that its etcd is started with, and where they are defined."""
+        """Return the settings that the node's etcd starts with, and the source of each."""
         return self._host(node).releases.settings()
 
     def describe_switch(self, node: str, version: str) -> str:
-        """Return the exact command."""
         return self._host(node).releases.describe_switch(version)
 
     def switch_release(self, node: str, version: str) -> str:
-        """Point the link to another release; etcd is not restarted."""
+        """Point the symlink to another etcd version, without restarting etcd."""
         return self._host(node).releases.switch(version)
 
     def describe_v2_check(self, node: str) -> str:
-        """Return the command, without the script around it."""
+        """Describe the etcdutl command, without its wrapper script."""
         return self._host(node).releases.describe_v2_check()
 
     def check_v2_store(self, node: str) -> str:
-        """Check whether data in the v2 store keeps the node from being upgraded."""
+        """Check whether data in the v2 store prevents the node's upgrade."""
         return self._host(node).releases.check_v2_store()

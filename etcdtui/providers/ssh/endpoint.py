@@ -1,4 +1,4 @@
-"""The etcd API of a member behind a host: over a tunnel, or with the host's etcdctl."""
+"""etcd clients for members on SSH hosts, using a tunnel or the host's etcdctl."""
 
 from __future__ import annotations
 
@@ -39,20 +39,22 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 WAIT = 1.0
-"""Seconds a call waits for a connection that is being made."""
+"""Seconds that a request waits for an SSH connection that is still being established."""
 ALIVE = 0.7
-"""Seconds a host has to show that it is there when its etcd did not answer."""
+"""Timeout in seconds for the SSH liveness check that follows a failed etcd request."""
 _OWN = ("target", "snapshot", "on_disconnect", "close")
-"""Calls that are more than forwarded."""
+"""Methods that `TunneledEndpoint` implements itself instead of forwarding."""
 READS = (*(name for name in READ_CALLS if name not in _OWN), *VERBATIM_READS)
 WRITES = (*WRITE_CALLS, *VERBATIM_CHANGES)
 _PAUSE, _LONGEST_PAUSE = 0.5, 10.0
-"""Seconds before a port that refused is tried again; doubled each time, for sshd logs every attempt."""
+"""Initial and maximum delay in seconds before retrying a refused port. It doubles, because sshd logs every
+attempt.
+"""
 KUBEADM = "/etc/kubernetes/pki/etcd"
-"""Where kubeadm keeps etcd's certificates, with a client pair made for health checks."""
+"""kubeadm's directory for etcd certificates. It includes a client certificate for health checks."""
 UNCHECKED = ("--insecure-transport=false", "--insecure-skip-tls-verify")
-"""Flags of etcdctl for self-signed certificates (``--auto-tls``)."""
-# The etcdctl beside the running etcd has its version; the one on PATH is used if there is none.
+"""etcdctl flags for self-signed certificates (``--auto-tls``)."""
+# Prefer the etcdctl next to the running etcd, because it has the same version. Fall back to PATH.
 _RUN = """
 beside=$1; shift; export ETCDCTL_API=3
 if [ -x "$beside" ] && trusted "$beside"; then exec "$beside" "$@"; fi
@@ -64,7 +66,7 @@ umask 077; folder=$(mktemp -d) || exit 1; trap 'rm -rf -- "$folder"' EXIT; trap 
 beside=$1; shift; export ETCDCTL_API=3; [ -x "$beside" ] && trusted "$beside" || beside=etcdctl
 "$beside" "$@" "$folder/db" >&2 && cat -- "$folder/db"
 """
-# Most series are 0: they are not transferred.
+# Most series have the value 0, so filter them out on the host to save bandwidth.
 _METRICS = """
 found=$(curl --silent --show-error --fail --noproxy '*' --max-time "$@") || exit
 printf '%s\\n' "$found" | grep -v ' 0$'
@@ -72,12 +74,12 @@ printf '%s\\n' "$found" | grep -v ' 0$'
 
 
 class Forbidden(ProviderError):
-    """sshd does not allow forwarding."""
+    """sshd does not allow port forwarding."""
 
 
 @contextlib.contextmanager
 def _connection_lost() -> Iterator[None]:
-    """Raise `ConnectionLost` for errors of the host; those of etcd and its port stay as they are."""
+    """Convert SSH errors to `ConnectionLost`. Errors from etcd or its port pass through unchanged."""
     try:
         yield
     except Unreachable:
@@ -87,60 +89,67 @@ def _connection_lost() -> Iterator[None]:
 
 
 class Hosts(Protocol):
-    """The provider, as its endpoints see it."""
+    """The provider methods that an endpoint needs."""
 
     @property
     def profile(self) -> SshProfile:
-        """The profile, whose TLS files may be those of the hosts."""
+        """The profile. Its TLS files may be paths on the hosts."""
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host that serves a URL."""
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
-        """Return the profile's TLS files, or those on the host."""
+        """Return the profile's local TLS files, or the TLS files on the host."""
 
     def login(self) -> Login:
-        """Return the etcd user, which may change."""
+        """Return the etcd login, which can be updated later."""
 
     def socket_path(self) -> Path:
-        """Return a new path in a directory that only this user may enter."""
+        """Return a new socket path in a directory that only this user can access."""
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
         """Return whether the host's etcdctl is used instead of a tunnel."""
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
-        """Return whether the host's etcdctl is used, and the profile's client certificate is here."""
+        """Return whether etcdctl on the host is used although the profile has only a local client
+        certificate.
+        """
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
-        """Return whether a host's own etcd has a certificate that nobody can verify."""
+        """Return whether the host's etcd uses a self-signed --auto-tls certificate, which cannot be verified."""
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
-        """Use the host's etcdctl from now on."""
+        """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
 
 
 class TunneledEndpoint:
-    """An `EtcdWriter` that connects on the first call, and again after the connection was lost.
+    """An `EtcdWriter` that connects on first use and reconnects after a lost connection.
 
-    A host that is not reached is `ConnectionLost`, so that the endpoint is *unknown* and not *down*.
+    An unreachable host raises `ConnectionLost`, so that the endpoint is shown as *unknown* rather than
+    *down*.
     """
 
     def __init__(self, url: str, provider: Hosts) -> None:
         self.target = Target(url, url.split("://")[-1])
         self._provider = provider
         self._making = threading.Lock()
-        """One connection is made at a time, which may take a while: files are read on the host."""
+        """Serializes connection setup, which can be slow because it reads files on the host."""
         self._lock = threading.Lock()
         self._host: EtcdHost
-        """The host of the last call: to find one anew may take longer than the call has."""
+        """The host of the last request. It is cached because a lookup may take longer than the request's
+        timeout.
+        """
         self._inner: EtcdWriter | None = None
         self._tunnel: Tunnel | None = None
         self._callbacks: list[Callable[[], None]] = []
         self._closed = False
         self._refusal: tuple[str, int | None, float] | None = None
-        """Why nothing listened there last, the process that ran there then, and until when that holds."""
+        """Cached connection refusal: the message, etcd's PID at the time, and the time at which the entry
+        expires.
+        """
         self._pause = _PAUSE
         self._blind = False
-        """Whether it was dialed with TLS before the host was probed, which tells whom etcd trusts."""
+        """Whether we dialed with TLS before the host's probe had found its TLS files."""
         for name in READS:
             setattr(self, name, self._guarded(name, reading=True))
         for name in WRITES:
@@ -158,7 +167,7 @@ class TunneledEndpoint:
             return self._ready(self._provider.host_for(self.target.url)).snapshot(timeout)
 
     def close(self) -> None:
-        """Close tunnel and channel; does not wait."""
+        """Close the tunnel and the gRPC channel without waiting."""
         with self._lock:
             self._closed = True
         self._reconnect()
@@ -191,13 +200,16 @@ class TunneledEndpoint:
                 raise reason from None
             host.set_trouble()
             return answer
-        raise AssertionError  # pragma: no cover - the second round returns or raises
+        raise AssertionError  # pragma: no cover  # the second iteration always returns or raises
 
     def _reason(self, host: EtcdHost, error: Unreachable | DeadlineExceeded, reading: bool) -> EtcdtuiError:
-        """Return the cause of a failed call: the tunnel knows more than gRPC, and the host may be down."""
+        """Find the real cause of a failed request.
+
+        The tunnel's error is more specific than gRPC's, or the host may be down.
+        """
         refused = isinstance(error, DeadlineExceeded | TlsFailed)
         if reading and refused and self._provider.lacks_host_tls(host):
-            # etcdctl repeats a refused handshake until its time is up.
+            # etcdctl retries a rejected TLS handshake until it times out.
             return CertificateRefused(
                 f"{host.name}: etcdctl runs there without a client certificate: name files on the host in "
                 "host_tls, or allow forwarding"
@@ -206,7 +218,7 @@ class TunneledEndpoint:
             return error
         tunnel_error = self._tunnel.error if self._tunnel is not None else None
         if isinstance(error, Unreachable) and tunnel_error is not None:
-            # The connection was never made, so nothing was sent.
+            # The tunnel never connected, so nothing was sent.
             return tunnel_error
         if reading:
             for connection in host.connection.chain():
@@ -214,7 +226,7 @@ class TunneledEndpoint:
                     label = connection.hop.label
                     return ProviderError(f"no answer from {label}, the connection may be lost")
             if isinstance(why := host.unprobed(), NotYet):
-                # Its URL was only guessed.
+                # The host has not been probed yet, so the URL was only a guess.
                 return why
         return error
 
@@ -229,14 +241,14 @@ class TunneledEndpoint:
             with self._lock:
                 inner = self._inner
         if self._closed:
-            # Perhaps while the connection was made: `close` has not seen it.
+            # `close` may have run while we were connecting, and missed the new connection.
             self._reconnect()
         elif inner is not None:
             return inner
         raise Unreachable(f"the connection to {self.target.url} was closed by etcdtui")
 
     def _keep(self, inner: EtcdWriter, tunnel: Tunnel | None) -> None:
-        """Use a new connection from now on."""
+        """Switch to a new connection and register the disconnect callbacks on it."""
         with self._lock:
             self._inner, self._tunnel = inner, tunnel
             self.target = replace(self.target, tls=inner.target.tls)
@@ -256,7 +268,7 @@ class TunneledEndpoint:
 
         auto_tls = is_tls(url) and self._provider.uses_auto_tls(host, url)
         try:
-            # Without TLS no files are needed: those of the host may be another etcd's.
+            # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
             plain = auto_tls or url.startswith("http:")
             served = served_at(host, url)
             wanted = target(
@@ -265,13 +277,13 @@ class TunneledEndpoint:
         except UsageError as error:
             raise ProviderError(error.message) from None
         if auto_tls:
-            # gRPC sends plain text to the tunnel, which adds TLS.
+            # gRPC sends plaintext to the tunnel, which adds TLS.
             wanted = replace(wanted, tls=None)
         tunnel = Tunnel(self._provider.socket_path(), lambda: self._connect(auto_tls))
         return dial(replace(wanted, url=url, address=address_of(tunnel.path))), tunnel
 
     def _reconnect(self) -> None:
-        """Close the connection; the next call makes another, unless this endpoint was closed."""
+        """Close the connection. The next request opens a new one, unless this endpoint is closed."""
         with self._lock:
             inner, tunnel = self._inner, self._tunnel
             self._inner = self._tunnel = None
@@ -297,7 +309,7 @@ class TunneledEndpoint:
                 raise Forbidden(refused(refusal, label)) from None
             if refusal.code == 2 and time.monotonic() - began < 1.0:
                 why = f"connection refused: nothing listens on {name}:{port} of {host.name}"
-                # An etcd that was started since has another process ID, and is tried at once.
+                # Back off only while the PID is the same. A newly started etcd is tried immediately.
                 known = self._refusal is not None and self._refusal[1] == pid
                 self._pause = min(2 * self._pause, _LONGEST_PAUSE) if known else _PAUSE
                 self._refusal = (why, pid, began + self._pause)
@@ -313,14 +325,14 @@ class TunneledEndpoint:
 def etcdctl_endpoint(
     url: str, host: EtcdHost, configured: HostTls | None, login: Login, flags: Sequence[str] = ()
 ) -> EtcdWriter:
-    """Return an endpoint that runs the host's etcdctl. Passwords go to its standard input only.
+    """Return an endpoint that runs etcdctl on the host. Passwords are passed only on stdin.
 
     Args:
-        flags: additional flags of etcdctl.
+        flags: additional etcdctl flags.
     """
     from etcdtui.providers.ssh.connection.shell import SAFELY
 
-    # Without TLS no files are needed: those of the host may be another etcd's.
+    # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
     files = (None if url.startswith("http:") else tls_files(host, configured)) or HostTls()
     command = host.shell.run_privileged if files.key else host.shell.run
     given = (("cacert", files.ca), ("cert", files.cert), ("key", files.key))
@@ -344,7 +356,7 @@ def etcdctl_endpoint(
         try:
             done = command(whole(_RUN, argv), stdin=f"{password()}{stdin}".encode(), timeout=timeout)
         except OutcomeUnknown as error:
-            # A change may have been made: an error of the host would say that nothing was sent.
+            # The write may have been applied. A provider error would wrongly imply that nothing was sent.
             raise DeadlineExceeded(error.message, error.hint) from None
         if done.code == 127:
             raise NodeError(f"{host.name}: forwarding is not allowed, and etcdctl is not installed")
@@ -372,9 +384,10 @@ def etcdctl_endpoint(
 
 
 def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
-    """Return the profile's TLS files on the host, else kubeadm's, else the CA that etcd itself trusts.
+    """Return the paths of the TLS files on the host, or None if etcd does not use TLS.
 
-    None when etcd serves without TLS.
+    In order of preference: the profile's paths, the distribution's or kubeadm's files, or only the CA that
+    etcd trusts.
     """
     if configured is not None:
         return configured
