@@ -72,16 +72,18 @@ def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
 
     assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
     namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
-    made = Manifests(profile.bootstrap, profile.statefulset or SET_NAME, namespace)
+    builder = Manifests(profile.bootstrap, profile.statefulset or SET_NAME, namespace)
 
-    objects = {f"{o['kind']}/{o['metadata']['name']}".lower(): o for o in made.all(bootstrapped=bootstrapped)}
+    objects = {
+        f"{o['kind']}/{o['metadata']['name']}".lower(): o for o in builder.all(bootstrapped=bootstrapped)
+    }
     if only and only.lower() not in objects:
         raise UsageError(f"--only: unknown object {sanitize(only, 60)!r}", f"available: {', '.join(objects)}")
-    wanted = [objects[only.lower()]] if only else list(objects.values())
-    documents = manifests(wanted)
+    selected = [objects[only.lower()]] if only else list(objects.values())
+    documents = manifests(selected)
     if profile.bootstrap.tls is Tls.NONE or only:
         return documents
-    names = " and ".join(made.secrets)
+    names = " and ".join(builder.secrets)
     return f"# Create the Secrets {names} (ca.crt, tls.crt, tls.key) first.\n{documents}"
 
 
@@ -269,19 +271,19 @@ def adopt(args: argparse.Namespace) -> int:
     written = with_profile(file, args.name, mapping, replace=args.overwrite)
     sys.stdout.write(as_yaml({args.name: mapping}))
     versions = sorted({s.version for s in snapshot.answers})
-    found = f"{plural(len(snapshot.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
+    summary = f"{plural(len(snapshot.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
     if args.dry_run:
-        print_error(f"{found}; profile not saved")
+        print_error(f"{summary}; profile not saved")
         return 0
     backup = save(written)
-    beside = f"; backup: {backup}" if backup else ""
-    print_error(f"{found}; saved to {file}{beside}; open it with `etcdtui launch {args.name}`")
+    backup_note = f"; backup: {backup}" if backup else ""
+    print_error(f"{summary}; saved to {file}{backup_note}; open it with `etcdtui launch {args.name}`")
     return 0
 
 
 def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterSnapshot) -> dict[str, Any]:
     """Return the config keys of a profile, both given and detected. Passwords are omitted."""
-    found = dict(provider.profile_keys()) if isinstance(provider, Described) else {}
+    detected = dict(provider.profile_keys()) if isinstance(provider, Described) else {}
     out: dict[str, Any] = {"kind": profile.kind}
     if isinstance(profile, SshProfile):
         out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}
@@ -299,7 +301,7 @@ def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterSnapshot) 
         more = [endpoint for endpoint in answering if _address(endpoint) not in given]
         out |= {"endpoints": list(dict.fromkeys([*profile.endpoints, *more])), "user": profile.user}
     tls = getattr(profile, "tls", None)
-    return without_empty({**out, **found, "tls": _tls(tls) if tls else {}})
+    return without_empty({**out, **detected, "tls": _tls(tls) if tls else {}})
 
 
 def _address(endpoint: str) -> str:

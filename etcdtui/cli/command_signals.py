@@ -24,7 +24,7 @@ SIGNALS = {
     signal.SIGHUP: "terminal closed",
     DEADLINE: "deadline reached",
 }
-_AGAIN = 0.5
+_REPEAT_INTERVAL = 0.5
 """Interval in seconds at which the deadline signal is repeated."""
 Handler = Callable[[int, FrameType | None], None]
 
@@ -97,7 +97,7 @@ def deadline(seconds: float | None) -> Iterator[None]:
         yield
         return
     # Repeat the signal, because Python ignores exceptions in some places, such as garbage collection.
-    signal.setitimer(signal.ITIMER_REAL, seconds, _AGAIN)
+    signal.setitimer(signal.ITIMER_REAL, seconds, _REPEAT_INTERVAL)
     try:
         yield
     finally:

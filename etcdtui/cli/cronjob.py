@@ -79,27 +79,29 @@ def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> li
     settings = settings_for(args, config, profile)
     with running(provider, profile, settings) as session:
         snapshot = wait_for_snapshot(session, settings.timeout)
-    if not (found := [url for member in snapshot.members for url in member.client_urls[:1]]):
+    if not (urls := [url for member in snapshot.members for url in member.client_urls[:1]]):
         raise UsageError(f"profile {profile.name}: the addresses of its members are unknown: none answers")
-    return found
+    return urls
 
 
 def _settings(profile: ClientProfile, endpoints: list[str], *, has_tls: bool) -> dict[str, Any]:
     """Return the profile that the job uses."""
-    found: dict[str, Any] = {"kind": "endpoints", "read_only": True, "endpoints": endpoints}
+    settings: dict[str, Any] = {"kind": "endpoints", "read_only": True, "endpoints": endpoints}
     if has_tls:
         static = isinstance(profile, KubeProfile) and profile.static_pods
         names = _KUBEADM_FILES if static else ("ca.crt", "tls.crt", "tls.key")
-        found["tls"] = {key: f"{_TLS}/{name}" for key, name in zip(("ca", "cert", "key"), names, strict=True)}
+        settings["tls"] = {
+            key: f"{_TLS}/{name}" for key, name in zip(("ca", "cert", "key"), names, strict=True)
+        }
         if profile.tls is not None and profile.tls.server_name:
-            found["tls"]["server_name"] = profile.tls.server_name
+            settings["tls"]["server_name"] = profile.tls.server_name
     if profile.user:
-        found |= {"user": profile.user, "password_file": f"{_LOGIN}/password"}
-    kept = profile.snapshots
-    found["snapshots"] = {"to": kept.to} | {
-        key: value for key, value in (("keep", kept.keep), ("recipient", kept.recipient)) if value
+        settings |= {"user": profile.user, "password_file": f"{_LOGIN}/password"}
+    snapshots = profile.snapshots
+    settings["snapshots"] = {"to": snapshots.to} | {
+        key: value for key, value in (("keep", snapshots.keep), ("recipient", snapshots.recipient)) if value
     }
-    return found
+    return settings
 
 
 def _pod(name: str, profile: str, image: str, volumes: Mapping[str, Any], *, static: bool) -> dict[str, Any]:
@@ -124,7 +126,7 @@ def _pod(name: str, profile: str, image: str, volumes: Mapping[str, Any], *, sta
             "capabilities": {"drop": ["ALL"]},
         },
         "volumeMounts": [
-            each if each["mountPath"] == _HOME else {**each, "readOnly": True} for each in mounts
+            mount if mount["mountPath"] == _HOME else {**mount, "readOnly": True} for mount in mounts
         ],
     }
     user = {"runAsUser": 0} if static else {"runAsNonRoot": True, "runAsUser": 1000, "fsGroup": 1000}

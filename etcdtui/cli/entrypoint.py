@@ -70,7 +70,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     _open_closed_streams()
     _clean_variables()
     try:
-        return _guarded(argv)
+        return _run_and_report(argv)
     finally:
         # The interpreter flushes both streams on exit, and changes the exit code to 120 if that fails.
         for stream in (sys.stdout, sys.stderr):
@@ -91,7 +91,7 @@ def _clean_variables() -> None:
             os.environ[name] = value.rstrip("\r")
 
 
-def _guarded(argv: Sequence[str] | None) -> int:
+def _run_and_report(argv: Sequence[str] | None) -> int:
     """Run the command, report any error, and return the exit code."""
     args = command_first(sys.argv[1:] if argv is None else argv)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
@@ -103,25 +103,25 @@ def _guarded(argv: Sequence[str] | None) -> int:
         code = _run(args)
         sys.stdout.flush()
     except EtcdtuiError as error:
-        return _ended(args, error.exit_code, str(error))
+        return _report_exit(args, error.exit_code, str(error))
     except command_signals.Stopped as stopped:
-        return _ended(args, exit_codes.after_signal(stopped.number), str(stopped))
+        return _report_exit(args, exit_codes.after_signal(stopped.number), str(stopped))
     except KeyboardInterrupt:
-        return _ended(args, exit_codes.INTERRUPTED, "interrupted")
+        return _report_exit(args, exit_codes.INTERRUPTED, "interrupted")
     except BrokenPipeError:
         return exit_codes.BROKEN_PIPE
     except OSError as error:
         # ENOSPC or EIO without a filename comes from print(): the disk is full or the terminal is gone.
         if error.filename is not None or error.errno not in (errno.ENOSPC, errno.EIO):
-            return _ended(args, exit_codes.CRASHED, save_crash(error))
+            return _report_exit(args, exit_codes.CRASHED, save_crash(error))
         print_error(f"cannot write to standard output: {error.strerror}")
         return exit_codes.FAILED
     except Exception as error:  # noqa: BLE001  # last resort: show one line and save the traceback to a file
-        return _ended(args, exit_codes.CRASHED, save_crash(error))
+        return _report_exit(args, exit_codes.CRASHED, save_crash(error))
     return code
 
 
-def _ended(args: Sequence[str], code: int, text: str) -> int:
+def _report_exit(args: Sequence[str], code: int, text: str) -> int:
     """Report the reason for an early exit as text or JSON, and return the exit code."""
     if Output.as_etcdctl:
         with contextlib.suppress(OSError, ValueError):

@@ -163,34 +163,34 @@ def faults(
 
     ca, cert = it.ca_name, it.cert_name
     try:
-        leaf, *between = x509.load_pem_x509_certificates(it.cert)
+        leaf, *intermediates = x509.load_pem_x509_certificates(it.cert)
         trusted = x509.load_pem_x509_certificates(it.ca)
-        fits = _public(it.key) == leaf.public_key()
+        key_matches = _public_key(it.key) == leaf.public_key()
     except (ValueError, TypeError) as error:
         yield True, f"{cert}, {it.key_name}, {ca}: cannot be read: {sanitize(str(error), 120)}"
         return
-    if not fits:
+    if not key_matches:
         yield True, f"{it.key_name}: this key does not belong to the certificate {cert}"
-    yield from _dates(cert, leaf, now)
-    if (ends := max(each.not_valid_after_utc for each in trusted)) <= now:
-        yield True, f"{ca}: the CA expired on {ends:%Y-%m-%d %H:%M} UTC"
-    if trust_anchor([leaf, *between], trusted) is None:
+    yield from _validity_faults(cert, leaf, now)
+    if (expiry := max(root.not_valid_after_utc for root in trusted)) <= now:
+        yield True, f"{ca}: the CA expired on {expiry:%Y-%m-%d %H:%M} UTC"
+    if trust_anchor([leaf, *intermediates], trusted) is None:
         yield True, f"{cert}: the CA in {ca} has not issued it"
     names = alternative_names(leaf)
     for host in hosts:
         if not any(covers(name, host) for name in names):
-            found = ", ".join(map(sanitize, names)) or "no names"
-            yield True, f"{cert}: it is not valid for {host}: its subjectAltName has {found}"
-    yield from _uses(cert, leaf, peer=peer)
+            listed = ", ".join(map(sanitize, names)) or "no names"
+            yield True, f"{cert}: it is not valid for {host}: its subjectAltName has {listed}"
+    yield from _key_usage_faults(cert, leaf, peer=peer)
 
 
-def _public(key: bytes) -> object:
+def _public_key(key: bytes) -> object:
     from cryptography.hazmat.primitives import serialization
 
     return serialization.load_pem_private_key(key, None).public_key()
 
 
-def _dates(cert: str, leaf: x509.Certificate, now: datetime.datetime) -> Iterator[tuple[bool, str]]:
+def _validity_faults(cert: str, leaf: x509.Certificate, now: datetime.datetime) -> Iterator[tuple[bool, str]]:
     begins, ends = leaf.not_valid_before_utc, leaf.not_valid_after_utc
     if ends <= now:
         yield True, f"{cert}: it expired on {ends:%Y-%m-%d %H:%M} UTC"
@@ -200,7 +200,7 @@ def _dates(cert: str, leaf: x509.Certificate, now: datetime.datetime) -> Iterato
         yield False, f"{cert}: it expires on {ends:%Y-%m-%d}"
 
 
-def _uses(cert: str, leaf: x509.Certificate, *, peer: bool) -> Iterator[tuple[bool, str]]:
+def _key_usage_faults(cert: str, leaf: x509.Certificate, *, peer: bool) -> Iterator[tuple[bool, str]]:
     """Yield extendedKeyUsage problems. Peers and etcd's JSON gateway also use the certificate as a client."""
     from cryptography import x509
     from cryptography.x509.oid import ExtendedKeyUsageOID as Oid
@@ -254,18 +254,18 @@ def host_faults(boot: HostsBootstrap, member: MemberPlan, now: datetime.datetime
     files = files_of(boot.provided, member)
     # With DNS SRV discovery, the peer certificates must also be valid for the domain.
     domain = boot.discovery.domain.rstrip(".") if boot.discovery.by is Discovery.SRV else ""
-    found: list[Fault] = []
+    problems: list[Fault] = []
     for kind, more in (("server", ""), ("peer", domain)):
         ca, cert, key = (str(files[f"{kind}{end}.pem"]) for end in ("-ca", "", "-key"))
         try:
             read = load_tls(ca, cert, key)
         except UsageError as error:
-            found.append((True, error.message))
+            problems.append((True, error.message))
             continue
-        it = ProvidedCertificates(read.ca, read.cert, read.key, ca, cert, key)
+        certs = ProvidedCertificates(read.ca, read.cert, read.key, ca, cert, key)
         hosts = [member.dialed.strip("[]"), *([more] if more else [])]
-        found += faults(it, hosts, now, peer=kind == "peer")
-    return tuple(dict.fromkeys(found))
+        problems += faults(certs, hosts, now, peer=kind == "peer")
+    return tuple(dict.fromkeys(problems))
 
 
 def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.datetime) -> tuple[str, ...]:
@@ -285,13 +285,13 @@ def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.dateti
     from etcdtui.providers.certificates import trust_anchor
 
     try:
-        leaf, *between = x509.load_pem_x509_certificates(client)
+        leaf, *intermediates = x509.load_pem_x509_certificates(client)
         trusted = x509.load_pem_x509_certificates(clean_pem(read_user_file(ca)))
     except (OSError, ValueError):
         # `host_faults` reports a damaged CA file.
         return ()
-    what = "tls: your own certificate"
-    found = [text for forbids, text in _dates(what, leaf, now) if forbids]
-    if trust_anchor([leaf, *between], trusted) is None:
-        found.append(f"{what}: the CA in {ca}, which the members trust, has not issued it")
-    return tuple(found)
+    label = "tls: your own certificate"
+    problems = [text for fatal, text in _validity_faults(label, leaf, now) if fatal]
+    if trust_anchor([leaf, *intermediates], trusted) is None:
+        problems.append(f"{label}: the CA in {ca}, which the members trust, has not issued it")
+    return tuple(problems)

@@ -25,8 +25,8 @@ def complete(words: Sequence[str]) -> int:
     """Print the candidates for the last word, one per line, each followed by a tab and its description."""
     *before, word = words or [""]
     try:
-        found = list(_candidates(_table(), before, word))
-        print("\n".join(found), end="\n" if found else "")
+        candidates = list(_candidates(_table(), before, word))
+        print("\n".join(candidates), end="\n" if candidates else "")
     except Exception:  # noqa: BLE001  # never print an error into the user's prompt
         return 1
     return 0
@@ -44,41 +44,41 @@ def _table() -> Table:
         "etcdctl/lines.py",
         "completion/table.py",
     )
-    made = max((Path(__file__).parents[1] / name).stat().st_mtime_ns for name in sources)
+    mtime = max((Path(__file__).parents[1] / name).stat().st_mtime_ns for name in sources)
     file = paths.cache_dir() / "completion.json"
     try:
         stored = json.loads(file.read_bytes())
-        if stored["made"] == [__version__, made]:
-            found: Table = stored["table"]
-            return found
+        if stored["made"] == [__version__, mtime]:
+            table: Table = stored["table"]
+            return table
     except (OSError, ValueError, KeyError, TypeError):
         pass
     from etcdtui.cli.completion.table import build
 
-    found = build()
+    table = build()
     try:
         file.parent.mkdir(parents=True, exist_ok=True)
-        paths.replace_file(file, json.dumps({"made": [__version__, made], "table": found}), durable=False)
+        paths.replace_file(file, json.dumps({"made": [__version__, mtime], "table": table}), durable=False)
     except OSError:
         pass
-    return found
+    return table
 
 
 def _candidates(table: Table, before: list[str], word: str) -> Iterator[str]:
     """Yield the candidates for `word`, given the preceding words."""
     name, flags, arguments = _command(table, before)
-    known = table[name]
-    if before and (kind := known["flags"].get(before[-1], ["", ""])[0]):
+    entry = table[name]
+    if before and (kind := entry["flags"].get(before[-1], ["", ""])[0]):
         yield from _of_kind(kind, word)
     elif word.startswith("-"):
-        for flag, (_, text) in known["flags"].items():
+        for flag, (_, text) in entry["flags"].items():
             if flag.startswith(word) and flag not in flags and (len(flag) > 2 or word == flag):
                 yield f"{flag}\t{text}"
-    elif known["verbs"] and not arguments:
-        yield from (f"{verb}\t{text}" for verb, text in known["verbs"] if verb.startswith(word))
+    elif entry["verbs"] and not arguments:
+        yield from (f"{verb}\t{text}" for verb, text in entry["verbs"] if verb.startswith(word))
     else:
-        kinds = known["arguments"]
-        at = len(arguments) - bool(known["verbs"])
+        kinds = entry["arguments"]
+        at = len(arguments) - bool(entry["verbs"])
         yield from _of_kind(kinds[at], word) if at < len(kinds) else ()
 
 
@@ -115,10 +115,10 @@ def _profiles() -> Iterator[str]:
     """Yield the profile names in the configuration file. Uses regexes, because a YAML parser is too slow."""
     named = os.environ.get("ETCDTUI_CONFIG")
     text = _read(Path(named).expanduser() if named else paths.config_file())
-    found = re.search(
+    match = re.search(
         r"^profiles:[ \t]*(?:#.*)?\n((?:[ \t].*\n|[ \t]*#.*\n|[ \t]*\n)*)", f"{text}\n", re.MULTILINE
     )
-    body = found[1] if found else ""
+    body = match[1] if match else ""
     if indented := re.search(r"^( +)[^\s#]", body, re.MULTILINE):
         yield from re.findall(rf"^{indented[1]}[\"']?(\w[\w.@:-]*?)[\"']?:(?:\s|$)", body, re.MULTILINE)
     yield "demo"
@@ -143,8 +143,8 @@ def _hosts() -> Iterator[str]:
 def _contexts() -> Iterator[str]:
     """Yield the contexts of the kubeconfig."""
     for name in (os.environ.get("KUBECONFIG") or str(Path.home() / ".kube/config")).split(os.pathsep):
-        found = re.search(r"^contexts:\n((?:[- ].*\n)*)", f"{_read(Path(name))}\n", re.MULTILINE)
-        yield from re.findall(r"^(?:- | {2})name: [\"']?([^\s\"']+)", found[1] if found else "", re.MULTILINE)
+        match = re.search(r"^contexts:\n((?:[- ].*\n)*)", f"{_read(Path(name))}\n", re.MULTILINE)
+        yield from re.findall(r"^(?:- | {2})name: [\"']?([^\s\"']+)", match[1] if match else "", re.MULTILINE)
 
 
 def _read(file: Path) -> str:

@@ -19,9 +19,9 @@ _KINDS = {
 
 def build() -> Table:
     """Return the table of all commands. The empty name is the top-level `etcdtui` command."""
-    found: Table = {}
-    _add(found, "", build_parser())
-    return found
+    table: Table = {}
+    _add(table, "", build_parser())
+    return table
 
 
 def _add(table: Table, name: str, parser: argparse.ArgumentParser) -> None:

@@ -158,12 +158,12 @@ class NodeCapabilities:
         """Return the etcd versions that are installed on every connected member host, oldest first."""
         from etcdtui.providers.ssh.host.releases import find_everywhere
 
-        found = [there.releases for there in find_everywhere(self._installed()).values()]
-        if not found:
+        per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
+        if not per_host:
             raise ProviderError(f"{self.name}: no host is connected")
-        common = set.intersection(*map(set, found))
+        common = set.intersection(*map(set, per_host))
         order = sorted(common, key=version_key)
-        return tuple(Release(version, found[0][version]) for version in order)
+        return tuple(Release(version, per_host[0][version]) for version in order)
 
     def _running(self) -> list[EtcdHost]:
         """Return the connected hosts that run a member."""

@@ -40,19 +40,19 @@ if TYPE_CHECKING:
 
 WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
-ALIVE = 0.7
+LIVENESS_TIMEOUT = 0.7
 """Timeout in seconds for the SSH liveness check that follows a failed etcd request."""
 _OWN = ("target", "snapshot", "on_disconnect", "close")
 """Methods that `TunneledEndpoint` implements itself instead of forwarding."""
 READS = (*(name for name in READ_CALLS if name not in _OWN), *VERBATIM_READS)
 WRITES = (*WRITE_CALLS, *VERBATIM_CHANGES)
-_PAUSE, _LONGEST_PAUSE = 0.5, 10.0
+_PAUSE, _MAX_RETRY_DELAY = 0.5, 10.0
 """Initial and maximum delay in seconds before retrying a refused port. It doubles, because sshd logs every
 attempt.
 """
 KUBEADM = "/etc/kubernetes/pki/etcd"
 """kubeadm's directory for etcd certificates. It includes a client certificate for health checks."""
-UNCHECKED = ("--insecure-transport=false", "--insecure-skip-tls-verify")
+SKIP_VERIFY_FLAGS = ("--insecure-transport=false", "--insecure-skip-tls-verify")
 """etcdctl flags for self-signed certificates (``--auto-tls``)."""
 # Prefer the etcdctl next to the running etcd, because it has the same version. Fall back to PATH.
 _RUN = """
@@ -148,7 +148,7 @@ class TunneledEndpoint:
         expires.
         """
         self._pause = _PAUSE
-        self._blind = False
+        self._dialed_before_probe = False
         """Whether we dialed with TLS before the host's probe had found its TLS files."""
         for name in READS:
             setattr(self, name, self._guarded(name, reading=True))
@@ -222,7 +222,7 @@ class TunneledEndpoint:
             return tunnel_error
         if reading:
             for connection in host.connection.chain():
-                if not connection.answers(ALIVE):
+                if not connection.answers(LIVENESS_TIMEOUT):
                     label = connection.hop.label
                     return ProviderError(f"no answer from {label}, the connection may be lost")
             if isinstance(why := host.unprobed(), NotYet):
@@ -233,7 +233,7 @@ class TunneledEndpoint:
     def _ready(self, host: EtcdHost) -> EtcdWriter:
         self._host = host
         host.connection.transport(WAIT)
-        if self._blind and host.probed:
+        if self._dialed_before_probe and host.probed:
             self._reconnect()
         with self._making:
             if self._inner is None and not self._closed:
@@ -258,11 +258,11 @@ class TunneledEndpoint:
 
     def _make(self, host: EtcdHost) -> tuple[EtcdWriter, Tunnel | None]:
         url = self.target.url
-        self._blind = is_tls(url) and not host.probed
+        self._dialed_before_probe = is_tls(url) and not host.probed
         if self._provider.uses_etcdctl(host):
             served, login = served_at(host, url), self._provider.login()
             if self._provider.uses_auto_tls(host, url):
-                return etcdctl_endpoint(served, host, HostTls(), login, UNCHECKED), None
+                return etcdctl_endpoint(served, host, HostTls(), login, SKIP_VERIFY_FLAGS), None
             return etcdctl_endpoint(served, host, self._provider.profile.host_tls, login), None
         from etcdtui.etcd.rpc import dial
 
@@ -271,16 +271,16 @@ class TunneledEndpoint:
             # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
             plain = auto_tls or url.startswith("http:")
             served = served_at(host, url)
-            wanted = target(
+            endpoint = target(
                 served, None if plain else self._provider.client_tls(host), self._provider.login()
             )
         except UsageError as error:
             raise ProviderError(error.message) from None
         if auto_tls:
             # gRPC sends plaintext to the tunnel, which adds TLS.
-            wanted = replace(wanted, tls=None)
+            endpoint = replace(endpoint, tls=None)
         tunnel = Tunnel(self._provider.socket_path(), lambda: self._connect(auto_tls))
-        return dial(replace(wanted, url=url, address=address_of(tunnel.path))), tunnel
+        return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
 
     def _reconnect(self) -> None:
         """Close the connection. The next request opens a new one, unless this endpoint is closed."""
@@ -310,8 +310,8 @@ class TunneledEndpoint:
             if refusal.code == 2 and time.monotonic() - began < 1.0:
                 why = f"connection refused: nothing listens on {name}:{port} of {host.name}"
                 # Back off only while the PID is the same. A newly started etcd is tried immediately.
-                known = self._refusal is not None and self._refusal[1] == pid
-                self._pause = min(2 * self._pause, _LONGEST_PAUSE) if known else _PAUSE
+                same_process = self._refusal is not None and self._refusal[1] == pid
+                self._pause = min(2 * self._pause, _MAX_RETRY_DELAY) if same_process else _PAUSE
                 self._refusal = (why, pid, began + self._pause)
                 raise Unreachable(why) from None
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None
