@@ -106,7 +106,9 @@ def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]
 
 
 def wants_wizard(args: argparse.Namespace) -> bool:
-    """Return whether to open the wizard: `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
+    """Return whether to open the wizard: `bootstrap` was run without a cluster, --yes,
+    --dry-run or --save.
+    """
     named = args.profile or args.local or args.endpoints
     return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
 

@@ -105,7 +105,9 @@ def deadline(seconds: float | None) -> Iterator[None]:
 
 
 class OrderlyStop:
-    """Cancels a plan gracefully on the first signal (see `Progress.end`), and raises Stopped on the second."""
+    """Cancels a plan gracefully on the first signal (see `Progress.end`), and raises Stopped
+    on the second.
+    """
 
     def __init__(self, plan: Plan) -> None:
         self.cancel = threading.Event()

@@ -39,9 +39,9 @@ def render(args: argparse.Namespace) -> str:
     profile = by_name(args.name, config)
     if not is_address(profile.snapshots.to):
         hint = "such as snapshots: {to: s3://bucket/prod/, keep: 14, every: 6h}"
-        raise UsageError(f"profile {profile.name}: snapshots.to names no object storage", hint)
+        raise UsageError(f"profile {profile.name}: snapshots.to is not an object storage URL", hint)
     if not isinstance(profile, KubeProfile | EndpointsProfile):
-        hint = "let etcdtui record run as a service, see docs/backups.md"
+        hint = "run `etcdtui record` as a service, see docs/backups.md"
         raise UsageError(f"profile {profile.name}: its members run on hosts, not in Kubernetes", hint)
     name = f"etcdtui-{re.sub(r'[^a-z0-9]+', '-', profile.name.lower()).strip('-')}"[:40].rstrip("-")
     static = isinstance(profile, KubeProfile) and profile.static_pods
@@ -80,7 +80,7 @@ def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> li
     with running(provider, profile, settings) as session:
         snapshot = wait_for_snapshot(session, settings.timeout)
     if not (urls := [url for member in snapshot.members for url in member.client_urls[:1]]):
-        raise UsageError(f"profile {profile.name}: the addresses of its members are unknown: none answers")
+        raise UsageError(f"profile {profile.name}: cannot get the members' addresses: no member responds")
     return urls
 
 
@@ -180,8 +180,8 @@ def _notes(name: str, namespace: str, profile: ClientProfile, *, own_tls: bool) 
         "az": ("AZURE_STORAGE_ACCOUNT=... and AZURE_STORAGE_KEY=...", "env-file="),
     }[profile.snapshots.to[:2]]
     notes = [
-        "The image is that of packaging/Dockerfile.",
-        f"Credentials for the storage, unless the ServiceAccount has a role of the cloud. FILE has {has}:",
+        "The image is built from packaging/Dockerfile.",
+        f"Storage credentials, unless the ServiceAccount has a cloud IAM role. FILE contains {has}:",
         f"  {create} {name}-storage --from-{way}FILE",
     ]
     if own_tls:
@@ -190,5 +190,5 @@ def _notes(name: str, namespace: str, profile: ClientProfile, *, own_tls: bool) 
         listed = " ".join(f"--from-file={key}={path}" for key, path in files if path is not None)
         notes += ["The client certificate:", f"  {create} {name}-tls {listed}"]
     if profile.user:
-        notes += ["The password of etcd:", f"  {create} {name}-login --from-file=password=FILE"]
+        notes += ["The etcd password:", f"  {create} {name}-login --from-file=password=FILE"]
     return notes

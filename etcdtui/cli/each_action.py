@@ -26,9 +26,9 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
         given: the action's options.
     """
     if args.save or args.override:
-        raise UsageError("--save and --override are for one cluster", "name one")
+        raise UsageError("--save and --override work only with one cluster", "specify a single profile")
     if not (args.yes or args.dry_run):
-        raise UsageError("several clusters are not confirmed one by one", "use --yes or --dry-run")
+        raise UsageError("cannot ask for confirmation with several clusters", "use --yes or --dry-run")
     stop = Stop(_STEP_END_WAIT)
     return run_on_each(profiles, args, partial(_reply, args, given, stop), read_only=False, stop=stop)
 

@@ -54,9 +54,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
     """
     if bool(cert) != bool(key):
         given, absent = (cert, "key") if cert else (key, "certificate")
-        raise UsageError(
-            f"{given}: the client {absent} that belongs to it is missing", "give both --cert and --key"
-        )
+        raise UsageError(f"{given}: the matching client {absent} is missing", "give both --cert and --key")
     client_tls = ClientTls(
         ca=_read(ca, "CA certificates", _CERTIFICATE) if ca else b"",
         cert=_read(cert, "a client certificate", _CERTIFICATE) if cert else b"",
@@ -175,7 +173,7 @@ def faults(
     if (expiry := max(root.not_valid_after_utc for root in trusted)) <= now:
         yield True, f"{ca}: the CA expired on {expiry:%Y-%m-%d %H:%M} UTC"
     if trust_anchor([leaf, *intermediates], trusted) is None:
-        yield True, f"{cert}: the CA in {ca} has not issued it"
+        yield True, f"{cert}: it was not issued by the CA in {ca}"
     names = alternative_names(leaf)
     for host in hosts:
         if not any(covers(name, host) for name in names):
@@ -212,10 +210,10 @@ def _key_usage_faults(cert: str, leaf: x509.Certificate, *, peer: bool) -> Itera
     if Oid.ANY_EXTENDED_KEY_USAGE in uses:
         return
     if Oid.SERVER_AUTH not in uses:
-        yield True, f"{cert}: it is not for servers (extendedKeyUsage serverAuth)"
+        yield True, f"{cert}: it is not valid for servers (extendedKeyUsage serverAuth)"
     if Oid.CLIENT_AUTH not in uses:
         harm = "peers are also clients" if peer else "etcd's JSON gateway will not work"
-        yield peer, f"{cert}: it is not for clients (extendedKeyUsage clientAuth): {harm}"
+        yield peer, f"{cert}: it is not valid for clients (extendedKeyUsage clientAuth): {harm}"
 
 
 def files_of(given: ProvidedTls, member: MemberPlan) -> dict[str, Path]:
@@ -293,5 +291,5 @@ def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.dateti
     label = "tls: your own certificate"
     problems = [text for fatal, text in _validity_faults(label, leaf, now) if fatal]
     if trust_anchor([leaf, *intermediates], trusted) is None:
-        problems.append(f"{label}: the CA in {ca}, which the members trust, has not issued it")
+        problems.append(f"{label}: it was not issued by the CA in {ca}, which the members trust")
     return tuple(problems)

@@ -58,7 +58,7 @@ def test_its_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
 def test_members_on_hosts_need_no_cronjob(cli: Cli) -> None:
     cli.config("profiles: {p: {kind: ssh, hosts: [a], snapshots: {to: 's3://b/p'}}, q: {kind: kube}}")
     assert "its members run on hosts" in cli("render", "cronjob", "p").stderr
-    assert "snapshots.to names no object storage" in cli("render", "cronjob", "q").stderr
+    assert "snapshots.to is not an object storage URL" in cli("render", "cronjob", "q").stderr
 
 
 @pytest.mark.parametrize(

@@ -54,9 +54,9 @@ def test_every_fault_is_told(tmp_path: Path) -> None:
     assert said(replace(good, key=wrong_key)) == [
         f"✖ {wrong_key}: this key does not belong to the certificate {cert}"
     ]
-    assert said(replace(good, ca=strange)) == [f"✖ {cert}: the CA in {strange} has not issued it"]
+    assert said(replace(good, ca=strange)) == [f"✖ {cert}: it was not issued by the CA in {strange}"]
     assert said(replace(good, cert=client, key=client_key)) == [
-        f"✖ {client}: it is not for servers (extendedKeyUsage serverAuth)"
+        f"✖ {client}: it is not valid for servers (extendedKeyUsage serverAuth)"
     ]
     ends = now + datetime.timedelta(days=1825)
     assert said(good, days=1800) == [f"▲ {cert}: it expires on {ends:%Y-%m-%d}"]
@@ -69,7 +69,7 @@ def test_every_fault_is_told(tmp_path: Path) -> None:
     assert host_client_faults(replace(plan, provided=good), mine, now) == ()
     assert host_client_faults(plan, issue(other, Names("op"), now).cert, now) == ()
     assert host_client_faults(replace(plan, provided=good), issue(other, Names("op"), now).cert, now) == (
-        f"tls: your own certificate: the CA in {trusted}, which the members trust, has not issued it",
+        f"tls: your own certificate: it was not issued by the CA in {trusted}, which the members trust",
     )
     (tmp_path / "m1.pem").write_text("-----BEGIN CERTIFICATE-----\nx\n-----END CERTIFICATE-----\n")
     assert "damaged certificate or key" in said(good)[0]

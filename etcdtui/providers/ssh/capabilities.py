@@ -136,7 +136,9 @@ class NodeCapabilities:
         return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return the method that `copy_archived` will use to turn the node's data into a one-member cluster."""
+        """Return the method that `copy_archived` will use to turn the node's data into
+        a one-member cluster.
+        """
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.check(self._own(node), archive_id)
@@ -147,7 +149,9 @@ class NodeCapabilities:
         return recovery.describe_copy(self._own(node), archive_id, found)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        """Copy archived data into a stopped node's empty data directory, as the data of a one-member cluster."""
+        """Copy archived data into a stopped node's empty data directory, as the data of
+        a one-member cluster.
+        """
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.copy_archived(self._own(node), archive_id, keep=keep, bump=bump)
@@ -181,9 +185,9 @@ class NodeCapabilities:
 
         release, names = release_at(version, source, sha256), ", ".join(host.name for host in self._running())
         if not source:
-            return f"{names}: look for etcd {version} and the link that leads to the current release"
+            return f"{names}: look for etcd {version} and the symlink to the current version"
         checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""
-        return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it beside the current release"
+        return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it next to the current version"
 
     def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
         """Unpack a release next to the current one on every member host that does not have it yet."""

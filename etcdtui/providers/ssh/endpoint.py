@@ -116,7 +116,9 @@ class Hosts(Protocol):
         """
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
-        """Return whether the host's etcd uses a self-signed --auto-tls certificate, which cannot be verified."""
+        """Return whether the host's etcd uses a self-signed --auto-tls certificate, which
+        cannot be verified.
+        """
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
         """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
@@ -211,7 +213,7 @@ class TunneledEndpoint:
         if reading and refused and self._provider.lacks_host_tls(host):
             # etcdctl retries a rejected TLS handshake until it times out.
             return CertificateRefused(
-                f"{host.name}: etcdctl runs there without a client certificate: name files on the host in "
+                f"{host.name}: etcdctl runs there without a client certificate: set the host's TLS files in "
                 "host_tls, or allow forwarding"
             )
         if isinstance(error, CertificateRefused):
