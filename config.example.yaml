@@ -1,6 +1,6 @@
 # All configuration keys of etcdtui. Copy this file to ~/.config/etcdtui/config.yaml
 # (or use --config FILE or ETCDTUI_CONFIG), keep what you need and run `etcdtui config check`.
-# Paths may start with ~; relative paths start at the directory of this file.
+# Paths may start with ~; relative paths are relative to the directory of this file.
 
 # Default profile of `etcdtui launch`, `etcdtui status` and other commands.
 default: demo
@@ -14,8 +14,8 @@ ui:
   timeout: 1.5
   # true: disable all changes, in every profile.
   read_only: false
-  # Columns of the endpoint table, by the keys of `etcdtui status -o json`. Default: the most telling ones that fit.
-  # What is chosen in the console (o) is remembered until these two lines change.
+  # Columns of the endpoint table, by the keys of `etcdtui status -o json`. Default: the most useful ones that fit.
+  # A choice made in the console (o) overrides `columns` and `sort` until you change them here.
   columns: [state, name, version, db_size, db_size_quota, raft_index, rtt]
   # Column to sort by; -db_size: the largest first. Default: the order of the members.
   sort: -db_size
@@ -23,8 +23,8 @@ ui:
   keymap:
     quit: [q, f10]
     # The ID of a cluster operation is action.ID, such as action.stop-node.
-  # Your own commands, by name. {member}, {id}, {endpoint} and {host}, {pod} or {node} are those of the selected row;
-  # {namespace} and {cluster} work, too. There is no shell: a program and its arguments.
+  # Your own commands, by name. {member}, {id}, {endpoint} and {host}, {pod} or {node} refer to the selected row;
+  # {namespace} and {cluster} work, too. `run` is a command and its arguments; no shell is used.
   commands:
     shell on the host:
       key: f2
@@ -34,7 +34,7 @@ ui:
       run: [etcdctl, "--endpoints={endpoint}", endpoint, status, -w, table]
       # true: keep the output until Enter is pressed. Default: only if the command failed.
       wait: true
-      # true: it changes nothing, and works in read-only consoles as well.
+      # true: the command changes nothing, so it is allowed in read-only consoles.
       read_only: true
 
 profiles:
@@ -48,7 +48,7 @@ profiles:
     refresh: 500ms
     timeout: 1s
     read_only: false
-    # A Prometheus that watches the cluster: charts reach back as far as it does.
+    # A Prometheus server that scrapes the cluster. The charts then use its longer history.
     # prometheus: http://prometheus:9090
     # While an operation is running, a key with a lease locks the cluster for other consoles.
     # Disable it if the etcd user has no write permission for the key.
@@ -61,15 +61,15 @@ profiles:
     # snapshots:
     #   to: s3://bucket/lab/
     #   keep: 14
-    #   # `etcdtui record` saves one so often.
+    #   # Interval at which `etcdtui record` saves a snapshot.
     #   every: 6h
-    #   # Encrypt them for this public key of age or SSH.
+    #   # Encrypt the snapshots with this age or SSH public key.
     #   recipient: age1...
     # Told when a critical finding appears or ends: a program, and an address that gets JSON.
     # on_finding:
     #   command: [/usr/local/bin/page, ops]
     #   url: https://chat.example/hooks/ops
-    # Data directory. Default: that of `etcdtui demo`.
+    # Data directory. Default: the directory of `etcdtui demo`.
     directory: ~/.local/share/etcdtui/lab
     # Number of members of a new cluster, 1 to 9.
     nodes: 5
@@ -88,11 +88,11 @@ profiles:
 
   prod:
     kind: endpoints
-    description: the one that matters
+    description: production cluster
     read_only: true
     endpoints: ["https://etcd-1.example.net:2379", "https://etcd-2.example.net:2379"]
     tls:
-      # Trusted CA certificates. Default: those of the system.
+      # Trusted CA certificates. Default: the system's CA certificates.
       ca: /etc/etcd/pki/ca.pem
       # Client certificate, if the cluster requires one.
       cert: /etc/etcd/pki/client.pem
@@ -131,7 +131,7 @@ profiles:
     # Replaces ~/.ssh/config; /dev/null for none.
     # ssh_config: ~/.ssh/config
     # proxy_command: nc -X connect -x proxy:3128 %h %p
-    # Timeout for connection, key exchange and login, each, on every hop.
+    # Timeout for each of connecting, key exchange and login, on every hop.
     connect_timeout: 10s
     # Keepalive interval; the connection is closed after three missing replies.
     alive_interval: 3s
@@ -235,7 +235,7 @@ profiles:
       image: gcr.io/etcd-development/etcd:v3.6.17
       # Required if the image tag does not contain the etcd version.
       # version: "3.6.17"
-      # PVC size per member, or none. Default StorageClass: that of the cluster.
+      # PVC size per member, or none. Default: the cluster's default StorageClass.
       storage: 8Gi
       storage_class: fast
       cpu: 100m

@@ -1,5 +1,5 @@
 #!/bin/sh
-# etcdtui with its own Python, which is behind the last line; see docs/installation.md.
+# etcdtui with a bundled Python. The archive follows the last line of this script; see docs/installation.md.
 set -eu
 home=${XDG_CACHE_HOME:-$HOME/.cache}/etcdtui/standalone/@VERSION@
 if [ ! -x "$home/bin/python3" ]; then
@@ -12,7 +12,7 @@ if [ ! -x "$home/bin/python3" ]; then
 fi
 name=etcdtui
 case $0 in *kubectl*) name=${0##*/} ;; esac
-# Its OpenSSL would look for the system's certificates where it was built.
+# The bundled OpenSSL would look for the system's CA certificates under its build prefix.
 for file in /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/cert.pem; do
 	[ -n "${SSL_CERT_FILE:-}" ] || [ ! -f "$file" ] || export SSL_CERT_FILE="$file"
 done

@@ -1,4 +1,4 @@
-# The terminal's own sixteen colors and its own, dark background. Chosen by itself on terminals with no more colors.
+# The terminal's own sixteen colors and its own, dark background. The default on 16-color terminals.
 name: ansi
 dark: true
 ansi: true

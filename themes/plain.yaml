@@ -1,4 +1,4 @@
-# No color at all: bold, underlined and reversed text. Chosen by itself with NO_COLOR=1 and on terminals without color.
+# No color at all: bold, underlined and reversed text. Selected automatically with NO_COLOR=1 and on terminals without color.
 name: plain
 dark: true
 ansi: true
