@@ -1,7 +1,7 @@
-"""All exit codes of etcdtui; ``docs/exit-codes.md`` describes them for users.
+"""All exit codes of etcdtui. ``docs/exit-codes.md`` describes them for users.
 
-`etcdtui.errors` gives each error one of them, and `etcdtui.cli.entrypoint` ends the command with it. The
-commands of etcdctl have etcdctl's codes, see `etcdtui.cli.etcdctl.lines`.
+`etcdtui.errors` assigns a code to each error, and `etcdtui.cli.entrypoint` exits with it. The
+etcdctl-compatible commands use etcdctl's codes; see `etcdtui.cli.etcdctl.lines`.
 """
 
 from __future__ import annotations
@@ -9,27 +9,27 @@ from __future__ import annotations
 import signal
 
 DONE = 0
-"""Healthy, done, or nothing to do."""
+"""The cluster is healthy, the action succeeded, or there was nothing to do."""
 FAILED = 1
-"""Unhealthy, or a step failed."""
+"""The cluster is unhealthy, or a step failed."""
 INVALID = 2
-"""Wrong usage or configuration, or not confirmed; nothing was done."""
+"""Invalid usage or configuration, or the action was not confirmed. Nothing was changed."""
 REFUSED = 3
 """A guard refused the change."""
 UNKNOWN = 4
-"""A change was sent, and its result was not received."""
+"""A change was sent but no response arrived, so its outcome is unknown."""
 NO_QUORUM = 5
-"""The cluster has no quorum, or no endpoint answers."""
+"""The cluster has no quorum, or no endpoint responds."""
 WARNINGS = 6
-"""`diagnose` found nothing worse than warnings."""
+"""`diagnose` found warnings but no critical problems."""
 CRASHED = 70
 """Internal error; EX_SOFTWARE of sysexits.h."""
 DEADLINE = 124
-"""The deadline was reached, as timeout(1) reports it."""
+"""The deadline was reached. Same code as timeout(1)."""
 INTERRUPTED = 130
 """Ctrl+C, or a plan was cancelled between two steps."""
 BROKEN_PIPE = 141
-"""The reader of the output has gone."""
+"""The process reading our output closed the pipe."""
 
 OF_OUTCOME = {
     "done": DONE,
@@ -38,9 +38,9 @@ OF_OUTCOME = {
     "unknown": UNKNOWN,
     "cancelled": INTERRUPTED,
 }
-"""Exit code by `etcdtui.ops.engine.plan.Outcome`."""
+"""Exit code for each `etcdtui.ops.engine.plan.Outcome`."""
 
 
 def after_signal(number: int) -> int:
-    """Return the exit code after a signal: 128 plus its number; SIGALRM stands for a deadline."""
+    """Return 128 plus the signal number, or `DEADLINE` for SIGALRM."""
     return DEADLINE if number == signal.SIGALRM else 128 + number

@@ -1,7 +1,7 @@
-"""Explains the errors of etcd and gRPC, and of etcd's log, each with a hint.
+"""Translates etcd errors, gRPC errors and etcd log messages into explanations with hints.
 
-gRPC is not imported: its codes are given by name and the details as text, so that the output of etcdctl can
-be explained, too. etcd's texts are those of ``api/v3rpc/rpctypes/error.go`` and of its log.
+This module does not import gRPC. Status codes are passed by name and details as text, so that etcdctl's
+output can be explained too. The etcd strings come from ``api/v3rpc/rpctypes/error.go`` and etcd's log.
 """
 
 from __future__ import annotations
@@ -30,10 +30,10 @@ from etcdtui.model.untrusted import read_json
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """What one of etcd's texts means."""
+    """The explanation of one etcd error message."""
 
     text: str
-    """The part of etcd's text that is recognized."""
+    """The substring that identifies the error."""
     meaning: str
     hint: str = ""
     error: type[EtcdError] = Refused
@@ -197,7 +197,7 @@ _KNOWN: tuple[Explanation, ...] = (
         "the cluster's version is too old for this call while members of an older version run",
         "finish the upgrade of all members",
     ),
-    # What a member writes into its log when it cannot start or join.
+    # Log messages of a member that cannot start or join.
     Explanation(
         "cluster ID mismatch",
         "the member belongs to another cluster: other initial members or another token",
@@ -232,7 +232,7 @@ _KNOWN: tuple[Explanation, ...] = (
 
 
 def explanation(text: str) -> Explanation | None:
-    """Return the explanation of an error or a log line of etcd; None for an unknown one."""
+    """Return the explanation of an etcd error or log line, or None if it is not recognized."""
     return next((known for known in _KNOWN if known.text in text), None)
 
 
@@ -241,7 +241,7 @@ NOT_LOGGED_IN = "no token for the user within {timeout:g} s: there is no quorum,
 
 
 _CERTIFICATES: tuple[tuple[str, str, str], ...] = (
-    # Pattern in gRPC's details, what happened, the remedy. The first match counts.
+    # Each entry is (pattern in the gRPC details, message, hint). The first match wins.
     (r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA",
      "{host} demands a client certificate that it trusts",
      "give a client certificate and its key: --cert, --key"),
@@ -301,24 +301,24 @@ def _connection_error(details: str, host: str) -> EtcdError | None:
 
 
 def _host(target: Target) -> str:
-    """Return ``host:port`` of the endpoint as the operator knows it, never the tunnel's socket."""
+    """Return the ``host:port`` that the operator knows the endpoint by, never the tunnel's socket."""
     return sanitize(urlsplit(target.url).netloc if "//" in target.url else target.url) or target.address
 
 
 _CANCELLED = "RST_STREAM with error code 8"
-"""What gRPC says where the deadline passed on the server a moment earlier than here."""
+"""gRPC reports this if the deadline expires on the server slightly before it does on the client."""
 
 
 def explain(code: str, details: str, target: Target, timeout: float) -> EtcdError:
-    """Return the error of the EtcdError family for one failed call.
+    """Convert a failed gRPC request to an EtcdError.
 
-    gRPC says UNAVAILABLE for a dead connection and for some of etcd's own answers (``no leader``); the
-    latter carry etcd's prefix and are no sign that the endpoint is down.
+    gRPC returns UNAVAILABLE both for a dead connection and for some etcd errors, such as ``no leader``. etcd
+    errors are recognized by their prefix and do not mean that the endpoint is down.
 
     Args:
         code: name of the gRPC status code, such as ``UNAVAILABLE``.
-        details: the status's message, verbatim.
-        timeout: the call's deadline in seconds.
+        details: the status message, verbatim.
+        timeout: the request timeout in seconds.
     """
     known = explanation(details)
     from_etcd = details.startswith(("etcdserver:", "auth:", "mvcc:", "raft:"))
@@ -354,12 +354,12 @@ _STALE = (
 
 
 def is_stale_token(error: EtcdError) -> bool:
-    """Return whether a new token may help: etcd's own client asks for one after the same answers."""
+    """Return whether a new auth token may help. etcd's own client refreshes it after the same errors."""
     return isinstance(error, NotPermitted) and any(text in error.details for text in _STALE)
 
 
 def is_permission_denied(error: EtcdError) -> bool:
-    """Return whether it is exactly etcd's ErrPermissionDenied, which `endpoint health` takes for healthy."""
+    """Return whether the error is exactly ErrPermissionDenied, which `endpoint health` treats as healthy."""
     return isinstance(error, NotPermitted) and error.details == "etcdserver: permission denied"
 
 
@@ -373,9 +373,9 @@ _TRANSIENT = (
 
 
 def is_transient(error: EtcdError) -> bool:
-    """Return whether etcd's own client would repeat a read after it: etcd's answers of code UNAVAILABLE.
+    """Return whether etcd's own client would retry a read after this error (etcd's UNAVAILABLE errors).
 
-    Source: ``client/v3/retry.go``, isSafeRetryImmutableRPC.
+    Source: isSafeRetryImmutableRPC in ``client/v3/retry.go``.
     """
     return isinstance(error, Refused) and error.details.startswith(_TRANSIENT)
 
@@ -385,9 +385,10 @@ _NEVER_SENT = re.compile(r"ailed to connect|connect: |resol|SETTINGS frame")
 
 
 def may_have_happened(error: EtcdError) -> bool:
-    """Return whether a change that ended with this error may have been made all the same.
+    """Return whether a write that failed with this error may still have been applied.
 
-    etcd gives up a proposal that may still be agreed to, and a connection may break after it was sent.
+    A proposal can still be committed after etcd times it out, and a connection can break after the request
+    was sent.
     """
     if isinstance(error, ProviderError | NoToken | TlsFailed):
         return False
@@ -397,13 +398,14 @@ def may_have_happened(error: EtcdError) -> bool:
 
 
 def is_auth_not_enabled(error: EtcdError) -> bool:
-    """Return whether authentication failed because the cluster has none; clients then ignore it."""
+    """Return whether a login failed because the cluster has authentication disabled. Clients ignore this."""
     return "authentication is not enabled" in error.details
 
 
 _GRAVE = ("fatal", "panic", "dpanic")
-# Above errors and warnings; a panic's own line repeats the fatal one before it in worse words. After a
-# "server error" a server ends by itself, as a removed one does, and may panic over a call meanwhile.
+# These rank above ordinary errors and warnings. Go's panic line ranks lowest, because it repeats the
+# preceding fatal line less clearly. "server error" ranks highest: the server then shuts down (e.g. after its
+# removal) and may panic on a request while doing so.
 _SERVER_RANK, _FATAL_RANK, _GO_RANK = 6, 5, 4
 _REMOVED = "etcdserver: the member has been permanently removed"
 # etcd 3.4's own format: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
@@ -425,10 +427,10 @@ def last_run(lines: Iterable[str]) -> list[str]:
 
 
 def exit_reason(lines: Iterable[str], *, fatal_only: bool = False) -> str:
-    """Return the log message that best explains why etcd exited; empty if none does. Untrusted text.
+    """Return the log message that best explains why etcd exited, or "". The text is untrusted.
 
     Args:
-        fatal_only: accept only a line that ends a process.
+        fatal_only: consider only fatal errors and panics.
     """
     best: tuple[int, str] = (_GO_RANK if fatal_only else 0, "")
     for line in last_run(lines):
@@ -439,7 +441,7 @@ def exit_reason(lines: Iterable[str], *, fatal_only: bool = False) -> str:
 
 
 def _rank(line: str) -> tuple[int, str]:
-    """Return how well a line explains why etcd exited, and its message."""
+    """Score how well a log line explains why etcd exited. Returns the score and the message."""
     if line.startswith("{"):
         try:
             entry = read_json(line)

@@ -1,6 +1,7 @@
-"""The API of an endpoint through `etcdctl -w json`, where port forwarding is not permitted.
+"""Implements the endpoint API by running `etcdctl -w json`, for hosts that forbid port forwarding.
 
-Each call costs a process and tens of milliseconds, and the death of a member shows only in the next reading.
+Each request starts a process and takes tens of milliseconds. A failed member is only noticed at the next
+poll.
 """
 
 from __future__ import annotations
@@ -22,10 +23,9 @@ from etcdtui.model.untrusted import read_json
 
 
 class _NoVerbatim:
-    """`etcdtui.etcd.api.Verbatim`, which etcdctl's output does not allow."""
+    """Rejects the `etcdtui.etcd.api.Verbatim` methods, which cannot be implemented with etcdctl's output."""
 
     def _refuse(self, *_args: Any, **_fields: Any) -> NoReturn:
-        """Raise Refused."""
         raise Refused(
             "this needs a connection to etcd, and only etcdctl can be run there", "permit port forwarding"
         )
@@ -34,10 +34,9 @@ class _NoVerbatim:
 
 
 class _NoUsers:
-    """The part of `etcdtui.etcd.api.EtcdWriter` about users."""
+    """Rejects the user management methods of `etcdtui.etcd.api.EtcdWriter`."""
 
     def _refuse_users(self, *_args: Any, **_fields: Any) -> NoReturn:
-        """Raise Refused."""
         raise Refused("users cannot be managed through etcdctl", "permit port forwarding")
 
     auth_is_on = auth_enable = auth_disable = _refuse_users
@@ -60,13 +59,13 @@ _CODES = {
 
 _STATUS = ["endpoint", "status"]
 _LATE = "\nError: context deadline exceeded"
-"""The last line of etcdctl when it got no token in time; without a status in time it prints another one."""
+"""etcdctl's last line if authentication times out. A status request that times out prints a different one."""
 _REACHED = "Peer{Addr: '"
 
 
 @dataclass(frozen=True, slots=True)
 class Ran:
-    """How a run of etcdctl ended."""
+    """The exit code and output of an etcdctl run."""
 
     code: int
     out: str
@@ -74,17 +73,17 @@ class Ran:
 
 
 Runner = Callable[[Sequence[str], str, float], Ran]
-"""Runs etcdctl with these arguments and this standard input within so many seconds; raises ProviderError."""
+"""Runs etcdctl with the given arguments, stdin and timeout in seconds. Raises ProviderError."""
 Saver = Callable[[Sequence[str], float], Generator[bytes, None, Ran]]
-"""Saves a snapshot by etcdctl with these arguments; yields the file's bytes and returns how it ended."""
+"""Runs ``etcdctl snapshot save`` with the given arguments. Yields the file's bytes and returns the result."""
 
 
 class CtlReader:
-    """The calls that change nothing (`etcdtui.etcd.api.EtcdReader`).
+    """The read-only methods of `etcdtui.etcd.api.EtcdReader`, implemented with etcdctl.
 
     Args:
-        save: saves snapshots; None where that is not possible.
-        published: returns the metrics within so many seconds; None where that is not possible.
+        save: saves a snapshot, or None if that is not supported.
+        published: fetches the metrics with a timeout in seconds, or None if that is not supported.
     """
 
     def __init__(
@@ -117,7 +116,7 @@ class CtlReader:
     def _json(self, args: Sequence[str], timeout: float, stdin: str = "") -> Any:
         text = self._text(args, timeout, stdin, ["-w", "json"])
         try:
-            # A transaction and a snapshot print other lines before.
+            # Transactions and snapshots print other lines before the JSON.
             return read_json(text[min(i for i in (text.find("{"), text.find("[")) if i >= 0) :])
         except ValueError:
             raise Refused(
@@ -186,10 +185,10 @@ class CtlReader:
         keys_only: bool = False,
         count_only: bool = False,
     ) -> KeyPage:
-        # An argument cannot contain a zero byte: to begin after a key, read from it and leave it out.
+        # Arguments cannot contain a zero byte. To start after a key, read from that key and drop it.
         after = start[:-1] if end and start[-1:] == b"\0" and len(start) > 1 else None
         if count_only:
-            # Not every version has --count-only in JSON, but every answer has the number of all.
+            # Not every version supports --count-only with JSON, but every response includes the total count.
             limit, keys_only = 1, True
         args = [
             f"--limit={limit + (limit > 0 and after is not None)}",
@@ -214,7 +213,7 @@ class CtlReader:
         revision: int = 0,
         previous: bool = False,
     ) -> Watch:
-        """Raise Refused: the output of etcdctl is read only after it has ended."""
+        """Raise Refused, because etcdctl's output is only available after it exits."""
         del start, end, timeout, revision, previous
         raise Refused("keys cannot be watched through etcdctl", "permit port forwarding")
 
@@ -234,29 +233,29 @@ class CtlReader:
             self._fail(done, timeout)
 
     def metrics(self, timeout: float) -> Published:
-        """Read `/metrics` by another program of the host, for etcdctl cannot. Raises Refused."""
+        """Fetch `/metrics` with another tool on the host, since etcdctl cannot. Raises Refused."""
         if self._published is None:
             raise Refused("metrics cannot be read through etcdctl", "permit port forwarding")
         return Published(self._published(timeout).encode())
 
     def certificate(self, timeout: float) -> bytes:
-        """Return nothing: etcdctl does not show certificates."""
+        """Return empty bytes, because etcdctl does not expose the server certificate."""
         del timeout
         return b""
 
     def on_disconnect(self, callback: Callable[[], None]) -> None:
-        """Do nothing: there is no connection to lose."""
+        """Do nothing, because there is no persistent connection."""
         del callback
 
     def close(self) -> None:
-        """Do nothing: there is no connection."""
+        """Do nothing, because there is no persistent connection."""
 
 
 class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
-    """All calls (`etcdtui.etcd.api.EtcdWriter`)."""
+    """The full `etcdtui.etcd.api.EtcdWriter` API, implemented with etcdctl."""
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
-        # `etcdctl put` reads its value before the password of a user, a transaction after it.
+        # Use a transaction, because `etcdctl put` reads the value from stdin before the password.
         script = f"\n{_put(key, value, lease)}\n\n\n"
         return int(self._json(["txn"], timeout, script)["header"]["revision"])
 
@@ -284,7 +283,7 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
         self._text(["lease", "revoke", f"{lease:x}"], timeout)
 
     def member_add(self, peer_urls: Sequence[str], timeout: float, *, learner: bool) -> Member:
-        """Call Cluster.MemberAdd; return the new member. etcdctl prints the name and does not send it."""
+        """Call Cluster.MemberAdd and return the new member. etcdctl needs a name but only prints it."""
         args = ["member", "add", "new", f"--peer-urls={','.join(peer_urls)}"]
         return _member(self._json([*args, "--learner"] if learner else args, timeout)["member"])
 
@@ -301,7 +300,7 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
         self._text(["move-leader", f"{target_id:x}"], timeout)
 
     def alarm_disarm(self, alarm: Alarm, timeout: float) -> None:
-        """Run ``etcdctl alarm disarm``, which disarms all. Raises Refused where that would hide CORRUPT."""
+        """Run ``etcdctl alarm disarm``, which clears all alarms. Raises Refused if it would hide CORRUPT."""
         if alarm.kind != CORRUPT and any(other.kind == CORRUPT for other in self.alarms(timeout)):
             raise Refused(
                 f"etcdctl would disarm CORRUPT together with {alarm.kind}",
@@ -321,7 +320,7 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
 
 
 def _put(key: bytes, value: bytes, lease: int) -> str:
-    """Return a put as a line of a transaction."""
+    """Format a put as a line of an ``etcdctl txn`` script."""
     with_lease = f"--lease={lease:x} " if lease else ""
     return f"put {with_lease}-- {json.dumps(_word(key))} {json.dumps(_word(value))}"
 
@@ -338,7 +337,7 @@ def _key_value(raw: dict[str, Any]) -> KeyValue:
 
 
 def _bounds(start: bytes, end: bytes) -> list[str]:
-    """Return a range as etcdctl's flags and arguments."""
+    """Convert a key range to etcdctl flags and arguments."""
     first = "" if start == b"\0" else _word(start)
     if not end:
         return ["--", first]
@@ -358,7 +357,7 @@ def _member(raw: dict[str, Any]) -> Member:
 
 
 def _word(data: bytes) -> str:
-    """Return a key or value as an argument of etcdctl. Raises Refused unless it is text."""
+    """Convert a key or value to an etcdctl argument. Raises Refused if it is not text."""
     with contextlib.suppress(UnicodeDecodeError):
         if 0 not in data:
             return data.decode()

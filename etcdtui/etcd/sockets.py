@@ -1,6 +1,6 @@
-"""The local end of tunnels: unix sockets that only their user can open.
+"""Unix sockets for the local end of tunnels, accessible only to the current user.
 
-Loopback ports would be open to all users of the machine, which may be a jump host.
+Loopback ports would be open to all users of the machine, which may be a shared jump host.
 """
 
 from __future__ import annotations
@@ -18,23 +18,26 @@ from pathlib import Path
 
 PREFIX = "etcdtui-"
 _HELD: dict[Path, int] = {}
-"""The directories of this process, open and locked: other consoles and systemd-tmpfiles leave those alone."""
+"""Locked file descriptors of our socket directories. The lock stops other consoles and systemd-tmpfiles from
+deleting them.
+"""
 _NUMBERS = itertools.count()
 _LOOK = 3.0
-"""Seconds between two checks whether a socket still exists."""
+"""Interval in seconds for checking that a socket file still exists."""
 
 
 def make_directory() -> Path:
-    """Create a directory of mode 0700 for sockets; delete those of consoles that have ended.
+    """Create a socket directory with mode 0700, and delete directories left by consoles that have exited.
 
-    It is not in XDG_RUNTIME_DIR, which is deleted at the last logout: a console in tmux goes on.
+    XDG_RUNTIME_DIR is not used, because it is deleted at the last logout while a console in tmux keeps
+    running.
     """
     parent = Path(tempfile.gettempdir())
     for old in parent.glob(f"{PREFIX}[0-9]*-*"):
         with contextlib.suppress(OSError):
             if old.stat().st_uid == os.getuid() and _is_abandoned(old):
                 shutil.rmtree(old)
-    # Others see it once it is locked.
+    # Use a hidden name until the directory is locked, so that other consoles do not delete it.
     hidden = Path(tempfile.mkdtemp(prefix=f".{PREFIX}{os.getpid()}-", dir=parent))
     made = parent / hidden.name[1:]
     _HELD[made] = _locked(hidden)
@@ -42,7 +45,7 @@ def make_directory() -> Path:
 
 
 def _locked(directory: Path) -> int:
-    """Return the open directory once nobody else holds it. Raises BlockingIOError when somebody does."""
+    """Open and lock a directory. Raises BlockingIOError if another process holds the lock."""
     opened = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW)
     try:
         fcntl.flock(opened, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -53,14 +56,14 @@ def _locked(directory: Path) -> int:
 
 
 def delete_directory(directory: Path) -> None:
-    """Delete a directory of `make_directory` with all that is in it."""
+    """Delete a directory created by `make_directory`, including its contents."""
     if (opened := _HELD.pop(directory, None)) is not None:
         os.close(opened)
     shutil.rmtree(directory, ignore_errors=True)
 
 
 def _restore(directory: Path) -> None:
-    """Create a directory again that others have deleted. Raises FileExistsError if they took its name."""
+    """Recreate a socket directory that was deleted. Raises FileExistsError if the name is now taken."""
     if (held := _HELD.get(directory)) is None:
         return
     with contextlib.suppress(FileNotFoundError):
@@ -68,27 +71,27 @@ def _restore(directory: Path) -> None:
             return
     directory.mkdir(0o700)
     made = _locked(directory)
-    # Under the same number, for `address_of`.
+    # Keep the same file descriptor number, because `address_of` includes it in addresses.
     os.dup2(made, held, inheritable=False)
     os.close(made)
 
 
 def new_path(directory: Path) -> Path:
-    """Return a path for a new socket. This process uses each name once, for addresses contain it."""
+    """Return a path for a new socket. Names are never reused, because addresses contain them."""
     return directory / f"{next(_NUMBERS)}.sock"
 
 
 def address_of(path: Path) -> str:
-    """Return the address of a socket, through its open directory: the name of a deleted one may be reused."""
+    """Return a socket's address via the directory's file descriptor, because its path could be taken over."""
     held = _HELD.get(path.parent)
     own = Path("/proc/self/fd")
     return f"unix:{own / str(held) / path.name if held is not None and own.is_dir() else path}"
 
 
 def _is_abandoned(directory: Path) -> bool:
-    """Return whether the console that made a directory has ended.
+    """Return whether the console that created a directory has exited, based on the directory's lock.
 
-    Its process ID proves nothing: a console in a container of its own sees others' processes as gone.
+    The pid in the name is not reliable, because a console in a container cannot see other processes.
     """
     try:
         os.close(_locked(directory))
@@ -98,15 +101,15 @@ def _is_abandoned(directory: Path) -> bool:
 
 
 class Listener:
-    """Listens on a unix socket until closed, and serves each connection in a daemon thread of its own.
+    """Listens on a unix socket until closed, and serves each connection in its own daemon thread.
 
-    If the socket is deleted, as when /tmp is cleaned up, a new one takes its place soon.
+    If the socket file is deleted, e.g. by a /tmp cleanup, it is recreated within a few seconds.
 
     Args:
-        path: where; the directory keeps others out.
-        serve: called with each connection, which it closes.
+        path: path of the socket. Its directory must be private.
+        serve: called with each connection, and responsible for closing it.
 
-    Raises OSError: no socket can be made there.
+    Raises OSError if the socket cannot be created.
     """
 
     def __init__(self, path: Path, serve: Callable[[socket.socket], None]) -> None:
@@ -117,9 +120,9 @@ class Listener:
         threading.Thread(target=self._accept, name=f"etcdtui-{path.name}", daemon=True).start()
 
     def close(self) -> None:
-        """Take no more connections; does not wait."""
+        """Stop accepting connections, without waiting for open ones."""
         self.closed = True
-        # A thread that waits in accept() is woken by shutdown, not by close.
+        # close() alone does not wake a thread that is blocked in accept(), but shutdown() does.
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._socket.close()
@@ -129,7 +132,7 @@ class Listener:
     def _listen(self) -> socket.socket:
         _restore(self.path.parent)
         made = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-        # The path itself may be longer than the kernel takes.
+        # Bind via the short address, because the real path may exceed the kernel's length limit.
         made.bind(address_of(self.path).removeprefix("unix:"))
         self.path.chmod(0o600)
         made.listen(16)

@@ -1,4 +1,4 @@
-"""etcd's answers about keys, watches, hashes and metrics."""
+"""Response types for etcd's key, watch, hash and metrics requests."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import NamedTuple, Protocol, runtime_checkable
 
 
 class KeyValue(NamedTuple):
-    """One key of the store; a named tuple, because a million of them are made in a second."""
+    """A key with its value and metadata. A NamedTuple for speed: a million may be created per second."""
 
     key: bytes
     value: bytes
@@ -20,23 +20,23 @@ class KeyValue(NamedTuple):
 
 @runtime_checkable
 class Searchable(Protocol):
-    """Keys that are made when they are looked at."""
+    """A sequence of keys that are decoded lazily."""
 
     def containing(self, text: bytes) -> list[KeyValue]:
-        """Return those whose name contains a text; the others are not made."""
+        """Return the keys that contain `text`, without decoding the others."""
 
 
 @dataclass(frozen=True, slots=True)
 class KeyPage:
-    """Answer to KV.Range."""
+    """Response of KV.Range."""
 
     keys: Sequence[KeyValue]
     count: int
-    """Keys in the whole range, whatever the limit."""
+    """Number of keys in the whole range, regardless of the limit."""
     more: bool
-    """Whether the limit left keys out."""
+    """Whether more keys exist beyond the limit."""
     revision: int
-    """Of the store when it was read, also where an older one was asked for."""
+    """The store's current revision, even if an older revision was requested."""
 
     def containing(self, text: bytes) -> list[KeyValue]:
         """Return the keys whose name contains a text."""
@@ -51,30 +51,30 @@ class KeyEvent:
 
     deleted: bool
     key: KeyValue
-    """Of a deleted key only its name and the revision that deleted it."""
+    """For a deletion, only the key and the revision of the deletion are set."""
     previous: KeyValue | None = None
-    """What was there before; None where it was not asked for, new, or compacted away."""
+    """The previous value. None if it was not requested, the key is new, or it was compacted."""
 
 
 class KeyEvents(NamedTuple):
-    """What a watch reports at once."""
+    """One watch response."""
 
     revision: int
-    """Of the store."""
+    """The store's current revision."""
     events: tuple[KeyEvent, ...]
-    """Empty in the first report, which says that the watch has begun."""
+    """Empty in the first response, which confirms that the watch was created."""
     more: bool = False
-    """Whether other changes of the last revision follow in the next report."""
+    """Whether the next response has more events of the same revision."""
 
 
 class Watch(Protocol):
-    """A Watch call under way; a member that stops waits for it, so close it when nobody looks."""
+    """An open watch. Close it when it is not needed, because a stopping member waits for open watches."""
 
     def __iter__(self) -> Iterator[KeyEvents]:
-        """Yield reports until `close`; raises the EtcdError family when it ends otherwise."""
+        """Yield responses until `close` is called. Raises EtcdError if the watch fails."""
 
     def close(self) -> None:
-        """End it at once, from any thread."""
+        """Cancel the watch immediately. Can be called from any thread."""
 
 
 def prefix_end(prefix: bytes) -> bytes:
@@ -90,7 +90,7 @@ def prefix_range(prefix: bytes) -> tuple[bytes, bytes]:
 
 @dataclass(frozen=True, slots=True)
 class HashKv:
-    """Answer to Maintenance.HashKV; `hash_revision` is 0 before etcd 3.6."""
+    """Response of Maintenance.HashKV. `hash_revision` is 0 before etcd 3.6."""
 
     hash: int
     compact_revision: int
@@ -99,11 +99,11 @@ class HashKv:
 
 
 class Published(NamedTuple):
-    """What an endpoint publishes of itself."""
+    """The response of an endpoint's ``/metrics`` URL."""
 
     metrics: bytes
-    """In Prometheus' text format."""
+    """The metrics in Prometheus text format."""
     certificate: bytes = b""
-    """The one it showed, in DER; empty without TLS."""
+    """The server certificate in DER format. Empty without TLS."""
     date: str = ""
-    """When it answered, by its own clock, as HTTP has it."""
+    """The HTTP ``Date`` header, which shows the server's clock."""

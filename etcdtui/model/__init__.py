@@ -1,1 +1,1 @@
-"""What a cluster is: pure values and functions, no I/O and no clock."""
+"""The cluster model: immutable values and pure functions, with no I/O and no clock."""

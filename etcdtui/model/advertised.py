@@ -1,4 +1,4 @@
-"""Members that advertise an address of their own machine, as etcd does by default."""
+"""Handles members that advertise a loopback client URL, which is etcd's default."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from etcdtui.model.cluster import Member, Reading
 
 
 def is_loopback(url: str) -> bool:
-    """Return whether a URL leads to the machine on which it is used."""
+    """Return whether a URL points to localhost or a loopback address."""
     host = (urlsplit(url).hostname or "").rstrip(".")
     try:
         return ipaddress.ip_address(host).is_loopback
@@ -19,15 +19,14 @@ def is_loopback(url: str) -> bool:
 
 
 def advertises_loopback(member: Member | None) -> bool:
-    """Return whether a member can be reached from its own machine only, by what it advertises."""
+    """Return whether a member advertises only loopback client URLs."""
     return member is not None and bool(member.client_urls) and all(map(is_loopback, member.client_urls))
 
 
 def is_elsewhere(member: Member, members: Iterable[Member], readings: Mapping[str, Reading]) -> bool:
-    """Return whether the loopback address of a member leads to another machine than its own.
+    """Return whether a member's loopback client URL would reach the wrong machine from here.
 
-    It does not where the peers' addresses are loopback too, or where another member of the same machine
-    answers at such an address.
+    False if its peer URLs are also loopback, or if a member on the same host responds at a loopback URL.
     """
     hosts = peer_hosts(member)
     if not advertises_loopback(member) or not hosts or any(map(is_loopback, member.peer_urls)):
@@ -44,5 +43,5 @@ def is_elsewhere(member: Member, members: Iterable[Member], readings: Mapping[st
 
 
 def peer_hosts(member: Member) -> set[str]:
-    """Return the hosts in a member's peer URLs, which its peers reach."""
+    """Return the host names in a member's peer URLs."""
     return {host for url in member.peer_urls if (host := urlsplit(url).hostname)}

@@ -1,6 +1,6 @@
-"""Descriptions of the settings of a new cluster; each setting has one, where its plan declares it.
+"""Metadata for the settings of a new cluster, declared as annotations on the bootstrap plan's fields.
 
-The parser of the configuration, the wizard and the reference in ``docs/bootstrap.md`` are made from them.
+The configuration parser, the wizard and the reference in ``docs/bootstrap.md`` are generated from it.
 """
 
 from __future__ import annotations
@@ -16,57 +16,57 @@ _Plan = TypeVar("_Plan")
 
 
 class Kind(StrEnum):
-    """How the value of a setting is written."""
+    """The value type of a setting."""
 
     TEXT = "text"
     CHOICE = "choice"
     BOOL = "bool"
     INT = "int"
     FILE = "file"
-    """A path on the console's machine."""
+    """A path on the machine that runs etcdtui."""
     ENDPOINTS = "endpoints"
     NAMES = "names"
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class About:
-    """What is said about a setting: a key of the file and, if it has a label, a field of the wizard."""
+    """Describes a setting: its configuration key and, if it has a label, its wizard field."""
 
     label: str
     help: str
-    """One line, for the wizard and the reference."""
+    """One-line help text for the wizard and the reference."""
     expected: str = "text"
-    """What the parser says if it finds something else."""
+    """Description of a valid value, used in parser errors."""
     key: str = ""
-    """In the file, if it is not the attribute's name; dotted in a mapping of its own."""
+    """The configuration key, if it differs from the attribute name. Nested keys are separated by dots."""
     needs: tuple[str, ...] = ()
-    """The key of a choice, and its values with which this setting matters; empty if it always does."""
+    """The key of a choice, followed by the values for which this setting applies. Empty if it always does."""
     limits: tuple[int, int] = (0, 0)
-    """Of a number."""
+    """Minimum and maximum of a numeric setting."""
     clean: Callable[[str], str] = str
-    """Brings a text into the form that the plan has."""
+    """Normalizes the entered text."""
     nothing: str = ""
-    """The word for an empty value, where that is not the default."""
+    """The keyword that selects an empty value, if the default is not empty."""
     saved: bool = False
-    """Whether the wizard saves the default, too."""
+    """Whether the wizard saves the value even if it equals the default."""
     kind: Kind | None = None
-    """None: the parser has code of its own for it."""
+    """The value type, or None if the parser has special code for this setting."""
     default: Any = None
     page: str = ""
-    """Of the wizard."""
+    """The wizard page that shows the setting."""
     location: str = ""
-    """The only one of the wizard's locations that has it; empty for both."""
+    """The wizard location (hosts or Kubernetes) that the setting is limited to. Empty for both."""
 
     @property
     def choices(self) -> tuple[str, ...]:
-        """Return the values to choose from, as they are typed."""
+        """The allowed values, as text."""
         if self.kind is Kind.BOOL:
             return ("no", "yes")
         return tuple(str(word) for word in type(self.default)) if self.kind is Kind.CHOICE else ()
 
     @property
     def proposal(self) -> str:
-        """Return the default as it is typed."""
+        """The default value, as text."""
         if self.kind is Kind.BOOL:
             return self.choices[bool(self.default)]
         return "" if isinstance(self.default, tuple) else str(self.default)
@@ -88,7 +88,7 @@ def _described(plan: Any) -> dict[str, About]:
 
 
 def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
-    """Return all settings of a plan with their values."""
+    """Yield the description and value of every setting of a plan, including nested ones."""
     described = _described(plan.__class__)
     for each in dataclasses.fields(plan):
         value = getattr(plan, each.name)
@@ -99,7 +99,7 @@ def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
 
 
 def filled(plan: type[_Plan], value_of: Callable[[About], Any]) -> _Plan:
-    """Return a plan with the values that a function returns for its settings."""
+    """Build a plan by calling `value_of` for each of its settings."""
     described, values = _described(cast(Any, plan)), {}
     for each in dataclasses.fields(cast(Any, plan)):
         about = described.get(each.name)

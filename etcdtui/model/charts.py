@@ -1,4 +1,4 @@
-"""The numbers of a member that are kept over time and drawn as charts."""
+"""The member metrics that are recorded over time and drawn as charts."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from etcdtui.model.text import si_bytes
 
 
 def seconds(value: float) -> str:
-    """Return a duration as people read it: ``4 ms``, ``1.2 s``."""
+    """Format a duration, e.g. ``4 ms`` or ``1.2 s``."""
     return f"{value * 1000:.3g} ms" if value < 1 else f"{value:.3g} s"
 
 
@@ -32,20 +32,20 @@ def _round_trip(measures: Measures) -> float | None:
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """One number of a member over time."""
+    """The definition of one member metric's chart."""
 
     key: str
-    """Its name in the history."""
+    """The metric's name in the history."""
     title: str
     value: Callable[[Measures], float | None]
     text: Callable[[float], str]
     trifle: float
-    """Differences up to this, or up to a tenth of the value, are not shown."""
+    """Changes up to this amount, or up to 10 % of the value, are not shown."""
     exact: bool = False
-    """Whether each difference is shown, as the table beside the charts has the same number."""
+    """Whether every change is shown, because the table next to the charts shows the same value."""
 
     def tells(self, old: float | None, new: float | None) -> bool:
-        """Return whether the difference of two values is large enough to show."""
+        """Return whether the difference between two values is large enough to show."""
         if old is None or new is None:
             return old is not new
         if self.exact:
@@ -63,10 +63,10 @@ CHARTS: tuple[Chart, ...] = (
     Chart("received", "from clients", lambda m: m.received, _bytes_a_second, 1e3),
     Chart("watchers", "watchers", lambda m: m.watchers, lambda value: f"{value:.0f}", 0),
 )
-"""The most telling first."""
+"""All charts, most important first."""
 
 Values = Sequence[float | None]
-"""A number at equal distances in time, oldest first; None where it is not known."""
+"""Evenly spaced samples of a metric, oldest first. None marks a missing sample."""
 
 
 def latest(values: Values) -> float | None:
@@ -75,7 +75,7 @@ def latest(values: Values) -> float | None:
 
 
 def steady(chart: Chart, values: Values) -> Values:
-    """Return the values without small differences, so that their chart does not flicker."""
+    """Suppress small changes in the values, so that the chart does not flicker."""
     out: list[float | None] = []
     shown: float | None = None
     for value in values:
@@ -89,7 +89,7 @@ _BARS = "▁▂▃▄▅▆▇█"
 
 
 def sparkline(values: Values) -> str:
-    """Return one character a value, from 0 to the highest; a blank where it is not known."""
+    """Return one bar character per value, scaled from 0 to the maximum. Missing values are blank."""
     top = max((value for value in values if value is not None), default=0.0)
     return "".join(
         " " if value is None else _BARS[min(7, int(value * 8 / top))] if top > 0 else _BARS[0]
