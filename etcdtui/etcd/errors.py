@@ -325,8 +325,8 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
     if code == "DEADLINE_EXCEEDED" or _CANCELLED in details:
         return DeadlineExceeded(NO_ANSWER.format(timeout=timeout), details=details)
     if code in ("UNAVAILABLE", "CANCELLED") and not from_etcd:
-        found = _connection_error(details, _host(target))
-        return found or Unreachable(
+        error = _connection_error(details, _host(target))
+        return error or Unreachable(
             f"{_host(target)} is not reachable: {sanitize(details, 160)}", details=details
         )
     if known is not None and (from_etcd or issubclass(known.error, NotPermitted)):
@@ -345,7 +345,7 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
     return Refused(sanitize(details, 240) or f"etcd answered {code}", details=details)
 
 
-_STALE = (
+_STALE_TOKEN_ERRORS = (
     "invalid auth token",
     "revision of auth store is old",
     "auth: revision in header is old",
@@ -355,7 +355,7 @@ _STALE = (
 
 def is_stale_token(error: EtcdError) -> bool:
     """Return whether a new auth token may help. etcd's own client refreshes it after the same errors."""
-    return isinstance(error, NotPermitted) and any(text in error.details for text in _STALE)
+    return isinstance(error, NotPermitted) and any(text in error.details for text in _STALE_TOKEN_ERRORS)
 
 
 def is_permission_denied(error: EtcdError) -> bool:
@@ -363,7 +363,7 @@ def is_permission_denied(error: EtcdError) -> bool:
     return isinstance(error, NotPermitted) and error.details == "etcdserver: permission denied"
 
 
-_TRANSIENT = (
+_TRANSIENT_ERRORS = (
     "etcdserver: no leader",
     "etcdserver: leader changed",
     "etcdserver: not leader",
@@ -377,10 +377,10 @@ def is_transient(error: EtcdError) -> bool:
 
     Source: isSafeRetryImmutableRPC in ``client/v3/retry.go``.
     """
-    return isinstance(error, Refused) and error.details.startswith(_TRANSIENT)
+    return isinstance(error, Refused) and error.details.startswith(_TRANSIENT_ERRORS)
 
 
-_GIVEN_UP = ("etcdserver: request timed out", "etcdserver: server stopped")
+_ABANDONED_PROPOSAL = ("etcdserver: request timed out", "etcdserver: server stopped")
 _NEVER_SENT = re.compile(r"ailed to connect|connect: |resol|SETTINGS frame")
 
 
@@ -394,7 +394,7 @@ def may_have_happened(error: EtcdError) -> bool:
         return False
     if isinstance(error, Unreachable):
         return bool(error.details) and not _NEVER_SENT.search(error.details)
-    return isinstance(error, DeadlineExceeded) or error.details.startswith(_GIVEN_UP)
+    return isinstance(error, DeadlineExceeded) or error.details.startswith(_ABANDONED_PROPOSAL)
 
 
 def is_auth_not_enabled(error: EtcdError) -> bool:
@@ -402,7 +402,7 @@ def is_auth_not_enabled(error: EtcdError) -> bool:
     return "authentication is not enabled" in error.details
 
 
-_GRAVE = ("fatal", "panic", "dpanic")
+_FATAL_LEVELS = ("fatal", "panic", "dpanic")
 # These rank above ordinary errors and warnings. Go's panic line ranks lowest, because it repeats the
 # preceding fatal line less clearly. "server error" ranks highest: the server then shuts down (e.g. after its
 # removal) and may panic on a request while doing so.
@@ -453,7 +453,7 @@ def _rank(line: str) -> tuple[int, str]:
         )
         if entry.get("msg") == "server error":
             return _SERVER_RANK, reason
-        rank = _FATAL_RANK if level in _GRAVE else 3 if "error" in entry or level == "error" else 1
+        rank = _FATAL_RANK if level in _FATAL_LEVELS else 3 if "error" in entry or level == "error" else 1
         return rank, reason
     if match := _CAPNSLOG.match(line):
         if match.group(2).startswith(_REMOVED):

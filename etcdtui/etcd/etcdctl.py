@@ -58,7 +58,7 @@ _CODES = {
 
 
 _STATUS = ["endpoint", "status"]
-_LATE = "\nError: context deadline exceeded"
+_AUTH_TIMED_OUT = "\nError: context deadline exceeded"
 """etcdctl's last line if authentication times out. A status request that times out prints a different one."""
 _REACHED = "Peer{Addr: '"
 
@@ -106,12 +106,17 @@ class CtlReader:
         return [f"--endpoints={self.target.url}", *deadlines, *self._options, *args]
 
     def _text(self, args: Sequence[str], timeout: float, stdin: str = "", output: Sequence[str] = ()) -> str:
-        done = self._run(self._argv([*output, *args], timeout), stdin, timeout + 3)
-        if done.code and args[:2] == _STATUS and done.err.rstrip().endswith(_LATE) and _REACHED in done.err:
-            raise NoToken(NOT_LOGGED_IN.format(timeout=timeout), details=_LATE)
-        if done.code:
-            self._fail(done, timeout)
-        return done.out
+        result = self._run(self._argv([*output, *args], timeout), stdin, timeout + 3)
+        if (
+            result.code
+            and args[:2] == _STATUS
+            and result.err.rstrip().endswith(_AUTH_TIMED_OUT)
+            and _REACHED in result.err
+        ):
+            raise NoToken(NOT_LOGGED_IN.format(timeout=timeout), details=_AUTH_TIMED_OUT)
+        if result.code:
+            self._fail(result, timeout)
+        return result.out
 
     def _json(self, args: Sequence[str], timeout: float, stdin: str = "") -> Any:
         text = self._text(args, timeout, stdin, ["-w", "json"])
@@ -123,18 +128,18 @@ class CtlReader:
                 f"etcdctl {args[0]} of {self.target.url} gave no JSON", details=text[:200]
             ) from None
 
-    def _fail(self, done: Ran, timeout: float) -> NoReturn:
-        lines = [line for line in done.err.splitlines() if line.strip()]
+    def _fail(self, result: Ran, timeout: float) -> NoReturn:
+        lines = [line for line in result.err.splitlines() if line.strip()]
         details = (lines[-1] if lines else "").removeprefix("Error: ")
         for line in lines:
             with contextlib.suppress(ValueError, AttributeError):
                 details = str(read_json(line).get("error", details))
         if "deadline exceeded" in details and "connection" not in details:
             raise DeadlineExceeded(NO_ANSWER.format(timeout=timeout), details=details)
-        found = _RPC.search(details)
-        code = _CODES.get(found[1], "UNKNOWN") if found else "UNKNOWN"
-        text = found[2] if found else details
-        if "connection refused" in done.err:
+        match = _RPC.search(details)
+        code = _CODES.get(match[1], "UNKNOWN") if match else "UNKNOWN"
+        text = match[2] if match else details
+        if "connection refused" in result.err:
             code, text = "UNAVAILABLE", "connection refused"
         raise explain(code, text.strip('"'), self.target, timeout)
 
@@ -170,8 +175,8 @@ class CtlReader:
         return tuple(Alarm(a.get("memberID", 0), _KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in found)
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
-        found = self.read_range(key, b"", timeout, serializable=serializable).keys
-        return found[0] if found else None
+        keys = self.read_range(key, b"", timeout, serializable=serializable).keys
+        return keys[0] if keys else None
 
     def read_range(
         self,
@@ -197,9 +202,12 @@ class CtlReader:
             *(["--keys-only"] if keys_only else []),
         ]
         answer = self._json(["get", *args, *_bounds(start if after is None else after, end)], timeout)
-        found = tuple(_key_value(kv) for kv in answer.get("kvs") or ())
-        keys = tuple(kv for kv in found if kv.key != after)
-        count, revision = answer.get("count", 0) - len(found) + len(keys), answer["header"].get("revision", 0)
+        returned = tuple(_key_value(kv) for kv in answer.get("kvs") or ())
+        keys = tuple(kv for kv in returned if kv.key != after)
+        count, revision = (
+            answer.get("count", 0) - len(returned) + len(keys),
+            answer["header"].get("revision", 0),
+        )
         if count_only:
             return KeyPage((), count, more=False, revision=revision)
         return KeyPage(keys, count, bool(answer.get("more")), revision)
@@ -228,9 +236,9 @@ class CtlReader:
         """Run ``etcdctl snapshot save`` on the host; yield the file in chunks and delete it there."""
         if self._save is None:
             raise Refused("this etcdctl cannot save snapshots")
-        done = yield from self._save(self._argv(["snapshot", "save"], timeout), timeout)
-        if done.code:
-            self._fail(done, timeout)
+        result = yield from self._save(self._argv(["snapshot", "save"], timeout), timeout)
+        if result.code:
+            self._fail(result, timeout)
 
     def metrics(self, timeout: float) -> Published:
         """Fetch `/metrics` with another tool on the host, since etcdctl cannot. Raises Refused."""
@@ -263,13 +271,13 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
         return int(self._json(["del", *_bounds(key, end)], timeout).get("deleted", 0))
 
     def delete_if(self, key: bytes, mod_revision: int, timeout: float) -> bool:
-        return self._if_unchanged(key, mod_revision, f"del -- {json.dumps(_word(key))}", timeout)
+        return self._if_unchanged(key, mod_revision, f"del -- {json.dumps(_as_argument(key))}", timeout)
 
     def put_if(self, key: bytes, value: bytes, mod_revision: int, timeout: float, *, lease: int = 0) -> bool:
         return self._if_unchanged(key, mod_revision, _put(key, value, lease), timeout)
 
     def _if_unchanged(self, key: bytes, mod_revision: int, change: str, timeout: float) -> bool:
-        script = f'mod({json.dumps(_word(key))}) = "{mod_revision}"\n\n{change}\n\n\n'
+        script = f'mod({json.dumps(_as_argument(key))}) = "{mod_revision}"\n\n{change}\n\n\n'
         return bool(self._json(["txn"], timeout, script).get("succeeded", False))
 
     def lease_grant(self, ttl: int, timeout: float) -> int:
@@ -322,7 +330,7 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
 def _put(key: bytes, value: bytes, lease: int) -> str:
     """Format a put as a line of an ``etcdctl txn`` script."""
     with_lease = f"--lease={lease:x} " if lease else ""
-    return f"put {with_lease}-- {json.dumps(_word(key))} {json.dumps(_word(value))}"
+    return f"put {with_lease}-- {json.dumps(_as_argument(key))} {json.dumps(_as_argument(value))}"
 
 
 def _key_value(raw: dict[str, Any]) -> KeyValue:
@@ -338,12 +346,12 @@ def _key_value(raw: dict[str, Any]) -> KeyValue:
 
 def _bounds(start: bytes, end: bytes) -> list[str]:
     """Convert a key range to etcdctl flags and arguments."""
-    first = "" if start == b"\0" else _word(start)
+    first = "" if start == b"\0" else _as_argument(start)
     if not end:
         return ["--", first]
     if end == b"\0":
         return ["--from-key", "--", first]
-    return ["--prefix", "--", first] if end == prefix_end(start) else ["--", first, _word(end)]
+    return ["--prefix", "--", first] if end == prefix_end(start) else ["--", first, _as_argument(end)]
 
 
 def _member(raw: dict[str, Any]) -> Member:
@@ -356,7 +364,7 @@ def _member(raw: dict[str, Any]) -> Member:
     )
 
 
-def _word(data: bytes) -> str:
+def _as_argument(data: bytes) -> str:
     """Convert a key or value to an etcdctl argument. Raises Refused if it is not text."""
     with contextlib.suppress(UnicodeDecodeError):
         if 0 not in data:

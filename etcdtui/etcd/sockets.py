@@ -17,7 +17,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 PREFIX = "etcdtui-"
-_HELD: dict[Path, int] = {}
+_LOCKED_DIRS: dict[Path, int] = {}
 """Locked file descriptors of our socket directories. The lock stops other consoles and systemd-tmpfiles from
 deleting them.
 """
@@ -39,9 +39,9 @@ def make_directory() -> Path:
                 shutil.rmtree(old)
     # Use a hidden name until the directory is locked, so that other consoles do not delete it.
     hidden = Path(tempfile.mkdtemp(prefix=f".{PREFIX}{os.getpid()}-", dir=parent))
-    made = parent / hidden.name[1:]
-    _HELD[made] = _locked(hidden)
-    return hidden.rename(made)
+    directory = parent / hidden.name[1:]
+    _LOCKED_DIRS[directory] = _locked(hidden)
+    return hidden.rename(directory)
 
 
 def _locked(directory: Path) -> int:
@@ -57,23 +57,23 @@ def _locked(directory: Path) -> int:
 
 def delete_directory(directory: Path) -> None:
     """Delete a directory created by `make_directory`, including its contents."""
-    if (opened := _HELD.pop(directory, None)) is not None:
+    if (opened := _LOCKED_DIRS.pop(directory, None)) is not None:
         os.close(opened)
     shutil.rmtree(directory, ignore_errors=True)
 
 
 def _restore(directory: Path) -> None:
     """Recreate a socket directory that was deleted. Raises FileExistsError if the name is now taken."""
-    if (held := _HELD.get(directory)) is None:
+    if (held := _LOCKED_DIRS.get(directory)) is None:
         return
     with contextlib.suppress(FileNotFoundError):
         if os.path.samestat(os.fstat(held), directory.stat()):
             return
     directory.mkdir(0o700)
-    made = _locked(directory)
+    descriptor = _locked(directory)
     # Keep the same file descriptor number, because `address_of` includes it in addresses.
-    os.dup2(made, held, inheritable=False)
-    os.close(made)
+    os.dup2(descriptor, held, inheritable=False)
+    os.close(descriptor)
 
 
 def new_path(directory: Path) -> Path:
@@ -83,7 +83,7 @@ def new_path(directory: Path) -> Path:
 
 def address_of(path: Path) -> str:
     """Return a socket's address via the directory's file descriptor, because its path could be taken over."""
-    held = _HELD.get(path.parent)
+    held = _LOCKED_DIRS.get(path.parent)
     own = Path("/proc/self/fd")
     return f"unix:{own / str(held) / path.name if held is not None and own.is_dir() else path}"
 
@@ -131,13 +131,13 @@ class Listener:
 
     def _listen(self) -> socket.socket:
         _restore(self.path.parent)
-        made = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+        listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         # Bind via the short address, because the real path may exceed the kernel's length limit.
-        made.bind(address_of(self.path).removeprefix("unix:"))
+        listener.bind(address_of(self.path).removeprefix("unix:"))
         self.path.chmod(0o600)
-        made.listen(16)
-        made.settimeout(_LOOK)
-        return made
+        listener.listen(16)
+        listener.settimeout(_LOOK)
+        return listener
 
     def _accept(self) -> None:
         name = f"etcdtui-{self.path.name}-carry"

@@ -85,7 +85,7 @@ class PodAntiAffinity(StrEnum):
 
 
 _PORTS = (1, 65535)
-_THERE = "a path on the hosts"
+_HOST_PATH = "a path on the hosts"
 _SOURCES = ("release.source", *Source)
 _TARBALLS = ("release.source", Source.TARBALL, Source.URL, Source.HOST_URL)
 _SYSTEMD = ("run", Runner.SYSTEMD)
@@ -201,11 +201,11 @@ class HostsBootstrap(Bootstrap):
     run_as_user: Annotated[str, About(
         "Run as user", "created if it does not exist", "a user name", needs=_SYSTEMD)] = "etcd"
     data_dir: Annotated[str, About(
-        "Data directory", "{name} is replaced by the member name", _THERE)] = "/var/lib/etcd/{name}"
+        "Data directory", "{name} is replaced by the member name", _HOST_PATH)] = "/var/lib/etcd/{name}"
     config_dir: Annotated[str, About(
-        "Config directory", "directory of the etcd config files", _THERE)] = "/etc/etcd"
+        "Config directory", "directory of the etcd config files", _HOST_PATH)] = "/etc/etcd"
     install_dir: Annotated[str, About(
-        "Install directory", "one subdirectory per release, and a link `current` to one of them", _THERE,
+        "Install directory", "one subdirectory per release, and a link `current` to one of them", _HOST_PATH,
         needs=_TARBALLS)] = "/opt/etcd"
     discovery: DiscoveryConfig = DiscoveryConfig()
     provided: ProvidedTls = ProvidedTls()
@@ -286,12 +286,12 @@ class Problem:
 
 def problems(plan: Bootstrap) -> tuple[Problem, ...]:
     """Return the errors of a plan, followed by recommendations."""
-    found = list(_common(plan))
+    all_problems = list(_common(plan))
     if isinstance(plan, HostsBootstrap):
-        found += [*_members(plan), *_directories(plan), *_discovery(plan), *_release(plan)]
+        all_problems += [*_members(plan), *_directories(plan), *_discovery(plan), *_release(plan)]
     if isinstance(plan, KubeBootstrap):
-        found += _kube(plan)
-    return tuple(sorted(found, key=lambda problem: not problem.hard))
+        all_problems += _kube(plan)
+    return tuple(sorted(all_problems, key=lambda problem: not problem.hard))
 
 
 def planned_version(plan: Bootstrap) -> Version | None:

@@ -78,22 +78,22 @@ _KINDS = {bool: Kind.BOOL, int: Kind.INT, str: Kind.TEXT}
 @functools.cache
 def _described(plan: Any) -> dict[str, About]:
     """Return the settings that a class declares as ``name: Annotated[type, About(...)] = default``."""
-    found, blank = {}, plan()
+    settings, blank = {}, plan()
     for name, hint in typing.get_type_hints(plan, include_extras=True).items():
         for about in getattr(hint, "__metadata__", ()):
             default = getattr(blank, name)
             kind = about.kind or (Kind.CHOICE if isinstance(default, StrEnum) else _KINDS.get(type(default)))
-            found[name] = dataclasses.replace(about, key=about.key or name, kind=kind, default=default)
-    return found
+            settings[name] = dataclasses.replace(about, key=about.key or name, kind=kind, default=default)
+    return settings
 
 
 def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
     """Yield the description and value of every setting of a plan, including nested ones."""
     described = _described(plan.__class__)
-    for each in dataclasses.fields(plan):
-        value = getattr(plan, each.name)
-        if each.name in described:
-            yield described[each.name], value
+    for field in dataclasses.fields(plan):
+        value = getattr(plan, field.name)
+        if field.name in described:
+            yield described[field.name], value
         else:
             yield from settings_of(value)
 
@@ -101,7 +101,7 @@ def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
 def filled(plan: type[_Plan], value_of: Callable[[About], Any]) -> _Plan:
     """Build a plan by calling `value_of` for each of its settings."""
     described, values = _described(cast(Any, plan)), {}
-    for each in dataclasses.fields(cast(Any, plan)):
-        about = described.get(each.name)
-        values[each.name] = value_of(about) if about else filled(type(each.default), value_of)
+    for field in dataclasses.fields(cast(Any, plan)):
+        about = described.get(field.name)
+        values[field.name] = value_of(about) if about else filled(type(field.default), value_of)
     return plan(**values)

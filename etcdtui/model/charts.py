@@ -18,7 +18,7 @@ def _rate(value: float) -> str:
     return f"{value:.3g}/s"
 
 
-def _bytes_a_second(value: float) -> str:
+def _bytes_per_second(value: float) -> str:
     return f"{si_bytes(round(value))}/s"
 
 
@@ -60,7 +60,7 @@ CHARTS: tuple[Chart, ...] = (
     Chart("proposals", "proposals", lambda m: m.proposals, _rate, 1),
     Chart("size", "database", lambda m: m.size, _size, 0, exact=True),
     Chart("memory", "memory", lambda m: m.memory, _size, 1e7),
-    Chart("received", "from clients", lambda m: m.received, _bytes_a_second, 1e3),
+    Chart("received", "from clients", lambda m: m.received, _bytes_per_second, 1e3),
     Chart("watchers", "watchers", lambda m: m.watchers, lambda value: f"{value:.0f}", 0),
 )
 """All charts, most important first."""
