@@ -43,14 +43,14 @@ _KNOWN: tuple[Explanation, ...] = (
     # Authentication and authorization.
     Explanation(
         "permission denied",
-        "the user lacks the permission for this call",
+        "the user lacks the permission for this request",
         "use root or a user whose role allows it",
         NotPermitted,
     ),
     Explanation(
         "user name is empty",
         "authentication is enabled and no user was given",
-        "give a user and a password: --user",
+        "specify a user and password with --user",
         NotPermitted,
     ),
     Explanation(
@@ -80,51 +80,51 @@ _KNOWN: tuple[Explanation, ...] = (
     Explanation(
         "authentication is not enabled",
         "a user was given, but this cluster has no authentication enabled",
-        "leave the user and the password out, or enable authentication",
+        "omit the user and password, or enable authentication",
     ),
     # Quorum and leadership.
     Explanation(
         "no leader",
-        "this member knows no leader: an election is in progress, or there is no quorum",
-        "wait for the election, else bring voters back until there is a quorum",
+        "this member has no leader: an election is in progress, or there is no quorum",
+        "wait for the election, or restart voters until there is a quorum",
     ),
     Explanation(
         "leader changed",
-        "the leader changed during the call",
-        "look at the cluster, then try again",
+        "the leader changed during the request",
+        "check the cluster status, then try again",
     ),
     Explanation(
         "not leader",
-        "this member does not lead, and only the leader can do that",
+        "this member is not the leader, and only the leader can handle this request",
         "send it to the leader",
     ),
     Explanation(
         "possibly due to previous leader failure",
-        "no quorum agreed in time: the leader was lost meanwhile",
+        "not committed in time: the leader failed during the request",
         "wait for the election; a change may or may not have happened",
     ),
     Explanation(
         "possibly due to connection lost",
-        "no quorum agreed in time: the member lost its peers",
+        "not committed in time: the member lost the connection to its peers",
         "check the network between the members; a change may or may not have happened",
     ),
     Explanation(
         "waiting for the applied index took too long",
-        "the member is too slow in applying what was agreed",
+        "the member is too slow to apply committed entries",
         "check its disk and its load",
     ),
     Explanation(
         "request timed out",
-        "no quorum agreed in time: too few voters, a slow disk or a slow network",
+        "not committed in time: too few voters, a slow disk or a slow network",
         "check the quorum and the disks; a change may or may not have happened",
     ),
     Explanation(
         "too many requests",
-        "the member has more than 5000 agreed entries that are not applied yet",
+        "the member has more than 5000 committed entries that are not applied yet",
         "lower the load, and check its disk",
     ),
     Explanation(
-        "server stopped", "the member is shutting down", "wait until it is back, or ask another member"
+        "server stopped", "the member is shutting down", "wait until it is back, or use another member"
     ),
     # The store.
     Explanation(
@@ -135,7 +135,7 @@ _KNOWN: tuple[Explanation, ...] = (
     Explanation(
         "corrupt cluster",
         "members disagree about the data (alarm CORRUPT): etcd stopped on purpose",
-        "find the odd member by its hash, replace it, then disarm the alarm",
+        "find the member whose hash differs, replace it, then disarm the alarm",
     ),
     Explanation(
         "required revision has been compacted", "that revision was compacted away", "use a newer revision"
@@ -147,13 +147,13 @@ _KNOWN: tuple[Explanation, ...] = (
     ),
     Explanation("requested lease not found", "the lease has expired or was revoked", "grant a new one"),
     Explanation(
-        "request is too large", "the request is larger than --max-request-bytes", "send less at once"
+        "request is too large", "the request is larger than --max-request-bytes", "send a smaller request"
     ),
     # Members.
     Explanation(
         "not enough started members",
         "the new cluster could not keep a quorum of started members",
-        "start the unstarted members, or remove those that never will be",
+        "start the unstarted members, or remove them",
     ),
     Explanation(
         "unhealthy cluster",
@@ -173,7 +173,7 @@ _KNOWN: tuple[Explanation, ...] = (
     Explanation(
         "too many learner members",
         "the cluster has as many learners as it allows (one by default)",
-        "promote or remove the learner there is",
+        "promote or remove the existing learner",
     ),
     Explanation(
         "member not found", "no member has that ID, it may have been removed", "read the member list again"
@@ -190,11 +190,11 @@ _KNOWN: tuple[Explanation, ...] = (
     Explanation(
         "rpc not supported for learner",
         "this member is a learner: it serves neither linearizable reads nor writes",
-        "ask a voter",
+        "send the request to a voter",
     ),
     Explanation(
         "not capable",
-        "the cluster's version is too old for this call while members of an older version run",
+        "the cluster's version is too old for this request while some members run an older version",
         "finish the upgrade of all members",
     ),
     # Log messages of a member that cannot start or join.
@@ -216,12 +216,12 @@ _KNOWN: tuple[Explanation, ...] = (
     Explanation(
         "could not retrieve cluster information from the given URLs",
         "it has no data and no other member to join: its data was lost",
-        "replace the member: it then copies everything from the others",
+        "replace the member: it then copies all data from the other members",
     ),
     Explanation(
         "member count is unequal",
         "--initial-cluster does not list the members the cluster has",
-        "give --initial-cluster exactly the members of the member list",
+        "set --initial-cluster to exactly the members in the member list",
     ),
     Explanation(
         "unmatched member while checking PeerURLs",
@@ -243,22 +243,22 @@ NOT_LOGGED_IN = "no token for the user within {timeout:g} s: there is no quorum,
 _CERTIFICATES: tuple[tuple[str, str, str], ...] = (
     # Each entry is (pattern in the gRPC details, message, hint). The first match wins.
     (r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA",
-     "{host} demands a client certificate that it trusts",
+     "{host} requires a trusted client certificate",
      "give a client certificate and its key: --cert, --key"),
     (r"Unwrap failed",
-     "{host} closed the connection after the handshake: it may demand a client certificate that it trusts",
+     "{host} closed the connection after the handshake: it may require a trusted client certificate",
      "give a client certificate and its key: --cert, --key"),
     (r"unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure",
      "the certificate of {host} is signed by an unknown CA", "give the CA of the cluster: --cacert"),
     (r"certificate has expired", "the certificate of {host} has expired", "renew it"),
     (r"not in peer certificate|[Hh]ostname [Vv]erification|[Hh]ostname mismatch|IP address mismatch",
      "the certificate of {host} is for another name",
-     "set the name that the certificate carries: --server-name"),
+     "set a name that is in the certificate: --server-name"),
     (r"CERTIFICATE_VERIFY_FAILED|certificate verify failed",
      "the certificate of {host} cannot be verified", "check the CA and the server name"),
     (r"create security handshaker",
      "the CA, certificate or key given for {host} cannot be used",
-     "all are PEM, and the key belongs to the certificate"),
+     "check that all files are PEM and that the key matches the certificate"),
 )  # fmt: skip
 _TLS: tuple[tuple[str, str, str], ...] = (
     (r"WRONG_VERSION_NUMBER|wrong version number|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST",
@@ -270,7 +270,7 @@ _TLS: tuple[tuple[str, str, str], ...] = (
 )  # fmt: skip
 _CONNECTING: tuple[tuple[str, str, str], ...] = (
     (r"[Cc]onnection refused|ECONNREFUSED", "connection refused: nothing listens on {host}", ""),
-    (r"No such file or directory", "the tunnel to {host} is not there", ""),
+    (r"No such file or directory", "the tunnel to {host} does not exist", ""),
     (r"parse port|parsing port", "{host} is not host:port", "check the endpoint"),
     (r"errors resolving|DNS resolution|Name or service not known|Domain name not found|[Nn]ame resolution",
      "the host name of {host} cannot be resolved", "check the name and the DNS"),
@@ -278,7 +278,7 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
     (r"http1\.x|parsing HTTP/2", "{host} speaks HTTP/1, not etcd's gRPC", "check the port"),
     (r"SETTINGS frame", "{host} accepts connections but does not answer: frozen, overloaded or not etcd", ""),
     (r"[Cc]onnection timed out|timed out|[Tt]imeout|FD [Ss]hutdown|deadline",
-     "no answer from {host} to the attempt to connect", "check address, firewall and network"),
+     "timed out connecting to {host}", "check address, firewall and network"),
     (r"[Kk]eepalive|ping timeout", "the connection to {host} timed out", ""),
     (r"[Cc]hannel closed", "the connection to {host} was closed by etcdtui", ""),
     (r"failed to connect.*([Ss]ocket closed|[Cc]onnection reset|reset by peer)",
@@ -334,13 +334,15 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
         return known.error(f"{message}: {known.meaning}", known.hint, details)
     if "message larger than max" in details:
         return Refused(
-            f"{_host(target)} sent a larger message than etcd does", "check what runs there", details
+            f"{_host(target)} sent a message that is too large for etcd", "check that it is etcd", details
         )
     if code in ("PERMISSION_DENIED", "UNAUTHENTICATED"):
         return NotPermitted(sanitize(details, 160) or "the call is not permitted", details=details)
     if code == "UNIMPLEMENTED":
         return Refused(
-            f"{_host(target)} does not know this call", "its etcd is too old, or it is not etcd", details
+            f"{_host(target)} does not support this request",
+            "its etcd is too old, or it is not etcd",
+            details,
         )
     return Refused(sanitize(details, 240) or f"etcd answered {code}", details=details)
 

@@ -27,7 +27,7 @@ class _NoVerbatim:
 
     def _refuse(self, *_args: Any, **_fields: Any) -> NoReturn:
         raise Refused(
-            "this needs a connection to etcd, and only etcdctl can be run there", "permit port forwarding"
+            "this needs a direct connection to etcd, but only etcdctl is available", "permit port forwarding"
         )
 
     ask = change = follow = keep_alive = _refuse
@@ -125,7 +125,7 @@ class CtlReader:
             return read_json(text[min(i for i in (text.find("{"), text.find("[")) if i >= 0) :])
         except ValueError:
             raise Refused(
-                f"etcdctl {args[0]} of {self.target.url} gave no JSON", details=text[:200]
+                f"etcdctl {args[0]} of {self.target.url} did not return JSON", details=text[:200]
             ) from None
 
     def _fail(self, result: Ran, timeout: float) -> NoReturn:
@@ -171,8 +171,8 @@ class CtlReader:
         return tuple(_member(raw) for raw in self._json(["member", "list"], timeout)["members"])
 
     def alarms(self, timeout: float) -> tuple[Alarm, ...]:
-        found = self._json(["alarm", "list"], timeout).get("alarms") or ()
-        return tuple(Alarm(a.get("memberID", 0), _KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in found)
+        entries = self._json(["alarm", "list"], timeout).get("alarms") or ()
+        return tuple(Alarm(a.get("memberID", 0), _KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in entries)
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
         keys = self.read_range(key, b"", timeout, serializable=serializable).keys

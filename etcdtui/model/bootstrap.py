@@ -331,7 +331,7 @@ def _common(plan: Bootstrap) -> Iterator[Problem]:
         yield Problem(version_key, f"etcd {version} {'; '.join(issues)}", hard=False)
     if plan.tls is Tls.AUTO:
         yield Problem(
-            "tls", "auto: traffic is encrypted but peers are not verified: for trials only", hard=False
+            "tls", "auto: traffic is encrypted but peers are not verified: for testing only", hard=False
         )
     if plan.tls is Tls.NONE and plan.auth:
         yield Problem("auth", "without TLS every password crosses the network as plain text", hard=False)
@@ -349,7 +349,8 @@ def _members(plan: HostsBootstrap) -> Iterator[Problem]:
         where = f"members[{number}]"
         if not _NAME.fullmatch(member.name):
             yield Problem(
-                f"{where}.name", f"{sanitize(member.name)!r}: expected letters, digits and . _ - between"
+                f"{where}.name",
+                f"{sanitize(member.name)!r}: expected letters and digits, optionally with . _ - inside",
             )
         elif names[member.name] > 1:
             yield Problem(f"{where}.name", f"{member.name} is listed {names[member.name]} times")
@@ -363,7 +364,7 @@ def _members(plan: HostsBootstrap) -> Iterator[Problem]:
         yield from _ports(where, member, taken)
     hosts = Counter(bare_host(member.host) for member in plan.members)
     for host in (host for host, count in hosts.items() if host and count > 1):
-        text = f"{hosts[host]} members on {sanitize(host)} would fail together: expected one a host"
+        text = f"{hosts[host]} members on {sanitize(host)} would fail together: expected one member per host"
         yield Problem("members", text)
 
 
@@ -381,7 +382,7 @@ def _ports(where: str, member: MemberPlan, taken: dict[tuple[str, int], str]) ->
         if taken.setdefault(url, where) != where:
             yield Problem(f"{where}.{key}", f"{member.dialed}:{port} is already the URL of another member")
         if port < 1024:
-            yield Problem(f"{where}.{key}", f"{port}: below 1024 only root may listen", hard=False)
+            yield Problem(f"{where}.{key}", f"{port}: only root may listen on ports below 1024", hard=False)
 
 
 def _directories(plan: HostsBootstrap) -> Iterator[Problem]:
@@ -440,7 +441,7 @@ def _release(plan: HostsBootstrap) -> Iterator[Problem]:
         yield Problem("release.version", f"expected the version of the tarball, such as {RELEASE}")
     named = re.search(r"(?<![0-9.])v?(\d+\.\d+\.\d+)(?=-linux)", release.where.rpartition("/")[2])
     if release.source is not Source.INSTALLED and named and release.version and named[1] != release.version:
-        text = f"{release.version}, but the name of the tarball says {named[1]}"
+        text = f"{release.version}, but the tarball's file name has {named[1]}"
         yield Problem("release.version", text, hard=False)
     if release.sha256 and not _SHA256.fullmatch(release.sha256):
         yield Problem("release.sha256", "expected 64 hexadecimal digits in lower case")

@@ -71,7 +71,7 @@ def test_an_ordinary_user_is_not_permitted(locked: EtcdCluster, connect: Connect
 
 
 def test_without_a_user(locked: EtcdCluster, connect: Connect) -> None:
-    with pytest.raises(NotPermitted, match=r"no user was given \(give a user") as caught:
+    with pytest.raises(NotPermitted, match=r"no user was given \(specify a user") as caught:
         connect(locked.procs[0]).get(b"health", 10)
     assert not is_permission_denied(caught.value)
 

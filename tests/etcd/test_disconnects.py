@@ -264,7 +264,7 @@ def test_no_quorum_is_refused_and_not_unreachable(tmp_path: Path, connect: Conne
         etcd.status(20)
         for proc in cluster.procs[1:]:
             proc.kill()
-        with pytest.raises(Refused, match="no quorum agreed in time") as caught:
+        with pytest.raises(Refused, match="not committed in time") as caught:
             etcd.get(b"health", 15)
         assert caught.value.details.startswith("etcdserver: request timed out")
         status = etcd.status(20)

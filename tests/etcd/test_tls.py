@@ -131,7 +131,7 @@ def test_half_a_pair_is_an_error_and_not_an_abort(
 
 
 def test_material_that_is_no_pem(secure: EtcdCluster, connect: Connect) -> None:
-    with pytest.raises(Unreachable, match=r"cannot be used \(all are PEM"):
+    with pytest.raises(Unreachable, match=r"cannot be used \(check that all files are PEM"):
         connect(secure.procs[0], ClientTls(b"junk", b"junk", b"junk")).status(20)
 
 
@@ -154,7 +154,7 @@ def test_tls_through_a_unix_socket_checks_the_endpoints_name(
             elsewhere.status(20)
         elsewhere.close()
     gone = dial(Target("http://far:2379", f"unix:{tmp_path}/absent"))
-    with pytest.raises(Unreachable, match="the tunnel to far:2379 is not there"):
+    with pytest.raises(Unreachable, match="the tunnel to far:2379 does not exist"):
         gone.status(20)
     gone.close()
 

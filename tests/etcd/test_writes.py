@@ -71,7 +71,7 @@ def test_move_leader(cluster: EtcdCluster, connect: Connect) -> None:
     leader = cluster.leader()
     followers = [p for p in cluster.procs if p is not leader]
     target = connect(followers[0]).status(5).member_id
-    with pytest.raises(Refused, match="does not lead"):
+    with pytest.raises(Refused, match="is not the leader"):
         connect(followers[1]).move_leader(target, 10)
     with pytest.raises(Refused, match="voter that is connected"):
         connect(leader).move_leader(12345, 10)
@@ -92,7 +92,7 @@ def test_member_update(cluster: EtcdCluster, connect: Connect) -> None:
 def test_downgrade(cluster: EtcdCluster, version: str, connect: Connect) -> None:
     etcd = connect(cluster.procs[0])
     if version == "3.4":
-        with pytest.raises(Refused, match="does not know this call"):
+        with pytest.raises(Refused, match="does not support this request"):
             etcd.downgrade("validate", "3.3.0", 10)
         return
     before = f"3.{int(version[2:]) - 1}.0"

@@ -49,8 +49,11 @@ def test_a_plain_plan_has_nothing_against_it() -> None:
     [
         (replace(THREE, members=()), "members: a cluster has at least one member"),
         (line(1, name="m1"), "members[0].name: m1 is listed 2 times"),
-        (line(1, name="m 1"), "members[1].name: 'm 1': expected letters, digits and . _ - between"),
-        (line(1, name=""), "members[1].name: '': expected letters, digits and . _ - between"),
+        (
+            line(1, name="m 1"),
+            "members[1].name: 'm 1': expected letters and digits, optionally with . _ - inside",
+        ),
+        (line(1, name=""), "members[1].name: '': expected letters and digits, optionally with . _ - inside"),
         (line(1, host=""), "members[1].host: expected a host"),
         (line(2, client_port=0), "members[2].client_port: 0: expected 1 to 65535"),
         (line(2, peer_port=2379), "members[2].peer_port: 2379 on root@n3:22 is taken by m3's client port"),
@@ -60,7 +63,7 @@ def test_a_plain_plan_has_nothing_against_it() -> None:
         ),
         (
             line(1, host="root@n1:22", client_port=3379, peer_port=3380),
-            "members: 2 members on n1 would fail together: expected one a host",
+            "members: 2 members on n1 would fail together: expected one member per host",
         ),
         (
             line(1, address="10.0.0.1"),
@@ -152,7 +155,7 @@ def test_what_cannot_be_is_said_at_its_place(plan: Bootstrap, said: str) -> None
             replace(
                 THREE, release=ReleasePlan("3.5.36", Source.TARBALL, "/t/etcd-v3.5.12-linux-amd64.tar.gz")
             ),
-            "3.5.36, but the name of the tarball says 3.5.12",
+            "3.5.36, but the tarball's file name has 3.5.12",
         ),
         (KubeBootstrap(members=1), "one voter"),
         (KubeBootstrap(members=2), "2 voters tolerate no more failures than 1"),
@@ -161,9 +164,9 @@ def test_what_cannot_be_is_said_at_its_place(plan: Bootstrap, said: str) -> None
         (KubeBootstrap(auth=True), "plain text"),
         (KubeBootstrap(storage=""), "no PVCs"),
         (KubeBootstrap(version="3.5.1"), "etcd 3.5.1 can corrupt its data"),
-        (replace(THREE, tls=Tls.AUTO), "for trials only"),
+        (replace(THREE, tls=Tls.AUTO), "for testing only"),
         (replace(THREE, run_as_user="root"), "etcd does not need root"),
-        (line(1, peer_port=1000), "below 1024 only root may listen"),
+        (line(1, peer_port=1000), "only root may listen on ports below 1024"),
     ],
 )
 def test_what_could_be_better_forbids_nothing(plan: Bootstrap, advice: str) -> None:
