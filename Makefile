@@ -1,4 +1,4 @@
-# Two commands on a fresh machine: `make demo` opens the console, `make test` runs the tests.
+# `make demo` opens the console and `make test` runs the tests. Both do all the setup on a fresh machine.
 PYTHON ?= python3
 VENV ?= .venv
 BIN := $(VENV)/bin
@@ -10,42 +10,42 @@ DEMO := $(VENV)/.demo-installed
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
 
-# Most tests wait for elections: eight of them at a time keep two cores busy. On another etcd: make test ETCD=3.7
+# Most tests wait for elections, so it takes eight workers to keep two cores busy. Another etcd version: make test ETCD=3.7
 JOBS ?= 8
 TESTS :=
 ONLY :=
 QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long $(ONLY)" $(TESTS)
 test: ONLY := and not slow
-# The two dozen that cost most; `make check` and continuous integration run them, too.
+# The most expensive tests. `make check` and CI run them too.
 test-slow: ONLY := and slow
-# Many members share the cores: with a thread each and rarer collections, Go spends less time on itself. In the other
-# targets etcd runs as it comes.
+# Many etcd processes share the cores. One thread each and less frequent garbage collection reduce Go's overhead. The
+# other targets run etcd with Go's defaults.
 test test-slow: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK)
 
-# As on a machine without Go: on the etcd of Debian and PyPI, whose older releases have faults of their own.
-# Some folders alone: make test-without-go TESTS=tests/ops
+# Test as on a machine without Go, with the older etcd versions of Debian and PyPI, which have their own bugs.
+# Selected folders only: make test-without-go TESTS=tests/ops
 OLD_CACHE := $(CURDIR)/.cache/without-go
 test-without-go: $(DEV) tools compiled
 	@mkdir -p "$(OLD_CACHE)/etcdtui/etcd"
 	@find "$${XDG_CACHE_HOME:-$$HOME/.cache}/etcdtui/etcd" -maxdepth 1 -name '3.4.*' -exec cp -ru {} "$(OLD_CACHE)/etcdtui/etcd" ';'
 	CI= ETCD= XDG_CACHE_HOME="$(OLD_CACHE)" $(QUICK)
 
-# Again and again beside a busy loop on each core, until a run fails: make test-busy RUNS=3
-# Linux shares processors between sessions first, so each loop has its own. They end with this shell.
+# Repeat the tests with a busy loop on each core, and stop at the first failure: make test-busy RUNS=3
+# Linux divides CPU time between process sessions first, so each loop gets its own. The loops exit with this shell.
 test-busy: $(DEV) tools compiled
 	@for core in $$(seq $$(nproc)); do setsid sh -c "while kill -0 $$$$ 2>/dev/null; do :; done" & done; \
 	for run in $$(seq $(or $(RUNS),10)); do echo "run $$run"; $(MAKE) --no-print-directory test || exit; done
 
-# What takes minutes, then on real hosts under systemd and on a real Kubernetes: root, Debian 12 and some minutes to
-# build them once.
+# The long tests, then the tests on real systemd hosts and on a real Kubernetes. Needs root on Debian 12. Building the
+# labs takes some minutes the first time.
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"
 	$(BIN)/python -m pytest -m hosts
 	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile
 
-# Every pair of sizes, bootstraps, kinds of TLS, users and versions of etcd, in both labs: some 20 minutes.
+# Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube
 	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
 
@@ -57,59 +57,59 @@ lint: $(DEV)
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Each row is kept in bench/results.json as it comes. Some parts alone: make bench PARTS="stopping kube"
+# Each result is saved to bench/results.json at once. Selected parts only: make bench PARTS="stopping kube"
 bench: $(DEV) tools compiled
 	$(BIN)/python -m bench $(PARTS)
 
-# Small faults in the code that guards a cluster, one by one: which does no quick test notice?
-# Some modules, or a share of the faults: make mutants MODULES="ops.engine.lock ops.engine.runner" MINUTES=5
+# Mutation testing: list the small faults in safety-critical code that no quick test detects.
+# Selected modules, or a time limit: make mutants MODULES="ops.engine.lock ops.engine.runner" MINUTES=5
 mutants: $(DEV)
 	nice $(BIN)/python -m tests.mutants --minutes $(or $(MINUTES),60) $(MODULES)
 
-# Every operation under a writer, its console and nodes killed at every point: make chaos SEED=7 SHARE=0.2
-# On real hosts behind a jump host, whose power is cut too (as root): make chaos PROVIDER=hosts SHARE=0.1
-# On pods, which are deleted too: make chaos PROVIDER=kube SHARE=0.1
+# Run every operation under a writer, and kill the console or a node at every step: make chaos SEED=7 SHARE=0.2
+# On real hosts behind a jump host, with power cuts (needs root): make chaos PROVIDER=hosts SHARE=0.1
+# On Kubernetes, with pod deletions: make chaos PROVIDER=kube SHARE=0.1
 SEED ?= 1
 SHARE ?= 1.0
 PROVIDER ?= local
 chaos: $(DEV) tools compiled
 	$(BIN)/python -m tests.chaos --provider $(PROVIDER) --seed $(SEED) --share $(SHARE) --jobs 4 $(MORE)
 
-# The console in a terminal while members, links, certificates and the terminal fail and come back: make soak MINUTES=60
+# Run the console in a terminal while members, links, certificates and the terminal fail and recover: make soak MINUTES=60
 soak: $(DEV) tools compiled
 	$(BIN)/python -m tests.soak --minutes $(or $(MINUTES),5) --seed $(SEED)
 
-# The jump host and three nodes under systemd that tests/labs/hosts boots: needs root and Debian, about a minute.
+# Build the systemd hosts that tests/labs/hosts boots. Needs root on Debian, and takes about a minute.
 lab-hosts: $(DEV)
 	$(BIN)/python -m tests.labs.hosts build
 
-# The Kubernetes 1.36 that tests/labs/kube starts, built by Go, once: needs root and Debian, some six minutes.
+# Compile the Kubernetes 1.36 that tests/labs/kube starts. Needs root on Debian, and takes about six minutes.
 lab-kube: $(DEV)
 	$(BIN)/python -m tests.labs.kube build
 
-# The README's pictures, drawn from a real cluster.
+# Record the README's screenshots on a real cluster.
 pictures: $(DEV)
 	$(BIN)/python -m docs.pictures.make
 
-# Those of the pages about SSH, drawn on the lab of hosts: needs root.
+# Record the screenshots of the SSH pages on the hosts lab. Needs root.
 pictures-hosts: $(DEV) lab-hosts
 	$(BIN)/python -m docs.pictures.hosts
 
-# Those of the page about Kubernetes, drawn on its lab: needs root.
+# Record the screenshots of the Kubernetes page on the Kubernetes lab. Needs root.
 pictures-kube: $(DEV) lab-kube
 	$(BIN)/python -m docs.pictures.kube
 
-# Those of the page about bootstrapping, drawn on both labs: needs root.
+# Record the screenshots of the bootstrap page on both labs. Needs root.
 pictures-bootstrap: $(DEV) lab-hosts lab-kube
 	$(BIN)/python -m docs.pictures.bootstrap
 
-# The releases of etcd that the tests run on, into the user's cache, once: Debian's 3.4, and three that Go builds in some two
-# minutes. What cannot be had is said, and its tests are skipped.
+# Put the etcd versions for the tests into the user's cache: Debian's 3.4, and three versions that Go builds in about two
+# minutes. An unavailable version is reported, and its tests are skipped.
 tools: $(DEV)
 	@$(BIN)/python -m tests.support.releases
 
-# Hundreds of consoles are started: none of them should compile everything again where bytecode is not written.
-# pytest compiles the tests in a way of its own, and each of its workers would compile them all in a fresh clone.
+# Compile the bytecode once. The tests start hundreds of processes, which may not be allowed to write it. pytest has its
+# own bytecode cache, which every worker would otherwise fill separately in a fresh clone.
 compiled: $(DEV)
 	@$(BIN)/python -m compileall -q etcdtui tests
 	@ls tests/__pycache__/test_docs.*-pytest-*.pyc >/dev/null 2>&1 || $(BIN)/python -m pytest --collect-only -q >/dev/null || :
@@ -118,7 +118,7 @@ $(BIN)/python:
 	$(PYTHON) -c 'import sys; sys.exit("Python 3.11 or newer is needed: make PYTHON=python3.11 ...") if sys.version_info < (3, 11) else None'
 	$(PYTHON) -m venv $(VENV)
 
-# PyPI's etcd is an old one: a current one is fetched meanwhile, from GitHub or a mirror: make demo ETCD_RELEASES=URL
+# PyPI's etcd is old, so download a current version from GitHub while pip runs. From a mirror: make demo ETCD_RELEASES=URL
 ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
 $(DEMO): pyproject.toml | $(BIN)/python
 	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & \
@@ -129,7 +129,7 @@ $(DEV): pyproject.toml | $(BIN)/python
 	$(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517 -e '.[dev]'
 	@touch $@ $(DEMO)
 
-# Packages in dist/: a wheel, one file that needs no Python (with micromamba), and the manual page.
+# Packages in dist/: a wheel, a single file that needs no Python (built with micromamba), and the manual page.
 wheel: $(DEV)
 	$(BIN)/python -m pip wheel --quiet --no-deps --wheel-dir dist .
 
