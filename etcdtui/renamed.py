@@ -1,7 +1,7 @@
-"""Today's names of what releases called otherwise: all old names go on working.
+"""Maps names from earlier releases to their current names, so that the old names keep working.
 
-The command line, the configuration with its keymap, and stored plans ask this table. Old names appear neither
-in the help nor in completion; whoever uses one is told today's.
+The command line, the configuration, the keymap and stored plans use this table. Old names do not appear in
+help or completion. A user who types one gets a notice with the current name.
 """
 
 from __future__ import annotations
@@ -10,14 +10,14 @@ from collections.abc import Collection, Mapping
 
 _NAMES: Mapping[str, Mapping[str, str]] = {
     "command": {"finish": "resume"},
-    # The flags of a command; for an action these are also the options in a stored plan.
+    # Flags by command. For an action, these are also the option names in a stored plan.
     "demo": {"--keep": "--keep-running"},
     "scale": {"--discard": "--delete-data", "--no-discard": "--no-delete-data"},
     "defrag": {"--share": "--min-free-percent", "--free": "--min-free-bytes"},
     "restore": {"--bump": "--revision-bump"},
     "render": {"--founded": "--existing"},
     "adopt": {"--replace": "--overwrite"},
-    # A key or a value of the configuration, wherever today's one is valid.
+    # Configuration keys and values. An old name is accepted wherever its current name is valid.
     "configuration": {
         "keep": "keep_running",
         "account": "run_as_user",
@@ -31,11 +31,11 @@ _NAMES: Mapping[str, Mapping[str, str]] = {
 
 
 def todays_name(place: str, name: str, known: Collection[str] | None = None) -> str:
-    """Return today's name of something; `name` itself if it was never renamed.
+    """Return the current name for `name`, which is `name` itself if it was never renamed.
 
     Args:
-        place: a key of the table.
-        known: the names that are valid here; others are not returned.
+        place: a section of the table.
+        known: the names that are valid in this context. A new name is returned only if it is one of them.
     """
     new = _NAMES.get(place, {}).get(name, name)
     return new if known is None or (name not in known and new in known) else name

@@ -1,4 +1,4 @@
-"""Settings of etcd that another release refuses or ignores."""
+"""Finds etcd settings that a target version would reject or ignore."""
 
 from __future__ import annotations
 
@@ -48,9 +48,10 @@ _KNOWN: Mapping[str, str] = {
     "warning-unary-request-duration watch-progress-notify-interval",
     "3.6.0<3.7.0": "experimental-warning-unary-request-duration",
 }
-"""The settings, or values of settings, that not every release knows, by the releases that do (`range_of`).
+"""Maps version ranges (see `range_of`) to the settings, or setting values, that only those versions support.
 
-`tests/model/test_upgrade_settings.py` compares it with what each release says with ``--help``."""
+`tests/model/test_upgrade_settings.py` checks this table against the ``--help`` output of each version.
+"""
 _RELEASES = {name: releases for releases, names in _KNOWN.items() for name in names.split()}
 
 _FLAG = re.compile(r"(?:^|\s)--?([a-z][a-z0-9-]*)(?:[= ]+(?!-)(\S+))?")
@@ -58,25 +59,26 @@ _FLAG = re.compile(r"(?:^|\s)--?([a-z][a-z0-9-]*)(?:[= ]+(?!-)(\S+))?")
 
 @dataclass(frozen=True, slots=True)
 class Setting:
-    """One setting that a node's etcd is started with."""
+    """One setting that a node's etcd starts with."""
 
     name: str
-    """That of its flag, without dashes before it."""
+    """The flag name, without leading dashes."""
     value: str
     where: str
-    """Where it is set: a unit, a file, an object."""
+    """The unit, file or Kubernetes object that defines the setting."""
     is_flag: bool = False
-    """Whether it is a flag: etcd ends at one that it does not know, and ignores other settings."""
+    """Whether it is a command-line flag. etcd exits on an unknown flag, but ignores other unknown settings.
+    """
 
 
 def of_command(args: Iterable[str], where: str) -> tuple[Setting, ...]:
-    """Return the flags of a command line, or of the script in it."""
+    """Parse the flags of a command line, including those in an inline script."""
     found = _FLAG.findall(" ".join(args))
     return tuple(Setting(name, value.strip("\"'"), where, is_flag=True) for name, value in found)
 
 
 def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
-    """Return what ``ETCD_*`` variables set."""
+    """Convert ``ETCD_*`` variables to settings."""
     return tuple(
         Setting(key.removeprefix("ETCD_").lower().replace("_", "-"), value, where)
         for key, value in variables.items()
@@ -85,7 +87,7 @@ def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, .
 
 
 def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
-    """Return the settings of a configuration file, by the names of their flags."""
+    """Convert a config file's keys to settings that are named like the flags."""
     flat = {str(key).lower(): value for key, value in settings.items()}
     for section, prefix in (("client-transport-security", ""), ("peer-transport-security", "peer-")):
         if isinstance(inner := flat.pop(section, None), Mapping):
@@ -104,15 +106,15 @@ def _as_text(value: object) -> str:
 
 
 def is_version_specific(name: str) -> bool:
-    """Return whether only some versions of etcd have a setting."""
+    """Return whether only some etcd versions support a setting."""
     return name in _RELEASES
 
 
 def refused(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str, ...]:
-    """Return the settings with which a release does not start, in words.
+    """Describe the settings that prevent an etcd version from starting.
 
     Args:
-        release: a minor version stands for its newest release.
+        release: the target version. A minor version means its latest patch release.
     """
     return tuple(
         _label(each, bad)
@@ -123,7 +125,7 @@ def refused(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str,
 
 
 def ignored(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str, ...]:
-    """Return the settings that have no effect there, in words."""
+    """Describe the settings that an etcd version ignores."""
     return tuple(
         _label(each)
         for each in settings
@@ -132,7 +134,7 @@ def ignored(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str,
 
 
 def learners_allowed(nodes: Iterable[Iterable[Setting]]) -> int:
-    """Return how many learners etcd allows: the least ``--max-learners`` of all nodes' settings."""
+    """Return the maximum number of learners, which is the lowest ``--max-learners`` of all nodes."""
     limits = [
         next((int(s.value) for s in settings if s.name == "max-learners" and s.value.isdecimal()), 1)
         for settings in nodes
@@ -145,7 +147,7 @@ def _with_value(setting: Setting) -> str:
 
 
 def _knows(release: tuple[int, ...], name: str) -> bool:
-    """Return whether a release has a setting, or accepts a value."""
+    """Return whether an etcd version supports a setting or a ``name=value`` pair."""
     version = Version(release if len(release) > 2 else (*release, 999))
     if name not in _RELEASES:
         return "=" in name or version < (3, 7, 0) or not name.startswith("experimental-")

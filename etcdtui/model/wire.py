@@ -1,4 +1,4 @@
-"""Protobuf's wire format, read without a schema: what comes from a store may be anything."""
+"""Decodes the protobuf wire format without a schema. The input comes from etcd values and is untrusted."""
 
 from __future__ import annotations
 
@@ -7,15 +7,16 @@ from collections.abc import Iterator
 from typing import Any
 
 MOST_FIELDS = 20_000
-"""Fields of one message with all that are in it; the largest objects have a few thousand."""
+"""Maximum number of fields in a message, including nested ones. The largest real objects have a few thousand.
+"""
 DEEPEST = 24
-"""Messages within messages."""
+"""Maximum nesting depth of messages."""
 VARINT, FIXED64, BYTES, FIXED32 = 0, 1, 2, 5
-"""Types of fields on the wire."""
+"""Protobuf wire types."""
 
 
 class Budget:
-    """Counts the fields that are read, so that reading ends. Raises ValueError beyond `MOST_FIELDS`."""
+    """Counts decoded fields to bound the work. Raises ValueError when `MOST_FIELDS` is exceeded."""
 
     def __init__(self) -> None:
         self.left = MOST_FIELDS
@@ -28,7 +29,10 @@ class Budget:
 
 
 def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
-    """Yield number, type and value (an int or bytes) of each field. Raises ValueError: it is no message."""
+    """Yield the number, wire type and value (int or bytes) of each field.
+
+    Raises ValueError for invalid data.
+    """
     at, end = 0, len(data)
     while at < end:
         tag, at = _varint(data, at)
@@ -63,14 +67,14 @@ def _varint(data: bytes, at: int) -> tuple[int, int]:
 
 
 def signed(value: int) -> int:
-    """Return a number as the int64 it stands for."""
+    """Interpret an unsigned varint as an int64."""
     return value - (1 << 64) if value >> 63 else value
 
 
 def guess(data: bytes, budget: Budget, depth: int = 0) -> Any:
-    """Return text, a dictionary by field number, or the bytes themselves, whatever they look like most."""
+    """Guess the type of some bytes. Return text, a dict keyed by field number, or the bytes unchanged."""
     text = readable(data)
-    # A message whose first field is the first one begins with a line break; hardly a text does.
+    # A message that starts with field 1 begins with a newline byte (0x0A), whereas text rarely does.
     if text is not None and not text.startswith("\n"):
         return text
     if depth >= DEEPEST:
@@ -87,14 +91,14 @@ def guess(data: bytes, budget: Budget, depth: int = 0) -> Any:
 
 
 def scalar(kind: int, value: Any) -> Any:
-    """Return the number of a field that is none of bytes."""
+    """Decode a varint or fixed-width field as a number."""
     if kind == VARINT:
         return signed(value)
     return struct.unpack("<d" if kind == FIXED64 else "<i", value)[0]
 
 
 def add(message: dict[Any, Any], name: Any, value: Any) -> None:
-    """Add a field; one that comes again becomes a list."""
+    """Add a field to a message. A field that occurs more than once becomes a list."""
     if name not in message:
         message[name] = value
     elif type(message[name]) is Repeated:
@@ -104,11 +108,11 @@ def add(message: dict[Any, Any], name: Any, value: Any) -> None:
 
 
 class Repeated(list[Any]):
-    """The values of a field that came more than once."""
+    """The values of a field that occurred more than once."""
 
 
 def readable(data: bytes) -> str | None:
-    """Return the text that bytes are; None if they are none, or have what no text has."""
+    """Decode bytes as UTF-8 text. Return None if they are invalid or contain unprintable characters."""
     try:
         text = data.decode()
     except UnicodeDecodeError:

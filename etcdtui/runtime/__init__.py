@@ -1,1 +1,1 @@
-"""Open clusters: what is read of them, kept, compared and told, and the plans that run."""
+"""Open clusters: polling, history, findings, alerts and running plans."""

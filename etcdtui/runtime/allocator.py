@@ -1,4 +1,4 @@
-"""Limits the memory that the C library keeps for the console's many threads."""
+"""Limits the memory that glibc's malloc reserves for the console's many threads."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import ctypes
 
 
 def share_memory() -> None:
-    """Let all threads allocate from one arena; by default glibc keeps one for each, mostly unused."""
+    """Make all threads share one malloc arena. By default glibc creates one per thread, mostly unused."""
     arenas, mapped_from = (-8, 1), (-3, 64 << 10)
     with contextlib.suppress(OSError, AttributeError):
         for option in (arenas, mapped_from):

@@ -1,9 +1,9 @@
-"""Ends the console in an orderly way on SIGTERM and SIGHUP.
+"""Shuts the console down gracefully on SIGTERM and SIGHUP.
 
-The command line installs the handlers (`handle_signals`); the console says how it is asked
-(`on_request`), because only its event loop can put the terminal back. Where nothing is registered,
-the signal raises `Quit` in the main thread, and ``finally`` does the rest. Where the main thread hangs,
-another one ends the process (`at_last`).
+The CLI installs the handlers (`handle_signals`). The console registers a shutdown callback (`on_request`),
+because only its event loop can restore the terminal. Without a callback, the signal raises `Quit` in the main
+thread, and ``finally`` blocks clean up. If the main thread hangs, another thread terminates the process
+(`at_last`).
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from etcdtui.exit_codes import after_signal
 
 SIGNALS = (signal.SIGTERM, signal.SIGHUP)
 ORDERLY_END_WAIT = 1.8
-"""Seconds after a signal in which the main thread may end the process in an orderly way."""
+"""Seconds that the main thread has to exit gracefully after a signal."""
 
 
 class Quit(SystemExit):
-    """Raised by a signal; its code is 128 plus the signal number."""
+    """Raised by the signal handler. The exit code is 128 plus the signal number."""
 
 
 class _Request:
@@ -37,7 +37,10 @@ class _Request:
 
 
 def at_last(callback: Callable[[], object]) -> None:
-    """Call this in another thread, before what was given earlier, if the main thread does not end in time."""
+    """Register a callback for a forced exit.
+
+    Callbacks run in another thread, most recently registered first.
+    """
     _Request.last = (callback, *_Request.last)
 
 
@@ -50,10 +53,10 @@ def _end(code: int) -> None:
 
 
 def on_request(callback: Callable[[], None]) -> Callable[[], None]:
-    """Set the function that ends the console; return a function that removes it.
+    """Register the callback that shuts the console down, and return a function that unregisters it.
 
-    The callback runs in the main thread, between two bytecodes of whatever runs there: it must do
-    no more than hand the request over, as ``loop.call_soon_threadsafe(app.exit)`` does.
+    The callback runs in a signal handler in the main thread, so it must only schedule the shutdown, for
+    example with ``loop.call_soon_threadsafe(app.exit)``.
     """
     _Request.callback = callback
 
@@ -67,15 +70,15 @@ def on_request(callback: Callable[[], None]) -> Callable[[], None]:
 
 
 def received() -> int:
-    """Return the signal that was received; 0 if none."""
+    """Return the number of the received signal, or 0 if there was none."""
     return _Request.received
 
 
 def closing() -> None:
-    """Ignore signals from now on, while resources are released."""
+    """Ignore further signals while resources are being released."""
     _Request.closing = True
     for number in (*SIGNALS, signal.SIGINT):
-        # Ignored by a function, not SIG_IGN: a child process would inherit that.
+        # Use a no-op handler instead of SIG_IGN, which child processes would inherit.
         signal.signal(number, _ignore)
 
 
@@ -88,22 +91,22 @@ def _handle(number: int, frame: FrameType | None) -> None:
     if _Request.received or _Request.closing:
         return
     _Request.received = number
-    # A Thread takes locks to start, which the main thread may hold right now.
+    # Avoid threading.Thread: starting it takes locks that the interrupted main thread may hold.
     _thread.start_new_thread(_end, (after_signal(number),))
     if _Request.callback is None:
         raise Quit(after_signal(number))
-    # The loop may be gone already; then the console is on its way out anyhow.
+    # If the event loop is already closed, the console is exiting anyway.
     with contextlib.suppress(RuntimeError):
         _Request.callback()
 
 
 @contextlib.contextmanager
 def handle_signals() -> Iterator[None]:
-    """Handle SIGTERM and SIGHUP in this context; only in the main thread."""
+    """Handle SIGTERM and SIGHUP in this context. Must be called from the main thread."""
     _Request.received, _Request.closing, _Request.callback, _Request.last = 0, False, None, ()
     numbers = (*SIGNALS, signal.SIGINT)
     before = {number: signal.getsignal(number) for number in numbers}
-    # nohup has SIGHUP ignored, and that wish is kept.
+    # Leave ignored signals alone, such as SIGHUP under nohup.
     for number in SIGNALS:
         if before[number] is not signal.SIG_IGN:
             signal.signal(number, _handle)

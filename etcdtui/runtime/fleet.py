@@ -1,4 +1,4 @@
-"""Many open clusters, of which none waits for another."""
+"""Manages many open clusters, so that a slow cluster never blocks the others."""
 
 from __future__ import annotations
 
@@ -30,16 +30,14 @@ _TROUBLE = (Condition.NO_QUORUM, Condition.CRITICAL)
 
 
 class NoCluster:
-    """A `Provider` without members, for a console in which no cluster is open yet."""
+    """A placeholder `Provider` without members, for a console that has no open cluster yet."""
 
     name = kind = ""
 
     def seeds(self) -> tuple[str, ...]:
-        """Return nothing."""
         return ()
 
     def dial(self, url: str) -> EtcdWriter:
-        """Raise ProviderError."""
         raise ProviderError(f"{url}: no cluster is open")
 
     def close(self) -> None:
@@ -47,7 +45,9 @@ class NoCluster:
 
 
 class _Prompter:
-    """Prompts for a cluster only once it was opened: nobody answers the prompts of a hundred at once."""
+    """Prompts only after the operator has opened the cluster, so that a hundred clusters do not prompt at
+    once.
+    """
 
     def __init__(self, operator: Prompter) -> None:
         self.operator = operator
@@ -61,7 +61,7 @@ class _Prompter:
 
 
 class _Cluster:
-    """One cluster of a fleet."""
+    """The state of one cluster in a fleet."""
 
     def __init__(self, profile: Profile, operator: Prompter) -> None:
         self.profile = profile
@@ -69,21 +69,21 @@ class _Cluster:
         self.session: Session | None = None
         self.summary = Summary(profile.name, Condition.CONNECTING)
         self.adopted = False
-        """Whether somebody else closes the session."""
+        """Whether the session was opened elsewhere, so that the fleet must not close it."""
         self.problem = ""
         self.began = self.settled_at = time.monotonic()
         self.lock = threading.Lock()
-        """Held while it is being opened."""
+        """Held while the cluster is being opened."""
 
 
 class Fleet:
     """The clusters of several profiles.
 
     Args:
-        settings: returns the settings that apply to a profile.
-        operator: answers the prompts of clusters that were opened; None for nobody.
-        configured: whether the configuration names clusters.
-        finish: receives the functions that stop what was started for a cluster, for the end of the console.
+        settings: returns the UI settings for a profile.
+        operator: answers prompts for clusters that the operator has opened. None disables prompts.
+        configured: whether the configuration defines any clusters.
+        finish: registers cleanup functions that run when the console exits.
     """
 
     def __init__(
@@ -104,17 +104,17 @@ class Fleet:
         self._closed = False
         self._lock = threading.Lock()
         self.changes = 0
-        """Grows with every change of a summary."""
+        """Counter that increases whenever a summary changes."""
         self.on_trouble: Callable[[Summary], object] = lambda _: None
-        """Called, in another thread, when a cluster loses its quorum or gets into critical trouble."""
+        """Called in another thread when a cluster loses its quorum or gets a critical finding."""
         self.notes: tuple[str, ...] = ()
-        """Where clusters were searched for, with the results."""
+        """Notes on where clusters were searched for and what was found."""
         self.add(profiles)
 
-    # -- all of them -----------------------------------------------------------------------
+    # -- all clusters ----------------------------------------------------------------------
 
     def start(self) -> None:
-        """Open all clusters; does not block."""
+        """Start opening all clusters in the background."""
         with self._lock:
             if self._started:
                 return
@@ -124,12 +124,12 @@ class Fleet:
             self._start(cluster)
 
     def summaries(self) -> tuple[Summary, ...]:
-        """Return the latest line of every cluster, in the order of the profiles."""
+        """Return the latest summary of each cluster, in profile order."""
         with self._lock:
             return tuple(cluster.summary for cluster in self._clusters.values())
 
     def add(self, profiles: Iterable[Profile], note: str = "") -> None:
-        """Add the clusters whose names are new, and a note about the search that found them."""
+        """Add the profiles whose names are new, with an optional note about the search that found them."""
         new = []
         with self._lock:
             self.notes += (note,) if note else ()
@@ -143,7 +143,7 @@ class Fleet:
             self._start(cluster)
 
     def connect_now(self) -> None:
-        """Reconnect at once, and try again to open what could not be opened; does not block."""
+        """Reconnect immediately, and retry the clusters that failed to open. Does not block."""
         with self._lock:
             clusters = list(self._clusters.values())
         for cluster in clusters:
@@ -154,7 +154,7 @@ class Fleet:
                 cluster.session.refresh_now()
 
     def close(self) -> None:
-        """Close all sessions, at the same time."""
+        """Close all sessions in parallel."""
         with self._lock:
             self._closed = True
             sessions = [c.session for c in self._clusters.values() if c.session is not None and not c.adopted]
@@ -164,22 +164,22 @@ class Fleet:
         for thread in threads:
             thread.join()
 
-    # -- one of them -----------------------------------------------------------------------
+    # -- one cluster -----------------------------------------------------------------------
 
     def adopt(self, session: Session) -> None:
-        """Use the session of a profile that is open already; whoever opened it closes it."""
+        """Use an already open session for its profile. The caller remains responsible for closing it."""
         cluster = self._clusters[session.profile]
         cluster.session, cluster.adopted = session, True
         cluster.prompter.opened = True
         session.subscribe(lambda snapshot: self._seen(cluster, snapshot))
 
     def open(self, name: str) -> Session:
-        """Return the running session of a cluster; questions go to the operator.
+        """Return a cluster's running session, and allow it to prompt the operator.
 
-        Blocks while a password is typed or a local cluster is started. Raises UsageError or ProviderError.
+        Blocks while a password is entered or a local cluster starts. Raises UsageError or ProviderError.
         """
         if (cluster := self._clusters.get(name)) is None:
-            # A profile that matches several clusters was replaced by one for each.
+            # The profile matched several clusters and was replaced by one profile per cluster.
             raise ProviderError(f"{name}: choose one of its clusters")
         cluster.prompter.opened = True
         with cluster.lock:
@@ -191,14 +191,14 @@ class Fleet:
         return session
 
     def _opened(self, cluster: _Cluster) -> Provider:
-        """Open a provider as the console does for a single profile."""
+        """Open a provider in the same way as the console does for a single profile."""
 
         def ask(prompt: str) -> str:
             if (answer := self._operator.ask_secret(prompt)) is None:
                 raise UsageError(f"{cluster.profile.name}: no password was given")
             return answer
 
-        # Imported late, for a list that only watches.
+        # Imported lazily, because the cluster list alone does not need it.
         from etcdtui.runtime.preparing import prepare
 
         opened = open_for_console(cluster.profile, ask=ask, prompter=cluster.prompter)
@@ -207,7 +207,7 @@ class Fleet:
             try:
                 prepare(opened)
             except ProviderError as error:
-                # The provider goes on trying, and the console shows what is missing.
+                # The provider keeps retrying, and the console shows the problem.
                 cluster.problem = str(error)
         return opened.provider
 
@@ -215,7 +215,7 @@ class Fleet:
         SHARED.run(lambda: self._open_quietly(cluster))
 
     def _open_quietly(self, cluster: _Cluster) -> None:
-        """Open a cluster without prompts; its summary says what prevents it."""
+        """Open a cluster without prompting. Any failure is reported in its summary."""
         with cluster.lock:
             if cluster.session is not None:
                 return
@@ -230,13 +230,13 @@ class Fleet:
                 self._report(cluster, Summary(cluster.profile.name, Condition.CLOSED, finding=error.message))
                 return
             except EtcdtuiError as error:
-                # There is no local cluster yet.
+                # For a local profile, this error means that the cluster has not been created yet.
                 local = isinstance(cluster.profile, LocalProfile)
                 condition = Condition.STOPPED if local else Condition.UNREACHABLE
                 finding = "" if local else error.message
                 self._report(cluster, Summary(cluster.profile.name, condition, finding=finding))
                 return
-            except Exception as error:  # noqa: BLE001  # the edge of the thread
+            except Exception as error:  # noqa: BLE001  # top level of the thread
                 text = save_crash(error)
                 self._report(cluster, Summary(cluster.profile.name, Condition.UNREACHABLE, finding=text))
                 return
@@ -256,7 +256,7 @@ class Fleet:
             cluster.session.refresh_now()
 
     def _split(self, cluster: _Cluster, candidates: Iterable[Candidate]) -> None:
-        """Replace a profile that matches several clusters by one for each."""
+        """Replace a profile that matches several clusters with one profile per cluster."""
         profile = cast("KubeProfile", cluster.profile)
         with self._lock:
             self._clusters.pop(profile.name, None)
@@ -273,10 +273,10 @@ class Fleet:
             for found in candidates
         )
 
-    # -- what is seen ----------------------------------------------------------------------
+    # -- polling ---------------------------------------------------------------------------
 
     def _use(self, cluster: _Cluster, provider: Provider) -> None:
-        """Start reading a cluster."""
+        """Create a session for the cluster and start polling."""
         session = Session.of(provider, cluster.profile, self._settings(cluster.profile))
         session.subscribe(lambda snapshot: self._seen(cluster, snapshot))
         session.attend()
@@ -293,12 +293,12 @@ class Fleet:
         if is_settled(snapshot):
             cluster.settled_at = now
         elif now - cluster.settled_at < ELECTION:
-            # During an election the quorum is not lost.
+            # Do not report a lost quorum during a normal leader election.
             return
         known = snapshot.members_known or snapshot.members_denied or not snapshot.answers
         if not known and now - cluster.began < ELECTION:
             return
-        # Hosts that are still being examined are no outage.
+        # Do not report an outage while the hosts are still being probed.
         examining = snapshot.is_pending and not (snapshot.answers or cluster.problem)
         if examining and cluster.session is not None and not cluster.session.can_judge(snapshot):
             return
@@ -315,7 +315,7 @@ class Fleet:
 
 
 def _runs(provider: Provider) -> bool:
-    """Return whether a node of a local cluster runs."""
+    """Return whether any node of a local cluster is running."""
     from etcdtui.providers.base import HasNodes
 
     with contextlib.suppress(ProviderError):

@@ -1,7 +1,7 @@
-"""What a cluster looked like: a day of snapshots, events and measures, in a file that consoles share.
+"""Records a day of cluster snapshots, events and metrics in an SQLite file that consoles share.
 
-A snapshot is kept when it differs from the one before in what a person can tell apart, else every `QUIET`
-seconds. Several consoles may write: what another has kept already is not kept again.
+A snapshot is stored when it differs visibly from the previous one, and otherwise every `QUIET` seconds.
+Several consoles may write to the file, and duplicate records are skipped.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from typing import Any, TypeVar
 
 import msgspec
 
-import etcdtui.model.measures  # noqa: F401  # the decoder of snapshots looks it up
+import etcdtui.model.measures  # noqa: F401  # needed to resolve types when snapshots are decoded
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.charts import CHARTS, Values
@@ -32,18 +32,22 @@ from etcdtui.runtime.worker import Worker
 T = TypeVar("T")
 
 KEPT = 86_400.0
-"""Seconds that the history reaches back; what is older goes once as much was recorded after it."""
+"""Retention period in seconds. Older records are deleted only after this much newer history has been
+recorded.
+"""
 QUIET = 10.0
-"""Seconds between two snapshots that look the same."""
+"""Interval in seconds between stored snapshots while nothing changes."""
 SLOT = 5
-"""Seconds that one row of measures stands for."""
+"""Time resolution of the stored metrics in seconds."""
 WAITING = 100
-"""What may wait for the disk; what comes then is not kept."""
+"""Maximum number of queued writes. Further records are dropped."""
 _TIDY = 600.0
-"""Seconds between two removals of what is too old."""
+"""Interval in seconds between deletions of expired records."""
 
 FORMAT = 1
-"""Of the file, as its ``user_version``; 0 in files of the first releases, which fit as well."""
+"""File format version, stored as SQLite's ``user_version``. Files from early releases have 0 and are
+compatible.
+"""
 _COLUMNS = ", ".join(chart.key for chart in CHARTS)
 _SCHEMA = f"""
 PRAGMA journal_mode = WAL;
@@ -68,27 +72,27 @@ _HIGHEST = (
 
 
 def history_file(name: str) -> Path:
-    """Return the path of the history of a profile."""
+    """Return the path of a profile's history file."""
     return paths.of_profile("history", name, ".sqlite")
 
 
 class History:
-    """The last day of one cluster. Thread-safe; a disk that fails or is full ends the recording alone.
+    """The last day of one cluster's history. Thread-safe. A disk error stops only the recording.
 
     Args:
-        file: where it is kept; made with its directory.
-        failed: told once why nothing is recorded any more.
+        file: the database file. It is created, with its directory, if needed.
+        failed: called once with the reason if recording stops.
 
-    Raises OSError: it cannot be opened, or a newer etcdtui has written it.
+    Raises OSError if the file cannot be opened or was written by a newer etcdtui.
     """
 
     def __init__(self, file: Path, failed: Callable[[str], None]) -> None:
         self.file = file
         self._failed = failed
         self.trouble = ""
-        """Why nothing is recorded any more; empty while it is."""
+        """The reason why recording has stopped. Empty while recording works."""
         self._unreadable: set[int] = set()
-        """Records that could not be read, by the hash of their data."""
+        """Hashes of the records that could not be decoded."""
         self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(WAITING)
         self._lock = threading.Lock()
         self._looks: Hashable = None
@@ -101,11 +105,11 @@ class History:
         except sqlite3.Error as error:
             raise OSError(f"{file}: {error}") from None
         self._closed = threading.Event()
-        # Apart from the readings of the cluster: a disk that hangs holds up none.
+        # Write in a separate worker, so that a hanging disk does not block polling.
         self._writer = Worker(self._write, self._give_up)
 
     def _open(self) -> None:
-        """Create what is missing in the file, also the columns of newer charts."""
+        """Create any missing tables, and add columns for charts that are newer than the file."""
         (version,) = self._db.execute("PRAGMA user_version").fetchone()
         if version > FORMAT:
             self._db.close()
@@ -119,19 +123,19 @@ class History:
             self._db.execute(f"PRAGMA user_version = {FORMAT}")
 
     def close(self) -> None:
-        """Write what is waiting, for a moment at most, and close the file."""
+        """Flush queued writes for up to one second, and close the file."""
         self._later(None)
         self._closed.wait(1)
 
     # -- writing ---------------------------------------------------------------------------
 
     def record(self, snapshot: ClusterSnapshot) -> None:
-        """Keep a snapshot and its measures, as far as they tell something new."""
+        """Queue a snapshot and its metrics. They are stored only if they add new information."""
         if snapshot.rows:
             self._later(lambda: self._record(snapshot))
 
     def note(self, event: Event) -> None:
-        """Keep an event, unless another console has told the same."""
+        """Queue an event. It is skipped if another console has already recorded it."""
         self._later(lambda: self._note(event))
 
     def _later(self, work: Callable[[], None] | None) -> None:
@@ -141,14 +145,14 @@ class History:
                 self._writer.wake(again=True)
 
     def _write(self) -> None:
-        """Do what is waiting; None closes the file."""
+        """Run the queued writes. A None in the queue closes the file."""
         with contextlib.suppress(queue.Empty):
             while (work := self._work.get_nowait()) is not None:
                 try:
                     with self._lock:
                         work()
                 except sqlite3.Error as error:
-                    # Where another console writes on a slow disk, this one is left out.
+                    # If another console holds the database lock on a slow disk, just drop this record.
                     if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
                         self._give_up(f"{self.file}: {error}")
                 self._work.task_done()
@@ -168,7 +172,8 @@ class History:
         if changed or last is None or at - last >= QUIET:
             data = zlib.compress(msgspec.json.encode(replace(snapshot, history=())), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
-            # Only now: where the disk was busy, the next one has to tell what has changed.
+            # Update this only after the insert. If the database was busy, the next snapshot must record the
+            # change.
             self._looks = looks
         rows = [
             (int(at // SLOT), row.key, *(chart.value(measures) for chart in CHARTS))
@@ -188,7 +193,10 @@ class History:
             self._db.execute("INSERT OR IGNORE INTO events VALUES (?, ?, ?)", values)
 
     def _tidy(self, now: float) -> None:
-        """Delete what is too old, unless that is told by the clock alone, which may be ahead."""
+        """Delete expired records.
+
+        Age is also measured in recorded time, because the clock may have jumped ahead.
+        """
         if (part := self._one(_RECORDED, QUIET, now, int(KEPT / QUIET))) is None:
             return
         oldest = min(now - KEPT, part * QUIET)
@@ -199,12 +207,12 @@ class History:
     # -- reading ---------------------------------------------------------------------------
 
     def moment(self, at: float) -> ClusterSnapshot | None:
-        """Return what the cluster looked like at that time; None if that is not known."""
+        """Return the last snapshot at or before this time, or None if there is none."""
         query = "SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1"
         return next((self._decoded(data, ClusterSnapshot) for (data,) in self._read(query, at)), None)
 
     def changes(self, since: float, until: float) -> Iterator[ClusterSnapshot]:
-        """Yield the first snapshot of a time, and each that looked different from the one before."""
+        """Yield the first snapshot in a time range, and each later one that differs from its predecessor."""
         query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
         ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
         found = self._read(query, since, until, first)
@@ -212,7 +220,10 @@ class History:
         yield from (snapshot for snapshot in decoded if snapshot is not None)
 
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
-        """Return the events of a time, oldest first; the last one says how many records cannot be read."""
+        """Return the events in a time range, oldest first.
+
+        If records are unreadable, a warning event is appended.
+        """
         query = "SELECT data FROM events WHERE at > ? AND at <= ? ORDER BY at"
         decoded = (self._decoded(data, Event) for (data,) in self._read(query, since, until))
         found = tuple(event for event in decoded if event is not None)
@@ -222,13 +233,13 @@ class History:
         return (*found, Event(until, "history", Severity.WARNING, text))
 
     def charts(self, member: str, until: float, seconds: float, count: int) -> dict[str, Values]:
-        """Return the numbers of a member, by `Chart.key`: the highest of each part of a time.
+        """Return a member's metrics by `Chart.key`, as the maximum in each bucket of the time range.
 
         Args:
-            member: `EndpointRow.key`.
-            count: the number of equal parts.
+            member: the member's `EndpointRow.key`.
+            count: the number of equal-sized buckets.
         """
-        # Parts begin at even times, so that a chart moves only when a new one begins.
+        # Align buckets to fixed boundaries, so that a chart scrolls only when a new bucket begins.
         step = max(1, math.ceil(seconds / SLOT / count))
         first = int(until // SLOT) // step - count + 1
         found = self._read(_HIGHEST, step, first, member, first * step, until // SLOT)
@@ -238,7 +249,7 @@ class History:
         return {chart.key: [values[n] for values in parts] for n, chart in enumerate(CHARTS)}
 
     def _decoded(self, data: bytes, kind: type[T]) -> T | None:
-        """Return what was kept; None for a record that cannot be read, which is counted."""
+        """Decode a stored record. An unreadable record is counted, and None is returned."""
         try:
             return msgspec.json.decode(zlib.decompress(data) if kind is ClusterSnapshot else data, type=kind)
         except (msgspec.ValidationError, msgspec.DecodeError, zlib.error):
@@ -246,7 +257,10 @@ class History:
             return None
 
     def _read(self, query: str, *values: object) -> list[Any]:
-        """Return the rows. Raises ProviderError: the disk fails, or the history was closed meanwhile."""
+        """Run a query and return its rows.
+
+        Raises ProviderError on a disk error or if the history is closed.
+        """
         try:
             with self._lock:
                 return self._db.execute(query, values).fetchall()
@@ -254,7 +268,7 @@ class History:
             raise ProviderError(f"{self.file}: {error}") from None
 
     def size(self) -> int:
-        """Return the bytes on disk."""
+        """Return the size of the history files in bytes."""
         return sum(path.stat().st_size for path in self.file.parent.glob(f"{self.file.name}*"))
 
     def _one(self, query: str, *values: object) -> float | None:
@@ -263,7 +277,7 @@ class History:
 
 
 def _looks(snapshot: ClusterSnapshot) -> Hashable:
-    """Return what a person can tell apart."""
+    """Return the parts of a snapshot that an operator would notice if they changed."""
     rows = tuple(
         (row.key, row.state, row.reading.reason, row.node and (row.node.run_state, row.node.pid))
         for row in snapshot.rows

@@ -1,7 +1,7 @@
-"""Goes through the keys of a range in short ranges.
+"""Iterates over a key range by splitting it into short subranges.
 
-With every answer etcd counts all keys of the range that was asked for, whatever the limit, and writes wait
-meanwhile: half a second for a million keys. So no range is longer than necessary.
+For each Range request, etcd counts all keys in the range regardless of the limit, and blocks writes while it
+does. That takes half a second for a million keys, so we keep each range as short as possible.
 """
 
 from __future__ import annotations
@@ -14,35 +14,35 @@ from etcdtui.etcd.values import KeyPage
 from etcdtui.runtime.key_names import KeyNames, Sizes, common
 
 COUNTED = 2000
-"""Keys in a range that is short."""
+"""Target number of keys in a short range."""
 _AHEAD = 32
-"""Keys that are read together with a count."""
+"""Number of keys to prefetch with a request that counts keys."""
 _PIECES = 16
-"""Short ranges in which others are counted, and not in one long one."""
+"""A range of up to this many short ranges is counted in pieces instead of in one request."""
 _IN_VAIN = 50
-"""Guesses without a key after which all others are counted."""
+"""After this many empty guessed ranges in a row, the rest of the range is requested at once."""
 _BOLDER = 1.4
-"""How many times longer a range may be after one that was much too short."""
+"""Factor by which guessed ranges grow after a range that had far too few keys."""
 _LOOKED_AT = 16
-"""Names of an answer that others are likely to resemble."""
+"""Number of keys per response that are sampled to predict later key names."""
 UNKNOWN = 1 << 62
-"""Number of keys in a range that nobody has counted."""
+"""Placeholder key count for a range that has not been counted."""
 
 
 class Read(Protocol):
-    """Asks etcd for the first keys of a range."""
+    """Requests the first keys of a range from etcd."""
 
     def __call__(self, start: bytes, end: bytes, limit: int) -> KeyPage:
-        """Return at most so many, and the number of all."""
+        """Return up to `limit` keys and the total number of keys in the range."""
 
 
 def is_before(place: bytes, end: bytes) -> bool:
-    """Return whether a place comes before the end of a range; ``\\0`` is behind all keys."""
+    """Return whether a key sorts before a range end. An end of ``\\0`` sorts after all keys."""
     return place != b"\0" and (end == b"\0" or place < end)
 
 
 class _Coming(NamedTuple):
-    """A range that is read already, while the one before it is."""
+    """A range that is being read in the background while the previous range is processed."""
 
     start: bytes
     end: bytes
@@ -50,12 +50,12 @@ class _Coming(NamedTuple):
 
 
 class Cursor:
-    """A place among the keys of a range.
+    """A position in a key range.
 
     Args:
-        at: a key that is there; or the beginning of the range, which is counted as a whole then.
-        left: the number of keys from there on, or more.
-        counted: tells how many keys a short range may have now.
+        at: an existing key, or the start of the range. In the latter case the whole range is counted once.
+        left: an upper bound on the number of keys from `at` to the end.
+        counted: returns the current maximum number of keys in a short range.
     """
 
     def __init__(
@@ -70,33 +70,35 @@ class Cursor:
         self._read = read
         self._at, self._end = at, end
         self.left = left
-        """The number of keys from here to the end; `UNKNOWN` before the first answer."""
+        """Number of keys from the cursor to the end. `UNKNOWN` until the first response."""
         self._counted = counted
         self.beside: Callable[[], Executor | None] = lambda: None
-        """Tells who may read the next range meanwhile."""
+        """Returns the executor for prefetching the next range, or None to disable prefetching."""
         self._coming: _Coming | None = None
         shared = b"" if end == b"\0" else at[: common(at, end) + 1]
         self._names = KeyNames({} if sizes is None else sizes, shared)
         self._passed = 0
         self._range = end, 0
-        """The end of the range that was asked for last, and its keys from here on."""
+        """End of the last requested range, and the number of its keys that are after the cursor."""
         self._is_new = True
-        """Whether that range has not been counted again."""
+        """True until `skip` has recounted the last requested range."""
         self._missed, self._steps = b"", 1
-        """The name behind which keys are looked for, and how many of its likes are tried at once."""
+        """After an empty range: the key prefix to search after, and the number of similar prefixes to try at
+        once.
+        """
         self._in_vain = 0
-        """Ranges without a key that were asked for since the last one."""
+        """Number of consecutive ranges that contained no key."""
         self._skipped = 0
-        """Keys before the place that was gone to last."""
+        """Number of keys that the last `skip` passed over."""
         self._boldness = 1.0
-        """How many times too long the ranges may be that are guessed: those before were too short."""
+        """Multiplier for the size of guessed ranges. It grows while the ranges turn out too small."""
         self._page: KeyPage | None = None
-        """The next keys, where they came with a count."""
+        """The next keys, if a counting request has already returned them."""
         if left != UNKNOWN:
             self._names.see(at, 0)
 
     def next(self, limit: int) -> KeyPage | None:
-        """Return the next keys, None if there are none; they stay the next ones until they are passed."""
+        """Return the next keys, or None at the end. The cursor advances only with `pass_keys` or `skip`."""
         page, self._page = self._page, None
         while self.left and (page is None or not page.keys):
             page = self._ask(limit, max(self._counted(), limit))
@@ -105,24 +107,24 @@ class Cursor:
         return page if page and page.keys else None
 
     def has_all_to(self, place: bytes, page: KeyPage) -> bool:
-        """Return whether the page that `next` returned has all keys before a place."""
+        """Return whether the page from `next` contains all keys before `place`."""
         end, found = self._range
         return len(page.keys) == found and not is_before(end, place)
 
     def pass_keys(self, page: KeyPage, count: int) -> None:
-        """Go on behind the first keys of the page that `next` returned."""
+        """Advance past the first `count` keys of the page from `next`."""
         end, found = self._range
         self._at = end if count == found else page.keys[count - 1].key + b"\0"
         self._range = end, found - count
         self._pass(count)
 
     def skip(self, to: bytes) -> int:
-        """Go on at a place behind the page that `next` returned; return the number of keys before it."""
+        """Advance to a key beyond the page from `next`, and return the number of keys skipped."""
         end, passed = self._range
         if not is_before(to, self._end):
             passed = self.left
         elif is_before(to, end) and (self._is_new or passed <= self._counted()):
-            # Where a range has more keys than expected, most are likely to be of one prefix: the first one.
+            # If a range has more keys than expected, most of them probably share the first prefix.
             self._page, self._is_new = self._read(to, end, _AHEAD), False
             passed -= self._page.count
             self._range = end, self._page.count
@@ -136,7 +138,7 @@ class Cursor:
         return passed
 
     def _count(self, start: bytes, end: bytes) -> int:
-        """Count the keys of a range, in short ones if there are likely to be few of these."""
+        """Count the keys in a range. Split it into short ranges if only a few are likely to be needed."""
         if not is_before(start, end):
             return 0
         if not self._counted() < self._skipped < _PIECES * self._counted():
@@ -145,7 +147,7 @@ class Cursor:
         return sum(page.count for page in cursor.pieces())
 
     def pieces(self) -> Iterator[KeyPage]:
-        """Yield the first key of each of many short ranges, which have all keys together."""
+        """Cover the rest of the range with short ranges, and yield the first key and the count of each."""
         while self.left:
             page = self._ask(1, self._counted())
             if page.keys:
@@ -158,7 +160,7 @@ class Cursor:
         self._passed += count
 
     def _ask(self, limit: int, most: int) -> KeyPage:
-        """Read the next keys, in a shorter range if there are more than `most`."""
+        """Read the next keys, from a subrange of about `most` keys if more than that remain."""
         coming = self._coming
         if coming is not None and coming.start == self._at:
             end, self._coming = coming.end, self._read_beside(coming.end, limit, most)
@@ -188,7 +190,7 @@ class Cursor:
         return page
 
     def _read_beside(self, start: bytes, limit: int, most: int) -> _Coming | None:
-        """Begin to read the range behind the next one, if that is likely to be worth it."""
+        """Start prefetching the following range, if that is likely to help."""
         pool = None if self._in_vain else self.beside()
         end = self._names.end(start, int(most * self._boldness)) if pool and start != self._end else b""
         if pool is None or not (is_before(start, end) and is_before(end, self._end)):
@@ -200,7 +202,7 @@ class Cursor:
             return self._end
         name = self._names.after(self._missed, self._steps) if self._missed else b""
         if name > self._at:
-            # More at once each time, of one kind.
+            # Double the step on each attempt, as long as the prefix length stays the same.
             self._steps = 2 * self._steps if len(name) == len(self._missed) else 1
             self._missed = name
         else:

@@ -1,8 +1,8 @@
-"""Guesses where the next so many keys of a range end, from the names of those before.
+"""Predicts where the next N keys of a range end, based on the key names seen so far.
 
-Only speed depends on it. What is learned belongs to a depth: the number of slashes in the beginning of a
-name, and that of the bytes behind the last one. So the pods of a namespace teach something about those of
-the next.
+The predictions affect only speed, not correctness. Statistics are kept per depth, which is the number of
+slashes in a prefix and the number of bytes after its last slash. So the pods of one namespace help to predict
+the pods of the next.
 """
 
 from __future__ import annotations
@@ -11,29 +11,29 @@ from typing import NamedTuple
 
 Depth = tuple[int, int]
 Sizes = dict[Depth, int]
-"""How many keys begin alike down to a depth."""
+"""Estimated number of keys that share a prefix, by the prefix's depth."""
 _CLASSES = b"9Zz\xfe"
-"""Last bytes of digits, capitals, small letters and all others."""
+"""The highest byte of each character class: digits, upper case, lower case and everything else."""
 _LONGEST = 512
-"""Bytes of a name that are looked at."""
+"""Only this many leading bytes of a key are considered."""
 
 
 class _Open(NamedTuple):
-    """A beginning that the last key has in common with keys after `first`, and with none before it."""
+    """A prefix of the most recent key. `first` is the first key that had this prefix."""
 
     length: int
     depth: Depth
     passed: int
-    """Keys before the first one."""
+    """Number of keys before `first`."""
     first: bytes
 
 
 class KeyNames:
-    """The names that one cursor passes, in order.
+    """Learns from the key names that one cursor passes, in order.
 
     Args:
-        sizes: what others have learned and will learn.
-        all_share: what all names begin with.
+        sizes: prefix statistics that are shared with other cursors.
+        all_share: the prefix that all keys in the range have.
     """
 
     def __init__(self, sizes: Sizes, all_share: bytes) -> None:
@@ -43,24 +43,24 @@ class KeyNames:
         self._last = b""
 
     def see(self, key: bytes, passed: int) -> None:
-        """Learn from a key that has so many others before it."""
+        """Update the statistics with a key that has `passed` keys before it."""
         key = key[:_LONGEST]
         if key <= self._last:
             return
         length = common(self._last, key) + 1 if self._last else 0
         while self._open and self._open[-1].length >= length > 0:
             ended = self._open.pop()
-            # The last of many is often a small one.
+            # The last group is often a small one, so let the estimate shrink by at most half.
             self.sizes[ended.depth] = max(passed - ended.passed, self.sizes.get(ended.depth, 0) // 2)
         self._open.append(_Open(length, _depth(key[:length]), passed, key))
         self._last = key
 
     def counted(self, at: bytes, end: bytes, count: int) -> None:
-        """Learn that a range had more keys than expected."""
+        """Record that a range had more keys than expected."""
         self.sizes[_depth(end[: common(at, end) + 1])] = count
 
     def end(self, at: bytes, most: int) -> bytes:
-        """Return the end of a range that begins at a place, and is likely to have as many keys at most."""
+        """Return the end of a range that starts at `at` and probably contains at most `most` keys."""
         name = self._completed(at.rstrip(b"\0")[:_LONGEST])
         parts = list(map(len, name.split(b"/")))
         depth, steps, largest = (len(parts) - 1, parts[-1]), 1, 1
@@ -77,7 +77,10 @@ class KeyNames:
         return end
 
     def after(self, name: bytes, steps: int = 1) -> bytes:
-        """Return a name so many steps further on among its likes; nothing if they have ended."""
+        """Return the prefix that is `steps` positions after `name` among similar prefixes.
+
+        Empty if none is left.
+        """
         while name:
             last = name[-1]
             highest = next((each for each in _CLASSES if last <= each), last)
@@ -90,20 +93,20 @@ class KeyNames:
         return b""
 
     def above(self, name: bytes) -> bytes:
-        """Return the shorter beginning in which names are likely to differ next."""
+        """Return the next shorter prefix at which key names are likely to differ."""
         slashes, length = _depth(name)
         here = [at for count, at in self.sizes.copy() if count == slashes and 0 < at < length]
         return _cut(name, (slashes, max(here))) if here else name[: max(0, len(name) - length - 1)]
 
     def _completed(self, name: bytes) -> bytes:
-        """Return a name that goes on like the first one of its kind."""
+        """Extend a prefix with the remainder of the first key seen at the same depth."""
         depth = _depth(name)
         first = next((each.first for each in reversed(self._open) if each.depth <= depth), self._last)
         return name + first[len(_cut(first, depth)) :]
 
 
 def common(one: bytes, other: bytes) -> int:
-    """Return the number of bytes with which both begin."""
+    """Return the length of the common prefix of two byte strings."""
     size = min(len(one), len(other))
     differ = int.from_bytes(one[:size], "big") ^ int.from_bytes(other[:size], "big")
     return size - (differ.bit_length() + 7) // 8
@@ -114,7 +117,7 @@ def _depth(name: bytes) -> Depth:
 
 
 def _cut(name: bytes, depth: Depth) -> bytes:
-    """Return the beginning of a name down to a depth; the part there may be shorter."""
+    """Truncate a name to a depth. The result is shorter if the path segment there ends earlier."""
     at, (slashes, length) = -1, depth
     for _ in range(slashes):
         at = name.find(b"/", at + 1)

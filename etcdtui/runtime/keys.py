@@ -1,8 +1,8 @@
 """Reads the keys of an open cluster for the key browser.
 
-A database may have a million keys, and others need it: every call has a limit or counts alone, goes to one
-member that answers (a follower if there is one), and is serializable at one revision. What may take long is
-an iterator: whoever has seen enough goes no further.
+A database may have a million keys and is in use by other clients. So every request has a limit or only
+counts, goes to one responding member (preferably a follower), and is a serializable read at a fixed revision.
+Long operations are iterators, so the caller can stop early.
 """
 
 from __future__ import annotations
@@ -31,38 +31,42 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 TIMEOUT = 10.0
 ROWS = 1000
-"""Entries of a prefix that are read at once."""
+"""Maximum number of entries of a prefix to read at once."""
 _FEW, _MANY = 32, 4000
-"""Keys of one answer."""
+"""Minimum and maximum number of keys per response."""
 _NAMES = 8000
-"""Keys of one answer without values."""
+"""Maximum number of keys per keys-only response."""
 _READ = 1 << 25
-"""Bytes of values that etcd should read at most for such an answer: it leaves them out only then."""
+"""Maximum bytes of values that a keys-only request should make etcd read. etcd loads values before dropping
+them.
+"""
 _SPARING = 64
-"""How many times fewer keys are read at once while others write."""
+"""Divisor for the page size while other clients are writing."""
 _WRITING = 2.0
-"""Seconds for which others are taken to write after a change."""
+"""Other clients are assumed to be writing for this many seconds after the revision changes."""
 _REST, _LEADERS_REST = 1.0, 10.0
-"""How many times as long as it worked a member is left to others; all writes go through the leader."""
+"""Pause after a request, as a multiple of its duration. It is longer for the leader, which handles all
+writes.
+"""
 _LONGEST_REST = 5.0
-"""Seconds without a question after an answer that took long."""
+"""Maximum pause in seconds after a slow request."""
 _SAMPLE = 16
-"""Values whose size stands for that of all others of a prefix."""
+"""Number of values to sample when estimating the size of a prefix."""
 _SAMPLED = 8 * COUNTED
-"""Keys of a prefix from which on values are looked at everywhere in it, not only in two places."""
+"""Prefixes with more keys than this are sampled throughout, instead of in only two places."""
 _ANSWER = 1 << 20
-"""Bytes of values that an answer should have at most."""
+"""Target maximum for the bytes of values in one response."""
 _DECODED = 2000
-"""Values in which the writer is looked up while writes are counted."""
+"""While counting writes, decode at most this many values to identify their writer."""
 MOST = 40
-"""Prefixes in a report."""
+"""Maximum number of prefixes in a report."""
 _PAUSE = 0.5
-"""Seconds between two interim results."""
+"""Interval in seconds between progress updates."""
 _NAMESPACES = (b"/registry/namespaces/default", b"/kubernetes.io/namespaces/default")
 
 
 def was_compacted(error: EtcdtuiError) -> bool:
-    """Return whether the revision that was read at is gone: begin again at a newer one."""
+    """Return whether the read revision was compacted, so that reading must restart at a newer revision."""
     return isinstance(error, EtcdError) and "has been compacted" in error.details
 
 
@@ -70,45 +74,45 @@ class Found(NamedTuple):
     """Progress of a search."""
 
     entries: tuple[Entry, ...]
-    """New ones."""
+    """Matches found since the last update."""
     searched: int
-    """Keys that were looked at."""
+    """Number of keys searched so far."""
     total: int
 
 
 class Space(NamedTuple):
-    """Space that the prefixes below one use, as far as they have been read."""
+    """Space used by the child prefixes of a prefix, based on the keys read so far."""
 
     read: Usage
     total: int
-    """Keys, read or not."""
+    """Total number of keys, including unread ones."""
     by_bytes: list[tuple[bytes, Usage]]
     by_keys: list[tuple[bytes, Usage]]
 
 
 class KeyReader:
-    """Reads keys at one revision, that of its first answer."""
+    """Reads keys at a fixed revision, which is set by the first response."""
 
     def __init__(self, session: Session) -> None:
         self._session = session
         self._last = ""
-        """The endpoint that answered last."""
+        """The endpoint that responded last."""
         self.revision = 0
-        """0 before the first answer."""
+        """The revision to read at. 0 until the first response."""
         self._resume_at = 0.0
-        """When the next question may be asked."""
+        """Earliest time for the next request."""
         self._latest = 0
-        """The newest revision of the cluster that an answer has named."""
+        """The highest cluster revision seen in any response."""
         self._written_at = float("-inf")
-        """When others were last seen to write."""
+        """Time at which other clients were last seen writing."""
         self._sizes_by_name: Sizes = {}
         self._first: dict[bytes, tuple[bytes, int]] = {}
-        """First key of each prefix that was seen, and the number of its keys."""
+        """For each prefix seen: its first key and its number of keys."""
         self._rest: dict[bytes, tuple[bytes, int]] = {}
-        """Where the entries of a prefix go on, and the number of keys from there."""
+        """For each prefix: the key at which its listing continues, and the number of keys remaining."""
 
     def renew(self) -> KeyReader:
-        """Return one for the latest revision."""
+        """Return a new reader for the latest revision."""
         fresh = KeyReader(self._session)
         fresh._last, fresh._latest, fresh._written_at = self._last, self._latest, self._written_at
         return fresh
@@ -123,10 +127,10 @@ class KeyReader:
         count_only: bool = False,
         revision: int = 0,
     ) -> KeyPage:
-        """Call KV.Range of the first member that answers. Raises the EtcdError family.
+        """Send KV.Range to the first member that responds. Raises an EtcdError subclass.
 
         Args:
-            revision: another one than that of all readings.
+            revision: read at this revision instead of the reader's revision.
         """
         time.sleep(max(0.0, self._resume_at - time.monotonic()))
         reason: EtcdtuiError = Unreachable("no member answers", "wait until one does")
@@ -141,7 +145,7 @@ class KeyReader:
             except (Unreachable, ProviderError) as error:
                 reason = error
             except Refused as error:
-                # This member is behind the one that was asked before.
+                # A "future revision" error means that this member lags behind the previous one.
                 if "future revision" not in error.details:
                     raise
                 reason = error
@@ -153,11 +157,11 @@ class KeyReader:
 
     @property
     def can_read(self) -> bool:
-        """Return whether a member answers."""
+        """Return whether any member responds."""
         return bool(self._endpoints())
 
     def _pause(self, url: str, taken: float, latest: int) -> None:
-        """Leave a member to those who write, if anybody does."""
+        """Delay the next request if other clients are writing, to leave the member time for them."""
         now = time.monotonic()
         if latest > self._latest > 0:
             self._written_at = now
@@ -170,11 +174,14 @@ class KeyReader:
 
     @property
     def others_write(self) -> bool:
-        """Return whether writes wait while this member reads."""
+        """Return whether other clients wrote recently, so that our reads could delay them."""
         return time.monotonic() - self._written_at < _WRITING
 
     def _at_once(self, most: int, left: int) -> int:
-        """Return how many names to read at once: fewer while others write, or where values may be large."""
+        """Return the page size for keys-only reads.
+
+        It is smaller while others write or if values may be large.
+        """
         spared = most // _SPARING if self.others_write else most
         used = max((each.db_size for each in self._session.snapshot().answers), default=0)
         return max(_FEW, min(spared, _READ * left // max(1, used)))
@@ -183,7 +190,7 @@ class KeyReader:
         def rank(row: EndpointRow) -> tuple[bool, bool, float]:
             return row.endpoint != self._last, row.state is State.LEADER, row.reading.rtt or 0.0
 
-        # Who may read keys need not be permitted to read a status.
+        # A user who can read keys may lack permission for Status, so include those endpoints.
         rows = [
             r for r in self._session.snapshot().rows if r.reading.answered or r.state is State.NOT_PERMITTED
         ]
@@ -192,10 +199,10 @@ class KeyReader:
     # -- the tree --------------------------------------------------------------------------
 
     def entries(self, prefix: bytes, start: bytes = b"") -> Iterator[Entry]:
-        """Yield what is directly beneath a prefix, in order; keys further down are counted and not read.
+        """Yield the direct children of a prefix in order. Deeper keys are counted but not read.
 
         Args:
-            start: the first key to look at; that of the prefix by default.
+            start: the key to start at. Defaults to the start of the prefix.
         """
         cursor, limit = self._cursor(prefix, start, keys_only=True), _FEW
         while page := cursor.next(limit):
@@ -227,7 +234,7 @@ class KeyReader:
         return Entry(prefix, count, is_prefix=True)
 
     def _cursor(self, prefix: bytes, start: bytes = b"", *, keys_only: bool = False) -> Cursor:
-        """Return a place at the beginning of a prefix or further on."""
+        """Return a cursor at the start of a prefix, or at `start` within it."""
         begin, end = prefix_range(prefix)
         at, left = (self._rest if start else self._first).get(prefix, (b"", 0))
         if not left or (start and at != start):
@@ -245,12 +252,12 @@ class KeyReader:
         )
 
     def sizes(self, entries: Sequence[Entry]) -> Iterator[tuple[bytes, Size]]:
-        """Yield the size of each entry; of a prefix with many keys, what some of them make likely."""
+        """Yield the size of each entry. For a prefix with many keys, the size is estimated from a sample."""
         for is_prefix, group in groupby(entries, key=lambda entry: entry.is_prefix):
             if is_prefix:
                 yield from ((entry.key, self._size_of(entry)) for entry in group)
                 continue
-            # Nothing is between these: what is read is what was asked for, and what came since.
+            # These keys are adjacent, so the range contains only them and any keys created since.
             leaves, at, limit = [entry.key for entry in group], 0, _SAMPLE
             while at < len(leaves):
                 page = self._fitting(leaves[at], leaves[-1] + b"\0", limit)
@@ -258,7 +265,7 @@ class KeyReader:
                 at, limit = at + max(1, len(page.keys)), _next_limit(page, limit)
 
     def _size_of(self, entry: Entry) -> Size:
-        """Return the size of a prefix; an estimate is never more than the database has."""
+        """Return the size of a prefix. An estimate is capped at the database size."""
         first, _ = self._first.get(entry.key, (entry.key, 0))
         end, found = prefix_end(entry.key), 0
         if entry.keys > _SAMPLED:
@@ -274,7 +281,7 @@ class KeyReader:
         return Size(min(found, max(used, default=found)), exact=False)
 
     def _some_sizes(self, start: bytes, end: bytes, most: int) -> list[int]:
-        """Return the sizes of the first keys of a range that has so many at most."""
+        """Return the sizes of the first few keys in a range that has at most `most` keys."""
         cursor, found = self._cursor_at(start, end, most), list[int]()
         while len(found) < _SAMPLE and (page := cursor.next(_SAMPLE)):
             found += map(_size, page.keys)
@@ -282,13 +289,13 @@ class KeyReader:
         return found
 
     def pages(self, prefix: bytes) -> Iterator[KeyPage]:
-        """Yield all keys of a prefix; an answer stays small."""
+        """Yield all keys and values of a prefix in small pages."""
         return (page for page, _ in self._pages(prefix, keys_only=False))
 
     def _pages(
         self, prefix: bytes, *, keys_only: bool, beside: Executor | None = None
     ) -> Iterator[tuple[KeyPage, int]]:
-        """Yield the keys of a prefix, and the number of all."""
+        """Yield each page of a prefix, together with the total number of keys."""
         cursor, limit, total = self._cursor(prefix, keys_only=keys_only), _SAMPLE, 0
         cursor.beside = lambda: None if self.others_write else beside
         while page := cursor.next(self._at_once(_NAMES, total) if keys_only else limit):
@@ -298,7 +305,7 @@ class KeyReader:
             limit = _next_limit(page, limit)
 
     def _fitting(self, start: bytes, end: bytes, limit: int, *, keys_only: bool = False) -> KeyPage:
-        """Return the first keys of a range, fewer than asked for where their values are large."""
+        """Return the first keys of a range. The limit is reduced if the response would be too large."""
         while True:
             try:
                 return self.read(start, end, limit=limit, keys_only=keys_only)
@@ -308,16 +315,16 @@ class KeyReader:
                 limit = max(1, limit // 8)
 
     def search(self, prefix: bytes, text: bytes) -> Iterator[Found]:
-        """Yield the keys of a prefix that contain a text."""
+        """Yield the keys under a prefix whose names contain `text`."""
         searched = 0
-        # etcd uses one processor for a range: two are read at a time.
+        # etcd serves a Range request on one CPU, so read two ranges in parallel.
         with ThreadPoolExecutor(1, "etcdtui-keys") as beside:
             for page, total in _ahead(self._pages(prefix, keys_only=True, beside=beside)):
                 searched += len(page.keys)
                 yield Found(tuple(map(_entry, page.containing(text))), searched, total)
 
     def space(self, prefix: bytes) -> Iterator[Space]:
-        """Yield interim results on which prefixes below one use most space; all values are read."""
+        """Yield progressive results on the child prefixes that use the most space. Reads all values."""
         tree, reported = UsageTree(prefix), time.monotonic()
         for page, total in _ahead(self._pages(prefix, keys_only=False)):
             for kv in page.keys:
@@ -329,32 +336,32 @@ class KeyReader:
     # -- one key ---------------------------------------------------------------------------
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
-        """Return a key as it is now, or was at a revision; None if it did not exist."""
+        """Return a key's current version, or its version at `revision`. None if the key did not exist."""
         found = (self if revision else self.renew()).read(key, revision=revision).keys
         return found[0] if found else None
 
     def before(self, kv: KeyValue) -> KeyValue | None:
-        """Return a key as it was before its last change; None if it did not exist."""
+        """Return the previous version of a key, or None if there is none."""
         return self.get(kv.key, kv.mod_revision - 1) if kv.version > 1 else None
 
     def lease_ttl(self, lease: int) -> int:
         return self._session.reader(self._last).lease_ttl(lease, TIMEOUT)
 
     def has_kubernetes(self) -> bool:
-        """Return whether Kubernetes keeps its objects in this cluster."""
+        """Return whether Kubernetes stores its objects in this cluster."""
         return any(self.read(key, keys_only=True).keys for key in _NAMESPACES)
 
-    # -- what is written now ---------------------------------------------------------------
+    # -- live writes -----------------------------------------------------------------------
 
     def watch(self, prefix: bytes, *, key: bool = False, previous: bool = False) -> Watch:
-        """Watch a prefix, or one key, from now on; close it when nobody looks."""
+        """Watch a prefix or a single key, starting now. The caller must close the watch."""
         start, end = (prefix, b"") if key else prefix_range(prefix)
         url = self._last or next(iter(self._endpoints()), "")
         return self._session.reader(url).watch(start, end, TIMEOUT, previous=previous)
 
 
 def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
-    """Yield what a watch reports within that time, and close it."""
+    """Yield a watch's events for `seconds`, then close the watch."""
     timer = threading.Timer(seconds, watch.close)
     timer.daemon = True
     timer.start()
@@ -366,7 +373,7 @@ def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
 
 
 def count_writes(watch: Watch, seconds: float) -> Iterator[tuple[int, list[Writes]]]:
-    """Yield the number of writes and the prefixes with most, now and then; close the watch in time."""
+    """For `seconds`, periodically yield the write count and the busiest prefixes. Then close the watch."""
     count, decoded, reported = WriteCount(), 0, 0.0
     with closing(reports(watch, seconds)) as found:
         for report in found:
@@ -390,7 +397,7 @@ def _size(kv: KeyValue) -> int:
 
 
 def _ahead(pages: Iterator[T]) -> Iterator[T]:
-    """Yield pages, each while the next one is read."""
+    """Yield each page while the next one is read in the background."""
     with ThreadPoolExecutor(1, "etcdtui-keys") as pool:
         coming = pool.submit(next, pages, None)
         while (page := coming.result()) is not None:
@@ -399,7 +406,7 @@ def _ahead(pages: Iterator[T]) -> Iterator[T]:
 
 
 def _next_limit(page: KeyPage, limit: int) -> int:
-    """Return how many keys to ask for next, so that the answer stays small."""
+    """Return the limit for the next request, chosen to keep the response small."""
     some = page.keys[:_SAMPLE]
     mean = sum(map(_size, some)) // max(1, len(some)) + 1
     return max(1, min(4 * limit, _ANSWER // mean, _MANY))
