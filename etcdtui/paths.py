@@ -131,10 +131,10 @@ def read_private(path: Path, limit: int = -1) -> bytes:
     Raises OSError if the file cannot be read, or if another user owns it or can write to it.
     """
     with path.open("rb") as stream:
-        found = os.fstat(stream.fileno())
-        if found.st_uid not in (0, os.geteuid()):
+        info = os.fstat(stream.fileno())
+        if info.st_uid not in (0, os.geteuid()):
             raise PermissionError(errno.EPERM, "it belongs to another user: copy it if you trust its content")
-        if found.st_mode & 0o022:
+        if info.st_mode & 0o022:
             raise PermissionError(errno.EPERM, "others may write it: chmod go-w, if you trust its content")
         return stream.read(limit)
 
@@ -170,7 +170,7 @@ def save_crash(error: BaseException) -> str:
     """Save an internal error's traceback, without local variables, and return a message that names the file."""
     import traceback
 
-    what = f"internal error: {type(error).__name__}"
+    summary = f"internal error: {type(error).__name__}"
     file = state_dir() / f"crash-{time.strftime('%Y%m%d-%H%M%S')}-{os.getpid()}.log"
     try:
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -181,8 +181,8 @@ def save_crash(error: BaseException) -> str:
                 "".join(traceback.format_tb(error.__traceback__)) + f"{type(error).__name__}: {error}\n"
             )
     except OSError as problem:
-        return f"{what}; cannot write the traceback to {file}: {problem.strerror}"
-    return f"{what}; traceback: {file}"
+        return f"{summary}; cannot write the traceback to {file}: {problem.strerror}"
+    return f"{summary}; traceback: {file}"
 
 
 def discard_unwritable(stream: IO[str] | None) -> None:

@@ -73,8 +73,8 @@ class Setting:
 
 def of_command(args: Iterable[str], where: str) -> tuple[Setting, ...]:
     """Parse the flags of a command line, including those in an inline script."""
-    found = _FLAG.findall(" ".join(args))
-    return tuple(Setting(name, value.strip("\"'"), where, is_flag=True) for name, value in found)
+    flags = _FLAG.findall(" ".join(args))
+    return tuple(Setting(name, value.strip("\"'"), where, is_flag=True) for name, value in flags)
 
 
 def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
@@ -117,19 +117,21 @@ def refused(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str,
         release: the target version. A minor version means its latest patch release.
     """
     return tuple(
-        _label(each, bad)
-        for each in settings
-        if (bad := not _knows(release, _with_value(each)))
-        or (each.is_flag and not _knows(release, each.name))
+        _label(setting, bad)
+        for setting in settings
+        if (bad := not _supports(release, _with_value(setting)))
+        or (setting.is_flag and not _supports(release, setting.name))
     )
 
 
 def ignored(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str, ...]:
     """Describe the settings that an etcd version ignores."""
     return tuple(
-        _label(each)
-        for each in settings
-        if not each.is_flag and _knows(release, _with_value(each)) and not _knows(release, each.name)
+        _label(setting)
+        for setting in settings
+        if not setting.is_flag
+        and _supports(release, _with_value(setting))
+        and not _supports(release, setting.name)
     )
 
 
@@ -146,7 +148,7 @@ def _with_value(setting: Setting) -> str:
     return f"{setting.name}={setting.value}"
 
 
-def _knows(release: tuple[int, ...], name: str) -> bool:
+def _supports(release: tuple[int, ...], name: str) -> bool:
     """Return whether an etcd version supports a setting or a ``name=value`` pair."""
     version = Version(release if len(release) > 2 else (*release, 999))
     if name not in _RELEASES:

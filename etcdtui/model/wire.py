@@ -80,11 +80,11 @@ def guess(data: bytes, budget: Budget, depth: int = 0) -> Any:
     if depth >= DEEPEST:
         return data
     try:
-        found = list(fields(data))
+        decoded = list(fields(data))
     except ValueError:
         return data if text is None else text
     message: dict[Any, Any] = {}
-    for number, kind, value in found:
+    for number, kind, value in decoded:
         budget.spend()
         add(message, str(number), scalar(kind, value) if kind != BYTES else guess(value, budget, depth + 1))
     return message

@@ -44,7 +44,7 @@ def at_last(callback: Callable[[], object]) -> None:
     _Request.last = (callback, *_Request.last)
 
 
-def _end(code: int) -> None:
+def _force_exit(code: int) -> None:
     time.sleep(ORDERLY_END_WAIT)
     for callback in _Request.last:
         with contextlib.suppress(Exception):
@@ -92,7 +92,7 @@ def _handle(number: int, frame: FrameType | None) -> None:
         return
     _Request.received = number
     # Avoid threading.Thread: starting it takes locks that the interrupted main thread may hold.
-    _thread.start_new_thread(_end, (after_signal(number),))
+    _thread.start_new_thread(_force_exit, (after_signal(number),))
     if _Request.callback is None:
         raise Quit(after_signal(number))
     # If the event loop is already closed, the console is exiting anyway.

@@ -135,8 +135,8 @@ class Fleet:
             self.notes += (note,) if note else ()
             for profile in profiles:
                 if profile.name not in self._clusters:
-                    self._clusters[profile.name] = made = _Cluster(profile, self._operator)
-                    new.append(made)
+                    self._clusters[profile.name] = added = _Cluster(profile, self._operator)
+                    new.append(added)
             self.changes += 1
             started = self._started
         for cluster in new if started else ():
@@ -265,12 +265,12 @@ class Fleet:
         self.add(
             replace(
                 profile,
-                name=f"{profile.name}/{found.label}",
-                namespace=found.namespace,
-                statefulset=found.statefulset,
-                static_pods=found.static,
+                name=f"{profile.name}/{candidate.label}",
+                namespace=candidate.namespace,
+                statefulset=candidate.statefulset,
+                static_pods=candidate.static,
             )
-            for found in candidates
+            for candidate in candidates
         )
 
     # -- polling ---------------------------------------------------------------------------

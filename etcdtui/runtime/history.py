@@ -95,8 +95,8 @@ class History:
         """Hashes of the records that could not be decoded."""
         self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(WAITING)
         self._lock = threading.Lock()
-        self._looks: Hashable = None
-        self._tidied = -math.inf
+        self._visible_state: Hashable = None
+        self._pruned_at = -math.inf
         try:
             file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             os.close(os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600))
@@ -115,9 +115,9 @@ class History:
             self._db.close()
             raise OSError(f"{self.file}: written by a newer etcdtui (format {version})")
         self._db.executescript(_SCHEMA)
-        there = {name for _, name, *_ in self._db.execute("PRAGMA table_info(measures)")}
+        columns = {name for _, name, *_ in self._db.execute("PRAGMA table_info(measures)")}
         for chart in CHARTS:
-            if chart.key not in there:
+            if chart.key not in columns:
                 self._db.execute(f"ALTER TABLE measures ADD COLUMN {chart.key}")
         if version < FORMAT:
             self._db.execute(f"PRAGMA user_version = {FORMAT}")
@@ -166,15 +166,15 @@ class History:
             self._failed(trouble)
 
     def _record(self, snapshot: ClusterSnapshot) -> None:
-        at, looks = snapshot.wall_time, _looks(snapshot)
+        at, looks = snapshot.wall_time, _visible_state(snapshot)
         last = self._one("SELECT max(at) FROM snapshots WHERE at <= ?", at)
-        changed = looks != self._looks
+        changed = looks != self._visible_state
         if changed or last is None or at - last >= QUIET:
             data = zlib.compress(msgspec.json.encode(replace(snapshot, history=())), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
             # Update this only after the insert. If the database was busy, the next snapshot must record the
             # change.
-            self._looks = looks
+            self._visible_state = looks
         rows = [
             (int(at // SLOT), row.key, *(chart.value(measures) for chart in CHARTS))
             for row in snapshot.rows
@@ -182,9 +182,9 @@ class History:
             and snapshot.taken_at - measures.at < 2 * SLOT
         ]
         self._db.executemany(_NEW_MEASURES, rows)
-        if snapshot.taken_at - self._tidied > _TIDY:
-            self._tidied = snapshot.taken_at
-            self._tidy(at)
+        if snapshot.taken_at - self._pruned_at > _TIDY:
+            self._pruned_at = snapshot.taken_at
+            self._prune(at)
 
     def _note(self, event: Event) -> None:
         near = (event.text, event.wall_time - SLOT, event.wall_time + SLOT)
@@ -192,7 +192,7 @@ class History:
             values = (event.wall_time, event.text, msgspec.json.encode(event))
             self._db.execute("INSERT OR IGNORE INTO events VALUES (?, ?, ?)", values)
 
-    def _tidy(self, now: float) -> None:
+    def _prune(self, now: float) -> None:
         """Delete expired records.
 
         Age is also measured in recorded time, because the clock may have jumped ahead.
@@ -215,8 +215,8 @@ class History:
         """Yield the first snapshot in a time range, and each later one that differs from its predecessor."""
         query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
         ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
-        found = self._read(query, since, until, first)
-        decoded = (self._decoded(data, ClusterSnapshot) for (data,) in found)
+        rows = self._read(query, since, until, first)
+        decoded = (self._decoded(data, ClusterSnapshot) for (data,) in rows)
         yield from (snapshot for snapshot in decoded if snapshot is not None)
 
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
@@ -226,11 +226,11 @@ class History:
         """
         query = "SELECT data FROM events WHERE at > ? AND at <= ? ORDER BY at"
         decoded = (self._decoded(data, Event) for (data,) in self._read(query, since, until))
-        found = tuple(event for event in decoded if event is not None)
+        readable = tuple(event for event in decoded if event is not None)
         if not self._unreadable:
-            return found
+            return readable
         text = f"{plural(len(self._unreadable), 'record')} of the history cannot be read"
-        return (*found, Event(until, "history", Severity.WARNING, text))
+        return (*readable, Event(until, "history", Severity.WARNING, text))
 
     def charts(self, member: str, until: float, seconds: float, count: int) -> dict[str, Values]:
         """Return a member's metrics by `Chart.key`, as the maximum in each bucket of the time range.
@@ -242,9 +242,9 @@ class History:
         # Align buckets to fixed boundaries, so that a chart scrolls only when a new bucket begins.
         step = max(1, math.ceil(seconds / SLOT / count))
         first = int(until // SLOT) // step - count + 1
-        found = self._read(_HIGHEST, step, first, member, first * step, until // SLOT)
+        rows = self._read(_HIGHEST, step, first, member, first * step, until // SLOT)
         parts: list[Sequence[float | None]] = [(None,) * len(CHARTS)] * count
-        for part, *values in found:
+        for part, *values in rows:
             parts[part] = values
         return {chart.key: [values[n] for values in parts] for n, chart in enumerate(CHARTS)}
 
@@ -272,11 +272,11 @@ class History:
         return sum(path.stat().st_size for path in self.file.parent.glob(f"{self.file.name}*"))
 
     def _one(self, query: str, *values: object) -> float | None:
-        found = self._db.execute(query, values).fetchone()
-        return found[0] if found else None
+        row = self._db.execute(query, values).fetchone()
+        return row[0] if row else None
 
 
-def _looks(snapshot: ClusterSnapshot) -> Hashable:
+def _visible_state(snapshot: ClusterSnapshot) -> Hashable:
     """Return the parts of a snapshot that an operator would notice if they changed."""
     rows = tuple(
         (row.key, row.state, row.reading.reason, row.node and (row.node.run_state, row.node.pid))

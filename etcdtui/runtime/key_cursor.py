@@ -19,9 +19,9 @@ _AHEAD = 32
 """Number of keys to prefetch with a request that counts keys."""
 _PIECES = 16
 """A range of up to this many short ranges is counted in pieces instead of in one request."""
-_IN_VAIN = 50
+_MAX_EMPTY_RANGES = 50
 """After this many empty guessed ranges in a row, the rest of the range is requested at once."""
-_BOLDER = 1.4
+_GROWTH_FACTOR = 1.4
 """Factor by which guessed ranges grow after a range that had far too few keys."""
 _LOOKED_AT = 16
 """Number of keys per response that are sampled to predict later key names."""
@@ -41,7 +41,7 @@ def is_before(place: bytes, end: bytes) -> bool:
     return place != b"\0" and (end == b"\0" or place < end)
 
 
-class _Coming(NamedTuple):
+class _Prefetch(NamedTuple):
     """A range that is being read in the background while the previous range is processed."""
 
     start: bytes
@@ -74,7 +74,7 @@ class Cursor:
         self._counted = counted
         self.beside: Callable[[], Executor | None] = lambda: None
         """Returns the executor for prefetching the next range, or None to disable prefetching."""
-        self._coming: _Coming | None = None
+        self._prefetch: _Prefetch | None = None
         shared = b"" if end == b"\0" else at[: common(at, end) + 1]
         self._names = KeyNames({} if sizes is None else sizes, shared)
         self._passed = 0
@@ -86,11 +86,11 @@ class Cursor:
         """After an empty range: the key prefix to search after, and the number of similar prefixes to try at
         once.
         """
-        self._in_vain = 0
+        self._empty_ranges = 0
         """Number of consecutive ranges that contained no key."""
         self._skipped = 0
         """Number of keys that the last `skip` passed over."""
-        self._boldness = 1.0
+        self._range_scale = 1.0
         """Multiplier for the size of guessed ranges. It grows while the ranges turn out too small."""
         self._page: KeyPage | None = None
         """The next keys, if a counting request has already returned them."""
@@ -108,14 +108,14 @@ class Cursor:
 
     def has_all_to(self, place: bytes, page: KeyPage) -> bool:
         """Return whether the page from `next` contains all keys before `place`."""
-        end, found = self._range
-        return len(page.keys) == found and not is_before(end, place)
+        end, in_range = self._range
+        return len(page.keys) == in_range and not is_before(end, place)
 
     def pass_keys(self, page: KeyPage, count: int) -> None:
         """Advance past the first `count` keys of the page from `next`."""
-        end, found = self._range
-        self._at = end if count == found else page.keys[count - 1].key + b"\0"
-        self._range = end, found - count
+        end, in_range = self._range
+        self._at = end if count == in_range else page.keys[count - 1].key + b"\0"
+        self._range = end, in_range - count
         self._pass(count)
 
     def skip(self, to: bytes) -> int:
@@ -161,14 +161,14 @@ class Cursor:
 
     def _ask(self, limit: int, most: int) -> KeyPage:
         """Read the next keys, from a subrange of about `most` keys if more than that remain."""
-        coming = self._coming
+        coming = self._prefetch
         if coming is not None and coming.start == self._at:
-            end, self._coming = coming.end, self._read_beside(coming.end, limit, most)
+            end, self._prefetch = coming.end, self._read_beside(coming.end, limit, most)
             page = coming.page.result()
         else:
-            end = self._next_end(most, int(most * self._boldness))
+            end = self._next_end(most, int(most * self._range_scale))
             if coming is None:
-                self._coming = self._read_beside(end, limit, most)
+                self._prefetch = self._read_beside(end, limit, most)
             elif is_before(coming.start, end):
                 end = coming.start
             page = self._read(self._at, end, limit)
@@ -177,28 +177,28 @@ class Cursor:
             self.left = page.count
         elif page.count > most:
             self._names.counted(self._at, end, page.count)
-            self._boldness = 1.0
-        elif 8 * page.count < most and self._boldness < most:
-            self._boldness *= _BOLDER
+            self._range_scale = 1.0
+        elif 8 * page.count < most and self._range_scale < most:
+            self._range_scale *= _GROWTH_FACTOR
         for index in range(0, len(page.keys), max(1, len(page.keys) // _LOOKED_AT)):
             self._names.see(page.keys[index].key, self._passed + index)
-        self._in_vain += 1
+        self._empty_ranges += 1
         if page.keys:
-            self._missed, self._steps, self._in_vain = b"", 1, 0
+            self._missed, self._steps, self._empty_ranges = b"", 1, 0
         elif not self._missed:
             self._missed = self._names.above(end)
         return page
 
-    def _read_beside(self, start: bytes, limit: int, most: int) -> _Coming | None:
+    def _read_beside(self, start: bytes, limit: int, most: int) -> _Prefetch | None:
         """Start prefetching the following range, if that is likely to help."""
-        pool = None if self._in_vain else self.beside()
-        end = self._names.end(start, int(most * self._boldness)) if pool and start != self._end else b""
+        pool = None if self._empty_ranges else self.beside()
+        end = self._names.end(start, int(most * self._range_scale)) if pool and start != self._end else b""
         if pool is None or not (is_before(start, end) and is_before(end, self._end)):
             return None
-        return _Coming(start, end, pool.submit(self._read, start, end, limit))
+        return _Prefetch(start, end, pool.submit(self._read, start, end, limit))
 
     def _next_end(self, most: int, guess: int) -> bytes:
-        if self.left <= most or self.left == UNKNOWN or self._in_vain > _IN_VAIN:
+        if self.left <= most or self.left == UNKNOWN or self._empty_ranges > _MAX_EMPTY_RANGES:
             return self._end
         name = self._names.after(self._missed, self._steps) if self._missed else b""
         if name > self._at:

@@ -14,11 +14,11 @@ Sizes = dict[Depth, int]
 """Estimated number of keys that share a prefix, by the prefix's depth."""
 _CLASSES = b"9Zz\xfe"
 """The highest byte of each character class: digits, upper case, lower case and everything else."""
-_LONGEST = 512
+_MAX_KEY_BYTES = 512
 """Only this many leading bytes of a key are considered."""
 
 
-class _Open(NamedTuple):
+class _OpenPrefix(NamedTuple):
     """A prefix of the most recent key. `first` is the first key that had this prefix."""
 
     length: int
@@ -39,12 +39,12 @@ class KeyNames:
     def __init__(self, sizes: Sizes, all_share: bytes) -> None:
         self.sizes = sizes
         self._all = _depth(all_share)
-        self._open: list[_Open] = []
+        self._open: list[_OpenPrefix] = []
         self._last = b""
 
     def see(self, key: bytes, passed: int) -> None:
         """Update the statistics with a key that has `passed` keys before it."""
-        key = key[:_LONGEST]
+        key = key[:_MAX_KEY_BYTES]
         if key <= self._last:
             return
         length = common(self._last, key) + 1 if self._last else 0
@@ -52,7 +52,7 @@ class KeyNames:
             ended = self._open.pop()
             # The last group is often a small one, so let the estimate shrink by at most half.
             self.sizes[ended.depth] = max(passed - ended.passed, self.sizes.get(ended.depth, 0) // 2)
-        self._open.append(_Open(length, _depth(key[:length]), passed, key))
+        self._open.append(_OpenPrefix(length, _depth(key[:length]), passed, key))
         self._last = key
 
     def counted(self, at: bytes, end: bytes, count: int) -> None:
@@ -61,16 +61,16 @@ class KeyNames:
 
     def end(self, at: bytes, most: int) -> bytes:
         """Return the end of a range that starts at `at` and probably contains at most `most` keys."""
-        name = self._completed(at.rstrip(b"\0")[:_LONGEST])
+        name = self._completed(at.rstrip(b"\0")[:_MAX_KEY_BYTES])
         parts = list(map(len, name.split(b"/")))
         depth, steps, largest = (len(parts) - 1, parts[-1]), 1, 1
         sizes = self.sizes.copy()
-        for each in sorted(sizes, reverse=True):
-            largest = max(largest, sizes[each])
-            if largest > most or each <= self._all:
+        for candidate in sorted(sizes, reverse=True):
+            largest = max(largest, sizes[candidate])
+            if largest > most or candidate <= self._all:
                 break
-            if each[0] < len(parts) and 0 < each[1] <= parts[each[0]]:
-                depth, steps = each, most // largest
+            if candidate[0] < len(parts) and 0 < candidate[1] <= parts[candidate[0]]:
+                depth, steps = candidate, most // largest
         end = self.after(_cut(name, depth), steps)
         while end and end <= at:
             end = self.after(end)
@@ -83,7 +83,7 @@ class KeyNames:
         """
         while name:
             last = name[-1]
-            highest = next((each for each in _CLASSES if last <= each), last)
+            highest = next((top for top in _CLASSES if last <= top), last)
             if last < highest and last != ord("/"):
                 return name[:-1] + bytes((min(last + steps, highest),))
             above = name[:-1] if name[-2:].isdigit() else self.above(name)
@@ -101,7 +101,7 @@ class KeyNames:
     def _completed(self, name: bytes) -> bytes:
         """Extend a prefix with the remainder of the first key seen at the same depth."""
         depth = _depth(name)
-        first = next((each.first for each in reversed(self._open) if each.depth <= depth), self._last)
+        first = next((prefix.first for prefix in reversed(self._open) if prefix.depth <= depth), self._last)
         return name + first[len(_cut(first, depth)) :]
 
 

@@ -40,23 +40,23 @@ _READ = 1 << 25
 """Maximum bytes of values that a keys-only request should make etcd read. etcd loads values before dropping
 them.
 """
-_SPARING = 64
+_BUSY_DIVISOR = 64
 """Divisor for the page size while other clients are writing."""
 _WRITING = 2.0
 """Other clients are assumed to be writing for this many seconds after the revision changes."""
-_REST, _LEADERS_REST = 1.0, 10.0
+_PAUSE_FACTOR, _LEADER_PAUSE_FACTOR = 1.0, 10.0
 """Pause after a request, as a multiple of its duration. It is longer for the leader, which handles all
 writes.
 """
-_LONGEST_REST = 5.0
+_MAX_PAUSE = 5.0
 """Maximum pause in seconds after a slow request."""
 _SAMPLE = 16
 """Number of values to sample when estimating the size of a prefix."""
-_SAMPLED = 8 * COUNTED
+_FULL_SAMPLING_KEYS = 8 * COUNTED
 """Prefixes with more keys than this are sampled throughout, instead of in only two places."""
-_ANSWER = 1 << 20
+_MAX_RESPONSE_BYTES = 1 << 20
 """Target maximum for the bytes of values in one response."""
-_DECODED = 2000
+_MAX_DECODED = 2000
 """While counting writes, decode at most this many values to identify their writer."""
 MOST = 40
 """Maximum number of prefixes in a report."""
@@ -169,21 +169,21 @@ class KeyReader:
         row = next((row for row in self._session.snapshot().rows if row.endpoint == url), None)
         if row is not None and self.others_write:
             worked = max(0.0, taken - (row.reading.rtt or 0.0))
-            rest = _LEADERS_REST if row.state is State.LEADER else _REST
-            self._resume_at = now + min(rest * worked, _LONGEST_REST)
+            rest = _LEADER_PAUSE_FACTOR if row.state is State.LEADER else _PAUSE_FACTOR
+            self._resume_at = now + min(rest * worked, _MAX_PAUSE)
 
     @property
     def others_write(self) -> bool:
         """Return whether other clients wrote recently, so that our reads could delay them."""
         return time.monotonic() - self._written_at < _WRITING
 
-    def _at_once(self, most: int, left: int) -> int:
+    def _page_size(self, most: int, left: int) -> int:
         """Return the page size for keys-only reads.
 
         It is smaller while others write or if values may be large.
         """
-        spared = most // _SPARING if self.others_write else most
-        used = max((each.db_size for each in self._session.snapshot().answers), default=0)
+        spared = most // _BUSY_DIVISOR if self.others_write else most
+        used = max((status.db_size for status in self._session.snapshot().answers), default=0)
         return max(_FEW, min(spared, _READ * left // max(1, used)))
 
     def _endpoints(self) -> list[str]:
@@ -227,7 +227,7 @@ class KeyReader:
                 count = cursor.skip(behind)
                 self._rest[prefix] = behind, cursor.left
                 yield self._prefix(beneath, kv.key, count)
-            limit = min(2 * limit, self._at_once(ROWS, left)) if index == len(page.keys) else _FEW
+            limit = min(2 * limit, self._page_size(ROWS, left)) if index == len(page.keys) else _FEW
 
     def _prefix(self, prefix: bytes, first: bytes, count: int) -> Entry:
         self._first[prefix] = first, count
@@ -267,26 +267,26 @@ class KeyReader:
     def _size_of(self, entry: Entry) -> Size:
         """Return the size of a prefix. An estimate is capped at the database size."""
         first, _ = self._first.get(entry.key, (entry.key, 0))
-        end, found = prefix_end(entry.key), 0
-        if entry.keys > _SAMPLED:
+        end, estimate = prefix_end(entry.key), 0
+        if entry.keys > _FULL_SAMPLING_KEYS:
             pieces = self._cursor(entry.key).pieces()
-            found = sum(page.count * _size(page.keys[0]) for page in pieces if page.keys)
+            estimate = sum(page.count * _size(page.keys[0]) for page in pieces if page.keys)
         elif some := self._some_sizes(first, end, entry.keys):
             if len(some) >= entry.keys:
                 return Size(sum(some))
             middle = prefix_end(first[: (len(entry.key) + len(first)) // 2 + 1])
             some += self._some_sizes(middle, end, entry.keys) if is_before(middle, end) else []
-            found = sum(some) * entry.keys // len(some)
-        used = (each.db_size_in_use or each.db_size for each in self._session.snapshot().answers)
-        return Size(min(found, max(used, default=found)), exact=False)
+            estimate = sum(some) * entry.keys // len(some)
+        used = (status.db_size_in_use or status.db_size for status in self._session.snapshot().answers)
+        return Size(min(estimate, max(used, default=estimate)), exact=False)
 
     def _some_sizes(self, start: bytes, end: bytes, most: int) -> list[int]:
         """Return the sizes of the first few keys in a range that has at most `most` keys."""
-        cursor, found = self._cursor_at(start, end, most), list[int]()
-        while len(found) < _SAMPLE and (page := cursor.next(_SAMPLE)):
-            found += map(_size, page.keys)
+        cursor, sizes = self._cursor_at(start, end, most), list[int]()
+        while len(sizes) < _SAMPLE and (page := cursor.next(_SAMPLE)):
+            sizes += map(_size, page.keys)
             cursor.pass_keys(page, len(page.keys))
-        return found
+        return sizes
 
     def pages(self, prefix: bytes) -> Iterator[KeyPage]:
         """Yield all keys and values of a prefix in small pages."""
@@ -298,7 +298,7 @@ class KeyReader:
         """Yield each page of a prefix, together with the total number of keys."""
         cursor, limit, total = self._cursor(prefix, keys_only=keys_only), _SAMPLE, 0
         cursor.beside = lambda: None if self.others_write else beside
-        while page := cursor.next(self._at_once(_NAMES, total) if keys_only else limit):
+        while page := cursor.next(self._page_size(_NAMES, total) if keys_only else limit):
             total = total or cursor.left
             yield page, total
             cursor.pass_keys(page, len(page.keys))
@@ -319,14 +319,14 @@ class KeyReader:
         searched = 0
         # etcd serves a Range request on one CPU, so read two ranges in parallel.
         with ThreadPoolExecutor(1, "etcdtui-keys") as beside:
-            for page, total in _ahead(self._pages(prefix, keys_only=True, beside=beside)):
+            for page, total in _prefetched(self._pages(prefix, keys_only=True, beside=beside)):
                 searched += len(page.keys)
                 yield Found(tuple(map(_entry, page.containing(text))), searched, total)
 
     def space(self, prefix: bytes) -> Iterator[Space]:
         """Yield progressive results on the child prefixes that use the most space. Reads all values."""
         tree, reported = UsageTree(prefix), time.monotonic()
-        for page, total in _ahead(self._pages(prefix, keys_only=False)):
+        for page, total in _prefetched(self._pages(prefix, keys_only=False)):
             for kv in page.keys:
                 tree.add(kv.key, _size(kv))
             if tree.total.keys >= total or time.monotonic() - reported > _PAUSE:
@@ -337,8 +337,8 @@ class KeyReader:
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
         """Return a key's current version, or its version at `revision`. None if the key did not exist."""
-        found = (self if revision else self.renew()).read(key, revision=revision).keys
-        return found[0] if found else None
+        matches = (self if revision else self.renew()).read(key, revision=revision).keys
+        return matches[0] if matches else None
 
     def before(self, kv: KeyValue) -> KeyValue | None:
         """Return the previous version of a key, or None if there is none."""
@@ -375,11 +375,11 @@ def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
 def count_writes(watch: Watch, seconds: float) -> Iterator[tuple[int, list[Writes]]]:
     """For `seconds`, periodically yield the write count and the busiest prefixes. Then close the watch."""
     count, decoded, reported = WriteCount(), 0, 0.0
-    with closing(reports(watch, seconds)) as found:
-        for report in found:
+    with closing(reports(watch, seconds)) as batches:
+        for report in batches:
             for event in report.events:
                 write = None
-                if not event.deleted and decoded < _DECODED:
+                if not event.deleted and decoded < _MAX_DECODED:
                     write, decoded = last_write(event.key.value), decoded + 1
                 count.add(event.key.key, _size(event.key), event.deleted, write.manager if write else "")
             if time.monotonic() - reported > _PAUSE:
@@ -396,7 +396,7 @@ def _size(kv: KeyValue) -> int:
     return len(kv.key) + len(kv.value)
 
 
-def _ahead(pages: Iterator[T]) -> Iterator[T]:
+def _prefetched(pages: Iterator[T]) -> Iterator[T]:
     """Yield each page while the next one is read in the background."""
     with ThreadPoolExecutor(1, "etcdtui-keys") as pool:
         coming = pool.submit(next, pages, None)
@@ -409,4 +409,4 @@ def _next_limit(page: KeyPage, limit: int) -> int:
     """Return the limit for the next request, chosen to keep the response small."""
     some = page.keys[:_SAMPLE]
     mean = sum(map(_size, some)) // max(1, len(some)) + 1
-    return max(1, min(4 * limit, _ANSWER // mean, _MANY))
+    return max(1, min(4 * limit, _MAX_RESPONSE_BYTES // mean, _MANY))
