@@ -112,7 +112,9 @@ def demo_dir() -> Path:
 
 
 def shipped(name: str) -> Path:
-    """Return the path of a bundled data file: inside the package if installed, or next to it in a checkout."""
+    """Return the path of a bundled data file: inside the package if installed, or next to it
+    in a checkout.
+    """
     packed = _PACKAGE / name
     return packed if packed.exists() else _PACKAGE.parent / name
 
@@ -167,7 +169,9 @@ def replace_file(path: Path, text: str, *, mode: int = 0o600, durable: bool = Tr
 
 
 def save_crash(error: BaseException) -> str:
-    """Save an internal error's traceback, without local variables, and return a message that names the file."""
+    """Save an internal error's traceback, without local variables, and return a message that
+    names the file.
+    """
     import traceback
 
     summary = f"internal error: {type(error).__name__}"

@@ -38,7 +38,7 @@ def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
         tag, at = _varint(data, at)
         number, kind = tag >> 3, tag & 7
         if not 0 < number < 1 << 29:
-            raise ValueError("no field has that number")
+            raise ValueError("invalid field number")
         if kind == VARINT:
             value, at = _varint(data, at)
             yield number, kind, value
@@ -48,9 +48,9 @@ def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
         elif kind in (FIXED64, FIXED32):
             size = 8 if kind == FIXED64 else 4
         else:
-            raise ValueError("unknown type of field")
+            raise ValueError("unknown wire type")
         if at + size > end:
-            raise ValueError("a field reaches beyond the end")
+            raise ValueError("truncated field")
         yield number, kind, data[at : at + size]
         at += size
 
@@ -63,7 +63,7 @@ def _varint(data: bytes, at: int) -> tuple[int, int]:
         at, shift = at + 1, shift + 7
         if byte < 0x80:
             return value & (1 << 64) - 1, at
-    raise ValueError("a number without end")
+    raise ValueError("unterminated varint")
 
 
 def signed(value: int) -> int:

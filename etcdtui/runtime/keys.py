@@ -215,7 +215,7 @@ class KeyReader:
                 behind = prefix_end(beneath) if beneath else kv.key + b"\0"
                 last = index + 1
                 if beneath:
-                    last = bisect_left(page.keys, behind, index, key=lambda each: each.key)
+                    last = bisect_left(page.keys, behind, index, key=lambda item: item.key)
                 if beneath and last == len(page.keys) and not cursor.has_all_to(behind, page):
                     break
                 self._rest[prefix] = behind, left - last
