@@ -1,4 +1,4 @@
-"""Which columns the endpoint table has, and by which one its rows are sorted."""
+"""The user's choice of columns and sort order for the endpoint table."""
 
 from __future__ import annotations
 
@@ -9,30 +9,30 @@ from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.tables import NODE, STATUS_COLUMNS, Column, Json, Sheet
 
 KNOWN = frozenset(column.key for column in STATUS_COLUMNS)
-"""Columns of every cluster; those of its nodes begin with `NODE`."""
+"""The keys of the columns that every cluster has. Node column keys start with `NODE`."""
 
 
 @dataclass(frozen=True, slots=True)
 class ColumnChoice:
-    """The operator's choice; the default shows what is most telling in the order of the members."""
+    """The user's choice. By default, the most useful columns are shown and rows are in member order."""
 
     keys: tuple[str, ...] = ()
-    """Columns from left to right; empty for the usual ones."""
+    """Column keys from left to right; empty for the default columns."""
     sort: str = ""
-    """Key of a column, after a minus for the largest first; empty for the order of the members."""
+    """The sort column's key, prefixed with ``-`` for descending order; empty for member order."""
 
     def sorted_by(self, key: str) -> ColumnChoice:
-        """Return the choice with the next order of a column: largest first, smallest first, none."""
+        """Return the choice with the column's next sort order: descending, ascending, unsorted."""
         return replace(self, sort={f"-{key}": key, key: ""}.get(self.sort, f"-{key}"))
 
     def toggled(self, key: str, usual: Sequence[str]) -> ColumnChoice:
-        """Return the choice with a column more, behind the first two, or less; the last one stays."""
+        """Return the choice with a column added in third place, or removed unless it is the only one."""
         keys = self.keys or tuple(usual)
         left = tuple(each for each in keys if each != key)
         return replace(self, keys=(left or keys) if key in keys else (*keys[:2], key, *keys[2:]))
 
     def moved(self, key: str, by: int, usual: Sequence[str]) -> ColumnChoice:
-        """Return the choice with a column further to the left or to the right."""
+        """Return the choice with a column moved left or right."""
         keys = list(self.keys or usual)
         if key in keys:
             at = keys.index(key)
@@ -41,12 +41,12 @@ class ColumnChoice:
 
 
 def is_column(key: str) -> bool:
-    """Return whether a table may have a column of this key."""
+    """Return whether this is a valid column key."""
     return key in KNOWN or key.startswith(NODE)
 
 
 def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...]:
-    """Return the chosen columns in their order; where there is no room for all, the last ones go first."""
+    """Return the chosen columns in order, ranked so that the last ones are hidden first."""
     marked = tuple(
         replace(column, title=f"{column.title} {'▼' if choice.sort.startswith('-') else '▲'}")
         if column.key == choice.sort.removeprefix("-")
@@ -59,7 +59,7 @@ def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...
 
 
 def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
-    """Return the rows sorted by the values of a column; those without a value come last."""
+    """Return the rows sorted by a column. Rows without a value come last."""
     column = next((column for column in columns if column.key == sort.removeprefix("-")), None)
     if column is None:
         return sheet
@@ -71,7 +71,7 @@ def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column]
 
 
 def _trouble(_: ClusterSnapshot, row: EndpointRow) -> Json:
-    """Return how bad the errors of a row are: those of a member that does not respond are the worst."""
+    """Return a sort key for the errors column. A member that does not respond ranks highest."""
     answer = row.reading.answer
     return 2 if answer is None else int(bool(answer.errors))
 

@@ -1,4 +1,4 @@
-"""etcd's settings for the members of a new cluster, as its configuration file or command line has them."""
+"""Generates the etcd settings for a new cluster's members, as a configuration file or as flags."""
 
 from __future__ import annotations
 
@@ -24,16 +24,16 @@ from etcdtui.model.bootstrap import (
 )
 
 Settings = Mapping[str, Any]
-"""By the names of the configuration file; the two transports' are mappings themselves."""
+"""Settings by their configuration file names. The two transport security settings are nested mappings."""
 
 _UNIQUE = re.compile("-[0-9a-f]{8}")
 
 KUBE_TLS = "/etc/etcd-tls"
-"""Where the Secrets are mounted in a pod, in ``server`` and ``peer``."""
+"""The directory in a pod where the ``server`` and ``peer`` Secrets are mounted."""
 
 
 def token_of(plan: HostsBootstrap | KubeBootstrap, cluster: str) -> str:
-    """Return the initial cluster token: the stated one, else one that another member table would not have."""
+    """Return the configured initial cluster token, or else derive one from the cluster name and members."""
     if plan.token:
         return plan.token
     if isinstance(plan, KubeBootstrap):
@@ -43,12 +43,12 @@ def token_of(plan: HostsBootstrap | KubeBootstrap, cluster: str) -> str:
 
 
 def is_token_of(token: str, planned: str) -> bool:
-    """Return whether a cluster token is the planned one, or what `unique_token` has made of it."""
+    """Return whether a cluster token is the planned token or was derived from it by `unique_token`."""
     return token == planned or bool(_UNIQUE.fullmatch(token.removeprefix(planned)))
 
 
 def unique_token(planned: str, number: int) -> str:
-    """Return a token for one bootstrap alone: cluster and member IDs derive from it."""
+    """Return a token that is unique to one bootstrap, because cluster and member IDs derive from it."""
     return f"{planned}-{number:08x}"
 
 
@@ -56,17 +56,17 @@ def unique_token(planned: str, number: int) -> str:
 
 
 def client_url(plan: Bootstrap, member: MemberPlan) -> str:
-    """Return where clients find a member."""
+    """Return a member's advertised client URL."""
     return f"{_scheme(plan)}://{member.dialed}:{member.client_port}"
 
 
 def peer_url(plan: Bootstrap, member: MemberPlan) -> str:
-    """Return where the other members find it."""
+    """Return a member's advertised peer URL."""
     return f"{_scheme(plan)}://{member.dialed}:{member.peer_port}"
 
 
 def initial_cluster(plan: HostsBootstrap) -> str:
-    """Return all members by name and peer URL, as ``--initial-cluster`` takes them."""
+    """Return the value of ``--initial-cluster``."""
     return ",".join(f"{member.name}={peer_url(plan, member)}" for member in plan.members)
 
 
@@ -75,7 +75,7 @@ def _scheme(plan: Bootstrap) -> str:
 
 
 def _listen(plan: Bootstrap, member: MemberPlan, port: int, *, local: bool) -> str:
-    """Return what to listen on: etcd wants an IP address there, so that a name becomes every address."""
+    """Return the listen URLs. etcd requires an IP address, so a host name is replaced by 0.0.0.0."""
     scheme, host = _scheme(plan), member.dialed.strip("[]")
     try:
         address = ipaddress.ip_address(host)
@@ -91,7 +91,7 @@ def _listen(plan: Bootstrap, member: MemberPlan, port: int, *, local: bool) -> s
 
 
 def data_dir(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return where a member's data is on its host."""
+    """Return a member's data directory on its host."""
     return plan.data_dir.replace("{name}", member.name).rstrip("/")
 
 
@@ -101,7 +101,7 @@ def config_file(plan: HostsBootstrap, member: MemberPlan) -> str:
 
 
 def tls_dir(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return where its certificates lie there."""
+    """Return a member's certificate directory on its host."""
     return f"{plan.config_dir.rstrip('/')}/tls/{member.name}"
 
 
@@ -112,9 +112,9 @@ def host_settings(
 
     Args:
         cluster: the profile's name.
-        bootstrapped: whether the cluster exists. The member then needs its data, and names nobody else:
-            without data etcd finds nobody to ask and ends, while it would vote as the member that it was.
-        token: of this bootstrap; `token_of` by default.
+        bootstrapped: whether the cluster already exists. If so, ``initial-cluster`` lists only this member.
+            After a data loss, etcd then finds no peers and exits instead of voting under its old identity.
+        token: the token of this bootstrap; defaults to `token_of`.
     """
     out: dict[str, Any] = {
         "name": member.name,
@@ -149,7 +149,7 @@ def _discovery(plan: HostsBootstrap, cluster: str) -> dict[str, Any]:
 
 
 def _transports(tls: Tls, server: str, peer: str) -> dict[str, Any]:
-    """Return what either listener is told about TLS."""
+    """Return the TLS settings for the client and peer listeners."""
     if tls is Tls.NONE:
         return {}
     if tls is Tls.AUTO:
@@ -167,9 +167,10 @@ def _files(folder: str, kind: str) -> dict[str, Any]:
 
 
 def srv_records(plan: HostsBootstrap) -> tuple[str, ...]:
-    """Return the DNS records that ``--discovery-srv`` looks for, in a zone file's form.
+    """Return the DNS records that ``--discovery-srv`` needs, in zone file format.
 
-    The names in them must be what the members advertise: an address cannot stand in a record.
+    The targets must be the host names that the members advertise, because SRV records cannot hold IP
+    addresses.
     """
     ssl = "" if plan.tls is Tls.NONE else "-ssl"
     domain = plan.discovery.domain.rstrip(".")
@@ -193,8 +194,8 @@ def pod_settings(
 
     Args:
         pods: the names of all pods.
-        service: DNS name of the headless Service, with its namespace and the cluster's domain.
-        cluster: for the token.
+        service: the fully qualified DNS name of the headless Service.
+        cluster: the cluster name, used for the token.
         bootstrapped: see `host_settings`.
     """
     scheme, others = _scheme(plan), [pod] if bootstrapped else pods
@@ -203,7 +204,7 @@ def pod_settings(
         "data-dir": "/var/lib/etcd/data",
         "listen-peer-urls": f"{scheme}://0.0.0.0:{PEER_PORT}",
         "listen-client-urls": f"{scheme}://0.0.0.0:{CLIENT_PORT}",
-        # The probes ask here: Kubernetes cannot show a client certificate.
+        # Kubernetes probes use this port, because they cannot present a client certificate.
         "listen-metrics-urls": f"http://0.0.0.0:{METRICS_PORT}",
         "initial-advertise-peer-urls": f"{scheme}://{pod}.{service}:{PEER_PORT}",
         "advertise-client-urls": f"{scheme}://{pod}.{service}:{CLIENT_PORT}",
@@ -220,7 +221,7 @@ def pod_settings(
 
 
 def _secret_files(folder: str) -> dict[str, str]:
-    """Return the files of a Secret of type ``kubernetes.io/tls`` with its CA, named as by cert-manager."""
+    """Return the file paths of a ``kubernetes.io/tls`` Secret with a CA, using cert-manager's key names."""
     return {
         "cert-file": f"{folder}/tls.crt",
         "key-file": f"{folder}/tls.key",
@@ -228,13 +229,13 @@ def _secret_files(folder: str) -> dict[str, str]:
     }
 
 
-# -- forms -------------------------------------------------------------------------------------
+# -- output formats ----------------------------------------------------------------------------
 
 
 def as_yaml(settings: Settings) -> str:
     """Return the settings as a configuration file.
 
-    Every text is in quotes: etcd would take a token such as 12e45 for a number, and refuse to start.
+    All strings are quoted. Otherwise etcd would parse a token like 12e45 as a number and refuse to start.
     """
     lines = []
     for key, value in settings.items():
@@ -250,7 +251,7 @@ def _name(key: object) -> str:
 
 
 def as_flags(settings: Settings) -> tuple[str, ...]:
-    """Return the settings as etcd's command line has them."""
+    """Return the settings as etcd command line flags."""
     out = []
     for key, value in settings.items():
         if key == "discovery-config":

@@ -1,7 +1,7 @@
-"""Format numbers of the small records that etcdtui stores as JSON objects.
+"""Format versions of the small JSON records that etcdtui stores.
 
-A record without ``format`` has format 1. The number is written from 2 on: releases refuse or drop some of
-these records if they have a key that is new to them.
+A record without a ``format`` key has format 1. The key is only written from format 2 on, because older
+releases reject or drop some of these records if they contain an unknown key.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 
 def newer(record: Mapping[str, object]) -> str:
-    """Return why a record must not be read as format 1; empty if it may."""
+    """Return an error message if a record has a format newer than 1, otherwise an empty string."""
     number = record.get("format")
     if not isinstance(number, int) or number <= 1:
         return ""

@@ -1,4 +1,4 @@
-"""The key space as a tree: what is directly beneath a prefix, how large it is, who writes it."""
+"""The key space as a tree of prefixes, with their children, sizes and writers."""
 
 from __future__ import annotations
 
@@ -10,53 +10,53 @@ SEPARATOR = b"/"
 
 
 class Entry(NamedTuple):
-    """A key, or all keys of a prefix that ends in a separator, as one row."""
+    """One row of the tree: a single key, or a prefix that ends with a separator."""
 
     key: bytes
     keys: int
-    """How many there are beneath; 1 for a key."""
+    """The number of keys under the prefix; 1 for a key."""
     is_prefix: bool = False
     mod_revision: int = 0
-    """Of a key."""
+    """Only set for a key."""
     lease: int = 0
 
 
 class Size(NamedTuple):
-    """Bytes of keys and values."""
+    """The total size of keys and values."""
 
     bytes: int
     exact: bool = True
-    """False for an estimate from some of the keys."""
+    """False if the size is estimated from a sample of the keys."""
 
 
 class Usage(NamedTuple):
-    """What the keys of a prefix take."""
+    """The number and total size of the keys under a prefix."""
 
     keys: int
     bytes: int
 
 
 def child_of(key: bytes, prefix: bytes) -> bytes:
-    """Return the prefix directly beneath `prefix` that a key is in; empty for a key directly beneath it.
+    """Return the child of `prefix` that contains a key; empty if the key is directly under `prefix`.
 
-    A separator at the beginning belongs to the name: the first one of ``/registry/pods/a`` is ``/registry/``.
+    A leading separator is part of the name, so the top prefix of ``/registry/pods/a`` is ``/registry/``.
     """
     at = key.find(SEPARATOR, len(prefix) + 1)
     return key[: at + 1] if at >= 0 else b""
 
 
 def parent_of(prefix: bytes) -> bytes:
-    """Return the prefix that one is in; the one of all keys is empty."""
+    """Return the parent of a prefix. The root prefix is empty."""
     at = prefix.rfind(SEPARATOR, 1, len(prefix) - 1)
     return prefix[: at + 1] if at > 0 else b""
 
 
 MOST_PREFIXES = 50_000
-"""Prefixes that are counted; keys below further ones count only for the prefixes above."""
+"""Beyond this many prefixes, keys under new prefixes count only toward their known ancestors."""
 
 
 class UsageTree:
-    """Adds up keys and bytes for every prefix above them."""
+    """Sums up key counts and sizes for all prefixes of each key."""
 
     def __init__(self, prefix: bytes = b"") -> None:
         self._root = prefix
@@ -65,7 +65,7 @@ class UsageTree:
         self.total = Usage(0, 0)
 
     def add(self, key: bytes, size: int) -> None:
-        """Count a key of that many bytes, its value included."""
+        """Count a key. `size` includes its value."""
         self.total = Usage(self.total.keys + 1, self.total.bytes + size)
         prefix = child_of(key, self._root)
         while prefix:
@@ -76,7 +76,7 @@ class UsageTree:
             prefix = child_of(key, prefix)
 
     def biggest(self, count: int, *, by_keys: bool = False) -> list[tuple[bytes, Usage]]:
-        """Return the largest prefixes, except those with nearly everything in a single prefix below."""
+        """Return the largest prefixes, skipping a prefix if one child accounts for nearly all of it."""
         wanted = self._keys if by_keys else self._bytes
         largest_child: dict[bytes, int] = {}
         for prefix, amount in wanted.items():
@@ -92,18 +92,18 @@ class UsageTree:
 
 
 class Writes(NamedTuple):
-    """What was written beneath a prefix."""
+    """The writes under a prefix."""
 
     prefix: bytes
     puts: int
     deletes: int
     bytes: int
     managers: tuple[str, ...]
-    """Who wrote most, as far as Kubernetes' objects say so."""
+    """The most frequent writers, from the field managers of Kubernetes objects."""
 
 
 class WriteCount:
-    """Counts writes by the prefix they are directly beneath."""
+    """Counts writes by each key's immediate prefix."""
 
     def __init__(self) -> None:
         self._puts: Counter[bytes] = Counter()
@@ -113,11 +113,10 @@ class WriteCount:
 
     @property
     def total(self) -> int:
-        """Return how many there were."""
+        """Return the total number of writes."""
         return self._puts.total() + self._deletes.total()
 
     def add(self, key: bytes, size: int, deleted: bool, manager: str = "") -> None:
-        """Count a write."""
         prefix = key[: key.rfind(SEPARATOR) + 1]
         (self._deletes if deleted else self._puts)[prefix] += 1
         self._bytes[prefix] += size
@@ -139,7 +138,7 @@ class WriteCount:
 
 
 def ordered(entries: Iterable[Entry], order: str, sizes: Mapping[bytes, Size]) -> list[Entry]:
-    """Return entries by ``name``, or the largest first by ``keys`` or ``size``."""
+    """Sort entries by ``name``, or in descending order by ``keys`` or ``size``."""
     if order == "keys":
         return sorted(entries, key=lambda entry: (-entry.keys, entry.key))
     if order == "size":

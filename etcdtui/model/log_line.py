@@ -1,4 +1,4 @@
-"""One line of an etcd log, as etcd 3.4 and the later releases write it."""
+"""Parses log lines from etcd 3.4 and newer."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from typing import NamedTuple
 
 from etcdtui.model.untrusted import read_json
 
-# etcd 3.4's own format: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
+# The capnslog format of etcd 3.4: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
 _CAPNSLOG = re.compile(r"^(\d{4}-\d\d-\d\d [\d:.]+) ([A-Z]) \| (.*)$")
 _STAMP = re.compile(r"(?:\"ts\":\"|^)(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)")
 _CAPNS = {"C": "fatal", "E": "error", "W": "warn", "N": "info", "I": "info", "D": "debug", "T": "debug"}
 
 
 class LogLine(NamedTuple):
-    """One line, taken apart."""
+    """A parsed log line."""
 
     time: str
     level: str
@@ -24,7 +24,7 @@ class LogLine(NamedTuple):
 
 
 def read_line(raw: str) -> LogLine:
-    """Take a line apart; one that is not etcd's is all text."""
+    """Parse a log line. A line in an unknown format is returned as plain text."""
     if raw.startswith("{"):
         try:
             entry = read_json(raw)
@@ -44,7 +44,7 @@ def read_line(raw: str) -> LogLine:
 
 
 def stamp_of(raw: str) -> str:
-    """Return when a line was written, as it says itself: ``YYYY-MM-DD HH:MM:SS``; empty when it does not."""
+    """Return a line's timestamp as ``YYYY-MM-DD HH:MM:SS``; empty if it has none."""
     found = _STAMP.search(raw)
     return f"{found[1]} {found[2]}" if found else ""
 

@@ -1,12 +1,12 @@
-"""What etcd will refuse when members change; --initial-cluster; computed IDs.
+"""Predicts etcd's checks on membership changes, builds --initial-cluster and computes IDs.
 
-The rules are those of ``strict-reconfig-check``, which is on by default: ``mayAddMember``,
-``mayRemoveMember``, ``mayPromoteMember`` in ``server/etcdserver/server.go``, the counts in
-``server/etcdserver/api/membership/cluster.go``. *Started* means: has published a name, alive or not.
-*Connected* means: the peer of the member that is asked has been active for 5 s without a break. That
-is not in any answer; a healthy voter that has answered us without a break stands for it.
+The predictions follow ``strict-reconfig-check``, which is on by default: ``mayAddMember``,
+``mayRemoveMember`` and ``mayPromoteMember`` in ``server/etcdserver/server.go``, and the counts in
+``server/etcdserver/api/membership/cluster.go``. A member is *started* once it has published a name, even if
+it is down now. It is *connected* if its connection to the member that handles the request has been up for 5
+s. No API reports that, so a healthy voter that has responded to etcdtui for 5 s counts as connected.
 
-Source: ``server/etcdserver/api/membership``, computeMemberId and genID; the same from 3.3 to 3.6.
+The IDs follow computeMemberId and genID in ``server/etcdserver/api/membership``, unchanged from 3.3 to 3.6.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from etcdtui.model.versions import Version, minor_version, parse_version, versio
 MIN_CONNECTED = 5.0
 """Seconds a peer must have been connected (``HealthInterval`` in ``server/etcdserver/server.go``)."""
 READY = 0.9
-"""Share of the leader's log that a learner must hold (``readyPercent``)."""
+"""The fraction of the leader's log that a learner must have (``readyPercent``)."""
 
 NOT_ENOUGH_STARTED = "etcdserver: re-configuration failed due to not enough started members"
 UNHEALTHY = "etcdserver: unhealthy cluster"
@@ -37,34 +37,34 @@ NO_LEADER = "etcdserver: no leader"
 
 @dataclass(frozen=True, slots=True)
 class Prediction:
-    """What etcd would say to one change."""
+    """The predicted response of etcd to a membership change."""
 
     refused: bool
     message: str = ""
-    """etcd's own text; empty when it would not refuse."""
+    """etcd's error message; empty if it would accept the change."""
     explanation: str = ""
     remedy: str = ""
     wait: float = 0.0
-    """Seconds after which it would no longer refuse; 0 when waiting does not help."""
+    """Seconds until etcd would accept the change; 0 if waiting does not help."""
 
 
 ALLOWED = Prediction(False)
 
 
 def tolerates_one_down(version: str) -> bool:
-    """Return whether an addition asks for a quorum of the larger cluster only, not for all voters."""
+    """Return whether MemberAdd needs only a quorum of the enlarged cluster connected, not all voters."""
     number = parse_version(version) or Version()
     return (3, 5, 30) <= number < (3, 6, 0) or number >= (3, 6, 11)
 
 
 def member_by_urls(members: Iterable[Member], peer_urls: Iterable[str]) -> Member | None:
-    """Return the member that has one of these peer URLs: etcd lets only one member have it."""
+    """Return the member that has one of these peer URLs. etcd requires peer URLs to be unique."""
     wanted = {url.rstrip("/") for url in peer_urls}
     return next((m for m in members if wanted & {u.rstrip("/") for u in m.peer_urls}), None)
 
 
 def leader_version(snapshot: ClusterSnapshot) -> str:
-    """Return the version of the member that changes are sent to; the lowest that answers without a leader."""
+    """Return the leader's version, or without a leader the lowest version of the responding members."""
     row = snapshot.leader_row
     if row is not None and row.reading.status is not None:
         return row.reading.status.version
@@ -72,15 +72,15 @@ def leader_version(snapshot: ClusterSnapshot) -> str:
 
 
 def settling(snapshot: ClusterSnapshot, row: EndpointRow) -> float:
-    """Return seconds until an answering member counts as connected; 0 once it does, or if that is unknown."""
+    """Return the seconds until a responding member counts as connected; 0 if it does or is unknown."""
     since = row.reading.answering_since
     return 0.0 if since is None else max(0.0, MIN_CONNECTED - (snapshot.taken_at - since))
 
 
 def _connected(snapshot: ClusterSnapshot) -> tuple[list[EndpointRow], list[EndpointRow]]:
-    """Return the voters that are connected, or will be within 5 s, and the others.
+    """Return the voters that are connected or will be within 5 s, and the remaining voters.
 
-    A voter that we may not ask answered all the same: its peers reach it as far as anybody can tell.
+    A voter that denies our requests has still responded, so its peers can presumably reach it.
     """
     near: list[EndpointRow] = []
     far: list[EndpointRow] = []
@@ -91,9 +91,9 @@ def _connected(snapshot: ClusterSnapshot) -> tuple[list[EndpointRow], list[Endpo
 
 
 def _too_few_connected(snapshot: ClusterSnapshot, needed: int, remedy: str) -> Prediction:
-    """Return the refusal when fewer voters than `needed` have been connected for 5 s."""
+    """Return a refusal if fewer than `needed` voters have been connected for 5 s."""
     near, far = _connected(snapshot)
-    # The member that is asked, the leader, is connected to itself at any time.
+    # The leader handles the request and always counts as connected to itself.
     waits = sorted(0.0 if r.member_id == snapshot.leader_id else settling(snapshot, r) for r in near)
     if len(near) < needed:
         text = f"{len(near)} of {len(near) + len(far)} voters are connected, etcd asks for {needed}"
@@ -123,10 +123,10 @@ def _not_enough_started(started: int, voters: int) -> Prediction | None:
 def predict_add(
     snapshot: ClusterSnapshot, *, learner: bool, peer_urls: Iterable[str] = (), max_learners: int | None = 1
 ) -> Prediction:
-    """Return what etcd would say to MemberAdd, sent to the leader.
+    """Predict the leader's response to MemberAdd.
 
     Args:
-        max_learners: ``--max-learners`` of etcd 3.6 and newer; None if it is not known, so that etcd decides.
+        max_learners: ``--max-learners`` of etcd 3.6 and newer; None if unknown, which skips the check.
     """
     if problem := _no_leader(snapshot):
         return problem
@@ -136,7 +136,7 @@ def predict_add(
     if not learner and not alone and (problem := _not_enough_started(started, count + 1)):
         return problem
     if count > 1:
-        # The only one is connected to itself.
+        # Skipped for a single voter, which is always connected to itself.
         needed = quorum_of(count + 1) if tolerates_one_down(leader_version(snapshot)) else count
         answer = _too_few_connected(snapshot, needed, "bring it back, or remove the dead member first")
         if answer.refused:
@@ -154,7 +154,7 @@ def predict_add(
 
 
 def predict_remove(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
-    """Return what etcd would say to MemberRemove, sent to the leader (to another one if the leader goes)."""
+    """Predict the response to MemberRemove, sent to the leader unless the leader is being removed."""
     member = next((m for m in snapshot.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
@@ -167,7 +167,7 @@ def predict_remove(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
         return problem
     row = snapshot.row_of_member(member_id)
     if row is None or not (is_responding(row) or row.state is State.NOT_PERMITTED):
-        # Not connected at all, as far as anybody can tell: etcd lets it go without counting.
+        # The member appears disconnected, and etcd removes such a member without counting the others.
         return ALLOWED
     # etcd: (active - 1) < 1 + (voters - 1) / 2 is refused.
     needed = 2 + len(rest) // 2
@@ -175,7 +175,7 @@ def predict_remove(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
 
 
 def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
-    """Return what etcd would say to MemberPromote: the learner must hold 0.9 of the leader's log."""
+    """Predict the response to MemberPromote. The learner must have 90 % of the leader's log."""
     member = next((m for m in snapshot.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
@@ -197,9 +197,9 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
 
 
 def learner_progress(snapshot: ClusterSnapshot, member_id: int) -> tuple[int | None, int | None]:
-    """Return raft index of a learner and of the leader; None while one of them does not answer.
+    """Return the raft indexes of a learner and the leader; None for a member that does not respond.
 
-    etcd compares the raft match that the leader keeps; a member's committed index is never above it.
+    etcd compares the match index that the leader tracks. A member's committed index is never higher.
     """
     return _raft_index(snapshot.row_of_member(member_id)), _raft_index(snapshot.leader_row)
 
@@ -210,7 +210,7 @@ def _raft_index(row: EndpointRow | None) -> int | None:
 
 
 def predict_update(snapshot: ClusterSnapshot, member_id: int, peer_urls: Iterable[str]) -> Prediction:
-    """Return what etcd would say to MemberUpdate; strict-reconfig-check does not look at it."""
+    """Predict the response to MemberUpdate, to which strict-reconfig-check does not apply."""
     if all(m.id != member_id for m in snapshot.members):
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
     if problem := _no_leader(snapshot):
@@ -226,11 +226,11 @@ _APART = frozenset("=, \t\r\n")
 
 
 def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[str]) -> Mapping[str, str]:
-    """Return peer URLs, joined by commas, by member name: all members, the one that joins under its own name.
+    """Return the comma-separated peer URLs of all members by name, with the joining member as `name`.
 
-    etcd compares the peer URLs and their number with the members' own list; the names of the others do
-    not matter, so one that is missing, taken twice or not printable in a flag is replaced by the ID
-    (``server/etcdserver/api/membership/cluster.go``, ValidateClusterAndAssignIDs).
+    etcd compares only the peer URLs and their number with the cluster's member list, not the other members'
+    names (``server/etcdserver/api/membership/cluster.go``, ValidateClusterAndAssignIDs). So a name that is
+    missing, duplicated or unsafe in a flag is replaced by the member ID.
     """
     mine = {url.rstrip("/") for url in peer_urls}
     out = {name: ",".join(peer_urls)}
@@ -245,19 +245,19 @@ def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[st
 
 
 def initial_cluster_flag(members: Mapping[str, str]) -> str:
-    """Return the value of ``--initial-cluster``, in order of names.
+    """Return the value of ``--initial-cluster``, sorted by name.
 
     Args:
-        members: by name, the peer URLs joined by commas.
+        members: comma-separated peer URLs by name.
     """
     return ",".join(f"{name}={url}" for name, urls in sorted(members.items()) for url in urls.split(","))
 
 
 def restore_flags(name: str, members: Mapping[str, str], token: str) -> list[str]:
-    """Return the flags with which ``snapshot restore`` makes the data of one member.
+    """Return the ``snapshot restore`` flags for one member.
 
     Args:
-        members: as for `initial_cluster_flag`, the one itself among them.
+        members: see `initial_cluster_flag`; must include this member.
     """
     return [
         "--name", name, "--initial-cluster", initial_cluster_flag(members), "--initial-cluster-token", token,
@@ -266,7 +266,7 @@ def restore_flags(name: str, members: Mapping[str, str], token: str) -> list[str
 
 
 def joining_flags(members: Iterable[Member], name: str, peer_urls: Sequence[str]) -> str:
-    """Return the flags with which a member joins, in one line, without the URLs to listen on."""
+    """Return the flags that a member needs to join, on one line, without the listen URLs."""
     everybody = initial_cluster(members, name, peer_urls)
     return (
         f"--name {name} --initial-advertise-peer-urls {','.join(peer_urls)} "
@@ -275,7 +275,7 @@ def joining_flags(members: Iterable[Member], name: str, peer_urls: Sequence[str]
 
 
 def member_id(peer_urls: Iterable[str], token: str) -> int:
-    """Return the ID of a member of a new or restored cluster; members that were added have random IDs."""
+    """Return a member's ID in a new or restored cluster. Members added later have random IDs."""
     return _first_eight(("".join(sorted(peer_urls)) + token).encode())
 
 

@@ -1,7 +1,7 @@
-"""Database size: quota, fragmentation, which members to defragment, and in which order.
+"""Database size, quota and fragmentation, and the choice and order of members to defragment.
 
-etcd compares the *allocated* size with the quota, not the size in use (``server/storage/quota.go``,
-``Backend().Size()``): compacting alone never ends a NOSPACE, the file has to shrink too.
+etcd compares the quota with the *allocated* size, not the size in use (``server/storage/quota.go``,
+``Backend().Size()``). Compaction alone therefore never clears NOSPACE; the file must also shrink.
 """
 
 from __future__ import annotations
@@ -16,20 +16,20 @@ from etcdtui.model.text import si_bytes
 MIN_FREE_PERCENT = 45
 """Percent of the file that must be free before defragmenting is worth the pause."""
 MIN_FREE = 100 * 1024 * 1024
-"""Bytes that must be free."""
+"""The minimum number of free bytes, which is required in addition."""
 QUOTA_UNKNOWN = "quota unknown (reported by etcd 3.6 and newer)"
 
 SEGMENT = 64_000_000
-"""Bytes that etcd allocates for the next WAL file; it exits if it cannot."""
+"""The size that etcd preallocates for the next WAL file. etcd exits if that fails."""
 LARGEST = 8 << 30
-"""Bytes of the largest database that etcd suggests: defragmenting writes it a second time."""
+"""The largest database size that etcd recommends. Defragmentation needs room for a second copy."""
 
 
 def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]]:
-    """Yield severity and text for each disk of a node that is almost full.
+    """Yield a severity and message for each of a node's disks that is almost full.
 
     Args:
-        disks: free and all bytes of each.
+        disks: the free and total bytes of each disk.
     """
     for free, size in dict.fromkeys(disks):
         if free < 2 * SEGMENT:
@@ -40,15 +40,14 @@ def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]
 
 @dataclass(frozen=True, slots=True)
 class DefragRule:
-    """How much of a database must be free for a defragmentation."""
+    """The free space that a database must have to be defragmented. Both thresholds must be met."""
 
     free_percent: int = MIN_FREE_PERCENT
-    """Percent of the file."""
     free: int = MIN_FREE
-    """Bytes, which are required as well."""
+    """In bytes."""
 
     def sentence(self) -> str:
-        """Return which members it selects, such as ``members with at least 45 % and 105 MB free``."""
+        """Describe the selected members, for example ``members with at least 45 % and 105 MB free``."""
         if not self.free_percent and not self.free:
             return "every member, whatever its free space"
         return f"members with at least {self.free_percent} % and {si_bytes(self.free)} free"
@@ -59,14 +58,14 @@ class Space:
     """The database file of one member, in bytes."""
 
     size: int
-    """What is allocated; what the quota limits."""
+    """The allocated size, which the quota limits."""
     in_use: int | None = None
-    """What is not free; None before etcd 3.4."""
+    """The size in use; None before etcd 3.4."""
     quota: int | None = None
 
     @property
     def free(self) -> int | None:
-        """Bytes that defragmentation would free, approximately."""
+        """The approximate number of bytes that defragmentation would free."""
         return None if self.in_use is None else max(0, self.size - self.in_use)
 
     @property
@@ -75,13 +74,13 @@ class Space:
         return None if self.free is None else self.free * 100 // self.size if self.size else 0
 
     def worth(self, rule: DefragRule) -> bool:
-        """Return whether a rule selects the member; without a size in use only a rule of zeros does."""
+        """Return whether a rule selects the member. If the size in use is unknown, only a zero rule does."""
         if self.free is None or self.free_percent is None:
             return not rule.free_percent and not rule.free
         return self.free_percent >= rule.free_percent and self.free >= rule.free
 
     def sentence(self) -> str:
-        """Return such as ``1.2 GB, 400 MB in use, 66 % free, quota 2.1 GB (57 % used)``."""
+        """Describe the sizes, for example ``1.2 GB, 400 MB in use, 66 % free, quota 2.1 GB (57 % used)``."""
         parts = [si_bytes(self.size)]
         if self.in_use is not None:
             parts += [f"{si_bytes(self.in_use)} in use", f"{self.free_percent} % free"]
@@ -93,16 +92,16 @@ class Space:
 
 
 def space_of(status: EndpointStatus, quota: int | None = None) -> Space:
-    """Return the space of a member, from its status.
+    """Return a member's database sizes from its status.
 
     Args:
-        quota: bytes, as the operator states it; used where the server does not report its quota.
+        quota: the quota in bytes given by the user; used if the server does not report one.
     """
     return Space(status.db_size, status.db_size_in_use, status.db_size_quota or quota or None)
 
 
 def spaces(snapshot: ClusterSnapshot, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
-    """Return the rows of this cluster that answered, each with its space."""
+    """Return the responding rows of this cluster, each with its database sizes."""
     return tuple(
         (row, space_of(status, measured_quota(snapshot, row) or quota)) for row, status in snapshot.answering
     )
@@ -115,14 +114,14 @@ def measured_quota(snapshot: ClusterSnapshot, row: EndpointRow) -> int | None:
 
 
 def defrag_order(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
-    """Return the voters that answer, the leader last; learners are left out."""
+    """Return the responding voters, with the leader last. Learners are excluded."""
     leader = snapshot.leader_id
     voters = [row for row in snapshot.voters if row.reading.answered]
     return tuple(sorted(voters, key=lambda row: (row.member_id == leader, row.name, row.key)))
 
 
 def summary(snapshot: ClusterSnapshot, quota: int | None = None) -> str:
-    """Return the largest database of the cluster and the worst fragmentation, in one sentence."""
+    """Describe the size and fragmentation of the cluster's largest database in one sentence."""
     known = spaces(snapshot, quota)
     if not known:
         return "the database size of every member is unknown"

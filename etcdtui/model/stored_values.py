@@ -1,4 +1,4 @@
-"""A value of the store as lines to read: a Kubernetes object, JSON, text, or bytes."""
+"""Formats a stored value for display as a Kubernetes object, JSON, text or a hex dump."""
 
 from __future__ import annotations
 
@@ -11,25 +11,24 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.model.wire import readable
 
 LONGEST_DUMP = 64 << 10
-"""Bytes that are shown one by one."""
 LARGEST_JSON = 2 << 20
-"""Bytes of JSON that are put in order; more of it is shown as it is."""
+"""Larger JSON values are shown unformatted."""
 MOST_COMPARED = 20_000
-"""Lines of either side that are compared."""
+"""The limit applies to each side of a diff."""
 
 
 class StoredValue(NamedTuple):
-    """A value, readable."""
+    """A value formatted for display."""
 
     form: str
-    """What it is, such as ``JSON``."""
+    """The name of the detected format, for example ``JSON``."""
     lines: list[str]
     """Untrusted text."""
     object: KubernetesObject | None = None
 
 
 def describe(value: bytes) -> StoredValue:
-    """Return a value as text, formatted where its form is known."""
+    """Return a value as text, pretty-printed if its format is recognized."""
     if not value:
         return StoredValue("empty", [])
     found = decode(value)
@@ -52,7 +51,7 @@ def describe(value: bytes) -> StoredValue:
 
 
 def _dump(data: bytes) -> list[str]:
-    """Return bytes as `hexdump -C` has them."""
+    """Format bytes like `hexdump -C`."""
     lines = []
     for at in range(0, min(len(data), LONGEST_DUMP), 16):
         part = data[at : at + 16]
@@ -64,6 +63,6 @@ def _dump(data: bytes) -> list[str]:
 
 
 def compare(old: bytes, new: bytes) -> list[str]:
-    """Return what differs between two values, as `diff -u` has it, without the names of files."""
+    """Return a unified diff of two values, without the file name headers."""
     before, after = (describe(value).lines[:MOST_COMPARED] for value in (old, new))
     return list(difflib.unified_diff(before, after, lineterm=""))[2:]

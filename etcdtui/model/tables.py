@@ -1,7 +1,7 @@
-"""Columns of the endpoint and member tables; which cells changed.
+"""The columns of the endpoint and member tables, and the detection of changed cells.
 
-Source: ``etcdctl/ctlv3/command/printer.go``, makeEndpointStatusTable and makeMemberListTable, of
-etcd 3.5 (ten columns) and 3.6 (sixteen).
+Source: ``etcdctl/ctlv3/command/printer.go``, makeEndpointStatusTable and makeMemberListTable, of etcd 3.5
+(ten columns) and 3.6 (sixteen).
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ Json = str | int | float | bool | None | list[str]
 
 @dataclass(frozen=True, slots=True)
 class ColumnLayout:
-    """Title and place of a column."""
+    """The title, width and priority of a column."""
 
     key: str
     title: str
     width: int
-    """Usual width of its values in terminal cells."""
+    """The typical width of the values, in terminal cells."""
     rank: float = field(default=0, kw_only=True)
     """0 is always shown; higher ranks are hidden first when the terminal is narrow."""
     right: bool = field(default=False, kw_only=True)
@@ -33,7 +33,7 @@ class ColumnLayout:
 
 @dataclass(frozen=True, slots=True)
 class Column(ColumnLayout):
-    """A column of the endpoint table; its key is also the key in JSON."""
+    """A column of the endpoint table. Its key is also used in JSON output."""
 
     text: Callable[[ClusterSnapshot, EndpointRow], str]
     value: Callable[[ClusterSnapshot, EndpointRow], Json]
@@ -44,7 +44,7 @@ class Column(ColumnLayout):
 def _of(
     get: Callable[[EndpointStatus], Json], show: Callable[[Json], str] | None = None
 ) -> tuple[Callable[[ClusterSnapshot, EndpointRow], str], Callable[[ClusterSnapshot, EndpointRow], Json]]:
-    """Return text and value of a column that comes from the status; empty if there is none."""
+    """Return the text and value functions for a column that is read from the endpoint's status."""
 
     def value(_: ClusterSnapshot, row: EndpointRow) -> Json:
         return get(status) if (status := row.reading.answer) is not None else None
@@ -74,19 +74,19 @@ def not_in_use(status: EndpointStatus) -> int | None:
 
 
 def quota_used(status: EndpointStatus) -> int | None:
-    """Return how much of its quota a database takes, in percent."""
+    """Return the percentage of its quota that a database uses."""
     return status.db_size * 100 // status.db_size_quota if status.db_size_quota else None
 
 
 def age(snapshot: ClusterSnapshot, row: EndpointRow) -> float | None:
-    """Return seconds since the endpoint last answered; None when it never did."""
+    """Return the seconds since the endpoint last responded; None if it never did."""
     answered = row.reading.answered_at
     return None if answered is None else max(0.0, snapshot.taken_at - answered)
 
 
 def _age_text(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
     seconds = age(snapshot, row)
-    # A fresh reading rests: its age appears only once it is older than two ticks.
+    # Show the age only after two refresh intervals, so that a healthy row does not keep changing.
     if seconds is None:
         return "-"
     return "" if seconds <= 2 * snapshot.refresh else duration(seconds)
@@ -102,7 +102,7 @@ def _id(_: ClusterSnapshot, row: EndpointRow) -> str:
 
 
 def errors_text(_: ClusterSnapshot, row: EndpointRow) -> str:
-    """Return etcd's errors of an endpoint, or the reason why it does not respond; sanitized."""
+    """Return an endpoint's etcd errors, or the reason it does not respond; sanitized."""
     status = row.reading.answer
     return sanitize(row.reading.reason if status is None else ", ".join(status.errors))
 
@@ -193,10 +193,10 @@ STATUS_COLUMNS: tuple[Column, ...] = (
     ),
     Column("age", "age", 6, _age_text, age, rank=2, right=True),
 )
-"""Every column the endpoint table may have. `errors` also carries the reason of a dead row."""
+"""All possible columns of the endpoint table. `errors` also shows the reason a member is down."""
 
 NODE = "node_"
-"""How the keys of the nodes' own columns begin."""
+"""The prefix of the keys of provider-specific node columns."""
 NODE_COLUMN = Column(
     f"{NODE}says",
     "node",
@@ -205,13 +205,13 @@ NODE_COLUMN = Column(
     lambda _, r: r.node.brief if r.node is not None else None,
     rank=2,
 )
-"""What the service managers say, where they say more than that etcd runs."""
+"""The service manager's status, if it reports more than that etcd is running."""
 WIDEST = 24
-"""Longest value of a node's own column, in characters: names of hosts may be whole domain names."""
+"""In characters. Needed because host names can be fully qualified."""
 
 
 def _node_column(title: str) -> Column:
-    """Return the column of what the providers tell of their nodes under a title."""
+    """Return a column for the node attribute that a provider reports under this title."""
 
     def value(_: ClusterSnapshot, row: EndpointRow) -> Json:
         return dict(row.node.cells).get(title) if row.node is not None else None
@@ -223,10 +223,9 @@ def _node_column(title: str) -> Column:
 
 
 def status_columns(snapshot: ClusterSnapshot) -> tuple[Column, ...]:
-    """Return etcdctl's 10 columns, or 16 once a member runs 3.6 or newer, and the console's own.
+    """Return etcdctl's 10 columns, or 16 if any member runs 3.6 or newer, plus etcdtui's own.
 
-    What the service managers say has a column where they say anything, and what else the provider tells of
-    its nodes beside etcd's.
+    If any service manager reports a status, the node column and the provider's node attributes are added.
     """
     newer = any(minor_version(s.version) >= (3, 6) for s in snapshot.answers)
     columns = tuple(c for c in STATUS_COLUMNS if newer or not c.newer)
@@ -237,15 +236,15 @@ def status_columns(snapshot: ClusterSnapshot) -> tuple[Column, ...]:
 
 
 def printed_columns(snapshot: ClusterSnapshot) -> list[Column]:
-    """Return the columns in the order of releases: scripts count them, so that newer ones come last."""
+    """Return the columns for printing. Newer columns come last, because scripts rely on positions."""
     return sorted(status_columns(snapshot), key=lambda column: column.key == "percentage_of_quota")
 
 
 def status_objects(snapshot: ClusterSnapshot) -> list[dict[str, Json]]:
-    """Return the endpoint table as JSON, an object for each row; sizes are bytes, times are seconds.
+    """Return the endpoint table as JSON, one object per row. Sizes are in bytes, times in seconds.
 
-    Beside the columns: ``reason`` (why there is no answer), ``node``, ``run_state``, ``pid`` and, where
-    the provider knows more of its nodes, ``node_facts``.
+    In addition to the columns, each object has ``reason`` (for a missing response), ``node``, ``run_state``,
+    ``pid`` and, if the provider reports node details, ``node_facts``.
     """
     out = []
     for row in snapshot.rows:
@@ -264,7 +263,7 @@ def status_objects(snapshot: ClusterSnapshot) -> list[dict[str, Json]]:
 
 
 MEMBER_TITLES: tuple[str, ...] = ("ID", "status", "name", "peer addrs", "client addrs", "is learner", "node")
-"""Titles of the member list, etcdctl's and the node."""
+"""The column titles of the member list: the same as etcdctl's, plus the node."""
 
 
 def member_cells(snapshot: ClusterSnapshot, member: Member) -> tuple[str, ...]:
@@ -283,7 +282,7 @@ def member_cells(snapshot: ClusterSnapshot, member: Member) -> tuple[str, ...]:
 
 
 def member_objects(snapshot: ClusterSnapshot) -> list[dict[str, Json]]:
-    """Return the member list as JSON: one object a member, keys in snake_case."""
+    """Return the member list as JSON, one object per member, with snake_case keys."""
     out = []
     for member in snapshot.members:
         row = snapshot.row_of_member(member.id)
@@ -307,9 +306,9 @@ class Cell(NamedTuple):
     """One cell as it is drawn."""
 
     text: str
-    """Harmless text, see `etcdtui.model.text.sanitize`."""
+    """Sanitized text; see `etcdtui.model.text.sanitize`."""
     tone: str = ""
-    """What it means (``ok``, ``bad``, ``dim``, ...); the theme gives it a color."""
+    """The semantic style (``ok``, ``bad``, ``dim``, ...), which the theme maps to a color."""
 
 
 class Sheet(NamedTuple):
@@ -317,7 +316,7 @@ class Sheet(NamedTuple):
 
     columns: tuple[str, ...] = ()
     rows: tuple[tuple[str, tuple[Cell, ...]], ...] = ()
-    """(row key, one cell a column)."""
+    """Pairs of a row key and one cell per column."""
 
     @property
     def keys(self) -> tuple[str, ...]:
@@ -351,7 +350,7 @@ class CellChange(NamedTuple):
 
 
 def changed_cells(old: Sheet, new: Sheet) -> tuple[CellChange, ...] | None:
-    """Return the cells that differ, in reading order; None when rows or columns came, went or moved."""
+    """Return the changed cells in reading order; None if rows or columns were added, removed or moved."""
     if old.columns != new.columns or old.keys != new.keys:
         return None
     return tuple(

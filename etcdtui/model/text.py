@@ -1,4 +1,4 @@
-"""Sanitized text, sizes, durations, plurals."""
+"""Sanitizes text and formats sizes, durations and plurals."""
 
 from __future__ import annotations
 
@@ -11,12 +11,11 @@ _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
 def sanitize(text: str, limit: int = 0) -> str:
     """Return untrusted text without anything that a terminal would interpret.
 
-    Control, format, surrogate and private-use characters (escape sequences, bidirectional
-    overrides, newlines) become U+FFFD or a space. Markup is not touched: callers draw the result
-    as plain text.
+    Control, format, surrogate and private-use characters (escape sequences, bidirectional overrides,
+    newlines) become U+FFFD or a space. Markup is not escaped, so callers must draw the result as plain text.
 
     Args:
-        limit: longest result in characters, an ellipsis included; 0 for no limit.
+        limit: the maximum length in characters, including the ellipsis; 0 for no limit.
     """
     out = "".join(
         " " if ch in "\n\r\t" else "�" if unicodedata.category(ch) in ("Cc", "Cf", "Cs", "Co", "Cn") else ch
@@ -40,7 +39,7 @@ _RTT_STEPS = (0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, *(n / 2 for n in range(2, 
 
 
 def coarse_rtt(seconds: float | None) -> str:
-    """Return a round-trip time as the coarse step it falls into: ``≤5ms``, ``≤0.5s``."""
+    """Format a round-trip time as its bucket, for example ``≤5ms`` or ``≤0.5s``."""
     if seconds is None:
         return "-"
     step = rtt_step(None, seconds)
@@ -48,10 +47,10 @@ def coarse_rtt(seconds: float | None) -> str:
 
 
 def rtt_step(shown: float | None, seconds: float) -> float:
-    """Return the step a round-trip time falls into, in seconds.
+    """Return the upper bound, in seconds, of the bucket for a round-trip time.
 
-    Given the step that is shown, it stays there until the time is a quarter beyond the step or a
-    quarter below the next lower one, so that a quiet network shows a resting figure.
+    To avoid flicker, the bucket in `shown` is kept until the time is 25 % above it or 25 % below the next
+    lower bucket.
     """
     if shown is not None:
         below = max((s for s in _RTT_STEPS if s < shown), default=0.0)
@@ -61,7 +60,7 @@ def rtt_step(shown: float | None, seconds: float) -> float:
 
 
 def duration(seconds: float) -> str:
-    """Return a span of time in one or two units: ``4s``, ``3m10s``, ``2h05m``, ``3d04h``."""
+    """Format a duration with one or two units: ``4s``, ``3m10s``, ``2h05m``, ``3d04h``."""
     total = max(0, int(seconds))
     if total < 60:
         return f"{total}s"
@@ -73,16 +72,16 @@ def duration(seconds: float) -> str:
 
 
 def has_words(text: str, words: str) -> bool:
-    """Return whether a text contains all of the words, in upper or lower case, as every filter asks."""
+    """Return whether a text contains all of the words, ignoring case. All filters use this."""
     low = text.lower()
     return all(word in low for word in words.lower().split())
 
 
 def as_sentence(text: str) -> str:
-    """Return a text with a capital letter and a full stop; an empty one stays empty."""
+    """Capitalize a text and append a period. An empty text stays empty."""
     return f"{text[0].upper()}{text[1:]}." if text else ""
 
 
 def plural(count: int, noun: str) -> str:
-    """Return such as ``1 voter`` or ``2 voters``."""
+    """Return a count with its noun, for example ``1 voter`` or ``2 voters``."""
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"

@@ -1,4 +1,4 @@
-"""Read what hosts, processes and servers write: a value or a ValueError, and never without end."""
+"""Bounded parsers for untrusted output from hosts, processes and servers. They raise only ValueError."""
 
 from __future__ import annotations
 
@@ -7,19 +7,19 @@ from functools import cache
 from typing import Any
 
 MOST_JSON = 16 << 20
-"""Characters; the largest of these texts are lists of pods."""
+"""In characters. The largest legitimate documents are pod lists."""
 MOST_YAML = 512 << 10
-"""Characters; it is read a hundred times slower, and a configuration file has a few thousand."""
+"""In characters. YAML parses 100 times slower than JSON, and configuration files are only a few kB."""
 
 MOST_LINE = 64 << 10
-"""Bytes that are kept of one line of a log."""
+"""Longer log lines are truncated."""
 
 
 class LineReader:
-    """Splits a stream into lines; of a line that is too long only the beginning is kept.
+    """Splits a stream into lines, truncating lines that are too long.
 
     Args:
-        most: bytes of a line.
+        most: the maximum line length in bytes.
     """
 
     def __init__(self, most: int = MOST_LINE) -> None:
@@ -27,7 +27,7 @@ class LineReader:
         self._line = bytearray()
 
     def feed(self, data: bytes) -> list[bytes]:
-        """Return the lines that end in the next part of the stream."""
+        """Add the next chunk of the stream and return the lines that it completes."""
         *ended, rest = data.split(b"\n")
         lines = []
         for part in ended:
@@ -37,7 +37,7 @@ class LineReader:
         return lines
 
     def rest(self) -> bytes:
-        """Return what came after the last line break."""
+        """Return and clear the data received after the last line break."""
         line = bytes(self._line)
         self._line.clear()
         return line
@@ -47,7 +47,7 @@ class LineReader:
 
 
 def read_json(text: str | bytes) -> Any:
-    """Return the value of a JSON text. Raises ValueError, also where it is too large or too deep."""
+    """Parse JSON. Raises ValueError if it is invalid, too large or nested too deeply."""
     if len(text) > MOST_JSON:
         raise ValueError(f"more than {MOST_JSON >> 20} MiB of JSON")
     try:
@@ -57,7 +57,7 @@ def read_json(text: str | bytes) -> Any:
 
 
 def read_yaml(text: str) -> Any:
-    """Return the value of a YAML text without aliases, which could grow it without end. Raises ValueError."""
+    """Parse YAML, rejecting aliases because they can expand without limit. Raises ValueError."""
     import yaml
 
     if len(text) > MOST_YAML:

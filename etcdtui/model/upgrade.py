@@ -10,29 +10,31 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.versions import Version, known_issues, parse_version
 
 DEFAULT_QUOTA = 2 * 1024**3
-"""Bytes; ``--quota-backend-bytes`` when it is not set (``server/storage/quota.go``)."""
+"""The default of ``--quota-backend-bytes`` (``server/storage/quota.go``)."""
 FULL = 0.95
 LEAST: dict[tuple[int, ...], Version] = {(3, 6): Version((3, 5, 32)), (3, 7): Version((3, 6, 11))}
-"""The lowest version that can be upgraded to a minor version: older ones bring removed members back, or do
-not work with it (etcd.io, upgrade_3_6 and upgrade_3_7)."""
+"""The lowest version that can be upgraded to each minor version.
+
+Older versions resurrect removed members or are incompatible (etcd.io, upgrade_3_6 and upgrade_3_7).
+"""
 
 BACK_TO_34 = Version((3, 4, 32))
-"""The first release of 3.4 that joins a cluster of 3.5 (etcd.io/docs, downgrade_3_5), with this setting:"""
+"""The first 3.4 version that can join a 3.5 cluster, using the flag below (etcd.io, downgrade_3_5)."""
 COMPATIBLE = "next-cluster-version-compatible"
 
 
 @dataclass(frozen=True, slots=True)
 class Gate:
-    """One precondition."""
+    """The result of checking one precondition."""
 
     ok: bool
     text: str
     hard: bool = False
-    """Whether it cannot be overridden: etcd itself would fail."""
+    """Whether a failure cannot be overridden, because etcd itself would fail."""
 
 
 def versions_of(snapshot: ClusterSnapshot) -> dict[int, Version | None]:
-    """Return the etcd version of every member of the list, None where it is not known."""
+    """Return the etcd version of every member by ID; None if it is unknown."""
     found: dict[int, Version | None] = {}
     for member in snapshot.members:
         row = snapshot.row_of_member(member.id)
@@ -42,14 +44,14 @@ def versions_of(snapshot: ClusterSnapshot) -> dict[int, Version | None]:
 
 
 def _known(snapshot: ClusterSnapshot) -> list[Version]:
-    """Return the versions of the members that respond; if none does, those that would start."""
+    """Return the versions of the responding members, or else the versions that the nodes would start."""
     if found := [version for version in versions_of(snapshot).values() if version]:
         return found
     return [version for node in snapshot.nodes if (version := parse_version(node.etcd_version))]
 
 
 def lowest(snapshot: ClusterSnapshot) -> Version | None:
-    """Return the lowest version of the members that answer; the cluster version is not above its minor.
+    """Return the lowest version of the responding members, an upper bound for the cluster version.
 
     Source: ``server/etcdserver/version/monitor.go``, membersMinimalServerVersion.
     """
@@ -57,17 +59,17 @@ def lowest(snapshot: ClusterSnapshot) -> Version | None:
 
 
 def highest(snapshot: ClusterSnapshot) -> Version | None:
-    """Return the highest version of the members that answer."""
+    """Return the highest version of the responding members."""
     return max(_known(snapshot), default=None)
 
 
 def downgrade_target(snapshot: ClusterSnapshot) -> str:
-    """Return the version that an enabled downgrade leads to; empty if none is enabled."""
+    """Return the target version of an enabled downgrade; empty if none is enabled."""
     return next((s.downgrade_target_version or "?" for s in snapshot.answers if s.downgrade_enabled), "")
 
 
 def cluster_version(snapshot: ClusterSnapshot) -> Version | None:
-    """Return the minor version that the members work as: that of the lowest, or of an enabled downgrade.
+    """Return the cluster version: the lowest member's minor version, or an enabled downgrade's target.
 
     Source: ``server/etcdserver/version/monitor.go``, decideClusterVersion.
     """
@@ -76,7 +78,7 @@ def cluster_version(snapshot: ClusterSnapshot) -> Version | None:
 
 
 def upgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
-    """Return the preconditions for upgrading all members to `target`, also in the middle of the upgrade.
+    """Return the preconditions for upgrading all members to `target`, even from a partial upgrade.
 
     Sources: etcd.io/docs, "Upgrading etcd clusters and applications", upgrade_3_5 and upgrade_3_6.
     """
@@ -84,7 +86,7 @@ def upgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
 
 
 def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
-    """Return the preconditions that concern the versions alone; they also apply to a stopped cluster."""
+    """Return the preconditions on versions only. They also apply to a stopped cluster."""
     low, high, works_as = lowest(snapshot), highest(snapshot), cluster_version(snapshot)
     if low is None or high is None or works_as is None:
         return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
@@ -107,7 +109,7 @@ def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
 
 
 def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
-    """Return the preconditions about health: healthy members, no alarms, room in the databases."""
+    """Return the health preconditions: healthy members, no alarms, and free space within the quota."""
     gates = []
     unhealthy = [sanitize(row.name) for row in snapshot.voters if not is_healthy_voter(snapshot, row)]
     if not snapshot.members_known:
@@ -126,7 +128,7 @@ def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
         status = row.reading.answer
         if status is None or row.member is None:
             continue
-        # Negative for --quota-backend-bytes=-1: no quota.
+        # With --quota-backend-bytes=-1 the quota is negative, which means unlimited.
         quota = status.db_size_quota or 0
         if quota > 0 and status.db_size > FULL * quota:
             share = 100 * status.db_size / quota
@@ -137,7 +139,7 @@ def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
 
 
 def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]:
-    """Return what the operator must know or check before an upgrade to `target`."""
+    """Return the notes that the operator should read before an upgrade to `target`."""
     low = lowest(snapshot)
     notes: list[str] = []
     if issues := known_issues(target):
@@ -165,17 +167,17 @@ def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]
 def downgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions for downgrading all members to `target`.
 
-    A mixed cluster whose upgrade has not ended goes back by itself; after it 3.6 and newer do by the
-    downgrade API (etcd.io/docs, downgrade_3_6), and 3.5 to releases of 3.4 that can be told to accept it.
-    All others panic on the newer cluster version (``server/etcdserver/version/downgrade.go``,
-    MustDetectDowngrade).
+    A partially upgraded cluster can simply be rolled back. After a complete upgrade, 3.6 and newer use the
+    downgrade API (etcd.io/docs, downgrade_3_6), and 3.5 can go back to the 3.4 versions that have a
+    compatibility flag. All other versions panic on the newer cluster version
+    (``server/etcdserver/version/downgrade.go``, MustDetectDowngrade).
     """
     low, high = lowest(snapshot), highest(snapshot)
     if low is None or high is None:
         return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
     if high <= target:
         return (Gate(False, f"no member runs anything newer than etcd {target}", hard=True),)
-    # A member that does not answer may be the last one of the old version, or may not.
+    # An unresponsive member may or may not be the last one that runs the old version.
     silent = [mid for mid, version in versions_of(snapshot).items() if version is None]
     gate = downgrade_gate(low, high, target)
     gates = [gate, *health_gates(snapshot)]
@@ -186,7 +188,7 @@ def downgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, .
 
 
 def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
-    """Return whether members of these versions can go down to `target`."""
+    """Check whether members with these versions can be downgraded to `target`."""
     if low.minor == target.minor:
         same = high.minor == target.minor
         why = "the minor version stays" if same else "the cluster version has not moved yet"
