@@ -28,8 +28,8 @@ class ColumnChoice:
     def toggled(self, key: str, usual: Sequence[str]) -> ColumnChoice:
         """Return the choice with a column added in third place, or removed unless it is the only one."""
         keys = self.keys or tuple(usual)
-        left = tuple(each for each in keys if each != key)
-        return replace(self, keys=(left or keys) if key in keys else (*keys[:2], key, *keys[2:]))
+        remaining = tuple(other for other in keys if other != key)
+        return replace(self, keys=(remaining or keys) if key in keys else (*keys[:2], key, *keys[2:]))
 
     def moved(self, key: str, by: int, usual: Sequence[str]) -> ColumnChoice:
         """Return the choice with a column moved left or right."""
@@ -54,8 +54,8 @@ def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...
         for column in columns
     )
     by_key = {column.key: column for column in marked}
-    found = [by_key[key] for key in choice.keys if key in by_key]
-    return tuple(replace(column, rank=place / 100) for place, column in enumerate(found)) or marked
+    selected = [by_key[key] for key in choice.keys if key in by_key]
+    return tuple(replace(column, rank=place / 100) for place, column in enumerate(selected)) or marked
 
 
 def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
@@ -63,14 +63,14 @@ def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column]
     column = next((column for column in columns if column.key == sort.removeprefix("-")), None)
     if column is None:
         return sheet
-    value = _trouble if column.key == "errors" else column.value
+    value = _error_rank if column.key == "errors" else column.value
     values = {row.key: value(snapshot, row) for row in snapshot.rows}
-    known = [row for row in sheet.rows if values[row[0]] is not None]
-    known.sort(key=lambda row: _comparable(values[row[0]]), reverse=sort.startswith("-"))
-    return sheet._replace(rows=(*known, *(row for row in sheet.rows if values[row[0]] is None)))
+    with_value = [row for row in sheet.rows if values[row[0]] is not None]
+    with_value.sort(key=lambda row: _comparable(values[row[0]]), reverse=sort.startswith("-"))
+    return sheet._replace(rows=(*with_value, *(row for row in sheet.rows if values[row[0]] is None)))
 
 
-def _trouble(_: ClusterSnapshot, row: EndpointRow) -> Json:
+def _error_rank(_: ClusterSnapshot, row: EndpointRow) -> Json:
     """Return a sort key for the errors column. A member that does not respond ranks highest."""
     answer = row.reading.answer
     return 2 if answer is None else int(bool(answer.errors))

@@ -51,7 +51,7 @@ def parent_of(prefix: bytes) -> bytes:
     return prefix[: at + 1] if at > 0 else b""
 
 
-MOST_PREFIXES = 50_000
+MAX_PREFIXES = 50_000
 """Beyond this many prefixes, keys under new prefixes count only toward their known ancestors."""
 
 
@@ -69,7 +69,7 @@ class UsageTree:
         self.total = Usage(self.total.keys + 1, self.total.bytes + size)
         prefix = child_of(key, self._root)
         while prefix:
-            if prefix not in self._keys and len(self._keys) >= MOST_PREFIXES:
+            if prefix not in self._keys and len(self._keys) >= MAX_PREFIXES:
                 return
             self._keys[prefix] += 1
             self._bytes[prefix] += size
@@ -77,17 +77,17 @@ class UsageTree:
 
     def biggest(self, count: int, *, by_keys: bool = False) -> list[tuple[bytes, Usage]]:
         """Return the largest prefixes, skipping a prefix if one child accounts for nearly all of it."""
-        wanted = self._keys if by_keys else self._bytes
+        amounts = self._keys if by_keys else self._bytes
         largest_child: dict[bytes, int] = {}
-        for prefix, amount in wanted.items():
+        for prefix, amount in amounts.items():
             parent = parent_of(prefix)
             largest_child[parent] = max(largest_child.get(parent, 0), amount)
-        telling = Counter(
-            {prefix: n for prefix, n in wanted.items() if largest_child.get(prefix, 0) < 0.9 * n}
+        significant = Counter(
+            {prefix: n for prefix, n in amounts.items() if largest_child.get(prefix, 0) < 0.9 * n}
         )
         return [
             (prefix, Usage(self._keys[prefix], self._bytes[prefix]))
-            for prefix, _ in telling.most_common(count)
+            for prefix, _ in significant.most_common(count)
         ]
 
 

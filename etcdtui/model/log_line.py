@@ -45,11 +45,11 @@ def read_line(raw: str) -> LogLine:
 
 def stamp_of(raw: str) -> str:
     """Return a line's timestamp as ``YYYY-MM-DD HH:MM:SS``; empty if it has none."""
-    found = _STAMP.search(raw)
-    return f"{found[1]} {found[2]}" if found else ""
+    match = _STAMP.search(raw)
+    return f"{match[1]} {match[2]}" if match else ""
 
 
 def _clock(stamp: str) -> str:
     """Return ``HH:MM:SS.mmm`` of a timestamp."""
-    found = re.search(r"\d\d:\d\d:\d\d(?:\.\d{1,3})?", stamp)
-    return found[0] if found else ""
+    match = re.search(r"\d\d:\d\d:\d\d(?:\.\d{1,3})?", stamp)
+    return match[0] if match else ""

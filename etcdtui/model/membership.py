@@ -59,8 +59,8 @@ def tolerates_one_down(version: str) -> bool:
 
 def member_by_urls(members: Iterable[Member], peer_urls: Iterable[str]) -> Member | None:
     """Return the member that has one of these peer URLs. etcd requires peer URLs to be unique."""
-    wanted = {url.rstrip("/") for url in peer_urls}
-    return next((m for m in members if wanted & {u.rstrip("/") for u in m.peer_urls}), None)
+    urls = {url.rstrip("/") for url in peer_urls}
+    return next((m for m in members if urls & {u.rstrip("/") for u in m.peer_urls}), None)
 
 
 def leader_version(snapshot: ClusterSnapshot) -> str:
@@ -82,23 +82,23 @@ def _connected(snapshot: ClusterSnapshot) -> tuple[list[EndpointRow], list[Endpo
 
     A voter that denies our requests has still responded, so its peers can presumably reach it.
     """
-    near: list[EndpointRow] = []
-    far: list[EndpointRow] = []
+    connected: list[EndpointRow] = []
+    disconnected: list[EndpointRow] = []
     for row in snapshot.voters:
         healthy = is_healthy_voter(snapshot, row) or row.state is State.NOT_PERMITTED
-        (near if healthy else far).append(row)
-    return near, far
+        (connected if healthy else disconnected).append(row)
+    return connected, disconnected
 
 
 def _too_few_connected(snapshot: ClusterSnapshot, needed: int, remedy: str) -> Prediction:
     """Return a refusal if fewer than `needed` voters have been connected for 5 s."""
-    near, far = _connected(snapshot)
+    connected, disconnected = _connected(snapshot)
     # The leader handles the request and always counts as connected to itself.
-    waits = sorted(0.0 if r.member_id == snapshot.leader_id else settling(snapshot, r) for r in near)
-    if len(near) < needed:
-        text = f"{len(near)} of {len(near) + len(far)} voters are connected, etcd asks for {needed}"
-        out = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(snapshot, row)}" for row in far)
-        return Prediction(True, UNHEALTHY, f"{text}; {out}" if far else text, remedy)
+    waits = sorted(0.0 if r.member_id == snapshot.leader_id else settling(snapshot, r) for r in connected)
+    if len(connected) < needed:
+        text = f"{len(connected)} of {len(connected) + len(disconnected)} voters are connected, etcd asks for {needed}"
+        reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(snapshot, row)}" for row in disconnected)
+        return Prediction(True, UNHEALTHY, f"{text}; {reasons}" if disconnected else text, remedy)
     wait = waits[needed - 1]
     if wait > 0:
         text = f"etcd asks for {MIN_CONNECTED:g} s of unbroken connection, {wait:.1f} s are missing"
@@ -185,10 +185,14 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
         return Prediction(
             True, NOT_A_LEARNER, f"{sanitize(member.label)} is a voter already", "nothing to do"
         )
-    has, leads = learner_progress(snapshot, member_id)
-    if has is None or leads is None or has < leads * READY:
-        at = "has not answered yet" if has is None else f"is at index {has} of {leads}"
-        text = f"{sanitize(member.label)} {at}; etcd asks for {READY:.0%} of the leader's log"
+    learner_index, leader_index = learner_progress(snapshot, member_id)
+    if learner_index is None or leader_index is None or learner_index < leader_index * READY:
+        progress = (
+            "has not answered yet"
+            if learner_index is None
+            else f"is at index {learner_index} of {leader_index}"
+        )
+        text = f"{sanitize(member.label)} {progress}; etcd asks for {READY:.0%} of the leader's log"
         return Prediction(
             True, NOT_IN_SYNC, text, "start it if it does not run, and wait until it is in sync"
         )
@@ -222,7 +226,7 @@ def predict_update(snapshot: ClusterSnapshot, member_id: int, peer_urls: Iterabl
     return ALLOWED
 
 
-_APART = frozenset("=, \t\r\n")
+_FLAG_SEPARATORS = frozenset("=, \t\r\n")
 
 
 def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[str]) -> Mapping[str, str]:
@@ -237,10 +241,15 @@ def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[st
     for member in members:
         if mine & {url.rstrip("/") for url in member.peer_urls}:
             continue
-        called = member.name
-        if not called or called in out or not called.isprintable() or _APART & set(called):
-            called = member.hex_id
-        out[called] = ",".join(member.peer_urls)
+        member_name = member.name
+        if (
+            not member_name
+            or member_name in out
+            or not member_name.isprintable()
+            or _FLAG_SEPARATORS & set(member_name)
+        ):
+            member_name = member.hex_id
+        out[member_name] = ",".join(member.peer_urls)
     return out
 
 
@@ -276,13 +285,13 @@ def joining_flags(members: Iterable[Member], name: str, peer_urls: Sequence[str]
 
 def member_id(peer_urls: Iterable[str], token: str) -> int:
     """Return a member's ID in a new or restored cluster. Members added later have random IDs."""
-    return _first_eight(("".join(sorted(peer_urls)) + token).encode())
+    return _sha1_id(("".join(sorted(peer_urls)) + token).encode())
 
 
 def cluster_id(members: Iterable[int]) -> int:
     """Return the ID of a cluster that was bootstrapped with these members."""
-    return _first_eight(b"".join(member.to_bytes(8, "big") for member in sorted(members)))
+    return _sha1_id(b"".join(member.to_bytes(8, "big") for member in sorted(members)))
 
 
-def _first_eight(text: bytes) -> int:
+def _sha1_id(text: bytes) -> int:
     return int.from_bytes(hashlib.sha1(text, usedforsecurity=False).digest()[:8], "big")

@@ -21,7 +21,7 @@ QUOTA_UNKNOWN = "quota unknown (reported by etcd 3.6 and newer)"
 
 SEGMENT = 64_000_000
 """The size that etcd preallocates for the next WAL file. etcd exits if that fails."""
-LARGEST = 8 << 30
+MAX_SUGGESTED_DB_BYTES = 8 << 30
 """The largest database size that etcd recommends. Defragmentation needs room for a second copy."""
 
 
@@ -34,7 +34,7 @@ def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]
     for free, size in dict.fromkeys(disks):
         if free < 2 * SEGMENT:
             yield Severity.CRITICAL, f"disk full: {si_bytes(free)} free of {si_bytes(size)}"
-        elif free * 10 < size and free < LARGEST:
+        elif free * 10 < size and free < MAX_SUGGESTED_DB_BYTES:
             yield Severity.WARNING, f"disk almost full: {si_bytes(free)} free of {si_bytes(size)}"
 
 
@@ -122,8 +122,8 @@ def defrag_order(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
 
 def summary(snapshot: ClusterSnapshot, quota: int | None = None) -> str:
     """Describe the size and fragmentation of the cluster's largest database in one sentence."""
-    known = spaces(snapshot, quota)
-    if not known:
+    sizes = spaces(snapshot, quota)
+    if not sizes:
         return "the database size of every member is unknown"
-    row, largest = max(known, key=lambda item: item[1].size)
+    row, largest = max(sizes, key=lambda item: item[1].size)
     return f"largest database ({row.name}): {largest.sentence()}"

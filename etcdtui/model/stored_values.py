@@ -10,10 +10,10 @@ from etcdtui.model.kubernetes_objects import ENVELOPE, KubernetesObject, decode,
 from etcdtui.model.untrusted import read_json
 from etcdtui.model.wire import readable
 
-LONGEST_DUMP = 64 << 10
-LARGEST_JSON = 2 << 20
+MAX_HEXDUMP_BYTES = 64 << 10
+MAX_FORMATTED_JSON_BYTES = 2 << 20
 """Larger JSON values are shown unformatted."""
-MOST_COMPARED = 20_000
+MAX_DIFF_LINES = 20_000
 """The limit applies to each side of a diff."""
 
 
@@ -31,16 +31,16 @@ def describe(value: bytes) -> StoredValue:
     """Return a value as text, pretty-printed if its format is recognized."""
     if not value:
         return StoredValue("empty", [])
-    found = decode(value)
-    if found is not None:
+    decoded = decode(value)
+    if decoded is not None:
         form = "YAML, decoded from protobuf" if value.startswith(ENVELOPE) else "YAML, stored as JSON"
-        return StoredValue(form, yaml_lines(found.body), found)
+        return StoredValue(form, yaml_lines(decoded.body), decoded)
     if cipher := encryption(value):
         return StoredValue(f"encrypted by Kubernetes' API server ({cipher})", _dump(value))
     text = readable(value)
     if text is None:
         return StoredValue("binary", _dump(value))
-    if text.lstrip()[:1] in ("{", "[") and len(value) <= LARGEST_JSON:
+    if text.lstrip()[:1] in ("{", "[") and len(value) <= MAX_FORMATTED_JSON_BYTES:
         try:
             formatted = json.dumps(read_json(text), indent=2, ensure_ascii=False)
         except (ValueError, RecursionError):
@@ -53,16 +53,16 @@ def describe(value: bytes) -> StoredValue:
 def _dump(data: bytes) -> list[str]:
     """Format bytes like `hexdump -C`."""
     lines = []
-    for at in range(0, min(len(data), LONGEST_DUMP), 16):
+    for at in range(0, min(len(data), MAX_HEXDUMP_BYTES), 16):
         part = data[at : at + 16]
         text = "".join(chr(byte) if 32 <= byte < 127 else "." for byte in part)
         lines.append(f"{at:08x}  {part[:8].hex(' '):<23}  {part[8:].hex(' '):<23}  |{text}|")
-    if len(data) > LONGEST_DUMP:
-        lines.append(f"... {len(data) - LONGEST_DUMP} more bytes")
+    if len(data) > MAX_HEXDUMP_BYTES:
+        lines.append(f"... {len(data) - MAX_HEXDUMP_BYTES} more bytes")
     return lines
 
 
 def compare(old: bytes, new: bytes) -> list[str]:
     """Return a unified diff of two values, without the file name headers."""
-    before, after = (describe(value).lines[:MOST_COMPARED] for value in (old, new))
+    before, after = (describe(value).lines[:MAX_DIFF_LINES] for value in (old, new))
     return list(difflib.unified_diff(before, after, lineterm=""))[2:]

@@ -206,7 +206,7 @@ NODE_COLUMN = Column(
     rank=2,
 )
 """The service manager's status, if it reports more than that etcd is running."""
-WIDEST = 24
+MAX_NODE_CELL_LENGTH = 24
 """In characters. Needed because host names can be fully qualified."""
 
 
@@ -217,7 +217,7 @@ def _node_column(title: str) -> Column:
         return dict(row.node.cells).get(title) if row.node is not None else None
 
     def text(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
-        return sanitize(str(value(snapshot, row) or "-"), WIDEST)
+        return sanitize(str(value(snapshot, row) or "-"), MAX_NODE_CELL_LENGTH)
 
     return Column(f"{NODE}{title}", sanitize(title), 9, text, value, rank=2.5)
 

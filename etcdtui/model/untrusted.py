@@ -11,7 +11,7 @@ MOST_JSON = 16 << 20
 MOST_YAML = 512 << 10
 """In characters. YAML parses 100 times slower than JSON, and configuration files are only a few kB."""
 
-MOST_LINE = 64 << 10
+MAX_LINE_BYTES = 64 << 10
 """Longer log lines are truncated."""
 
 
@@ -22,7 +22,7 @@ class LineReader:
         most: the maximum line length in bytes.
     """
 
-    def __init__(self, most: int = MOST_LINE) -> None:
+    def __init__(self, most: int = MAX_LINE_BYTES) -> None:
         self._most = most
         self._line = bytearray()
 

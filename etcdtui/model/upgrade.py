@@ -11,8 +11,11 @@ from etcdtui.model.versions import Version, known_issues, parse_version
 
 DEFAULT_QUOTA = 2 * 1024**3
 """The default of ``--quota-backend-bytes`` (``server/storage/quota.go``)."""
-FULL = 0.95
-LEAST: dict[tuple[int, ...], Version] = {(3, 6): Version((3, 5, 32)), (3, 7): Version((3, 6, 11))}
+QUOTA_FULL_RATIO = 0.95
+MIN_UPGRADE_SOURCE: dict[tuple[int, ...], Version] = {
+    (3, 6): Version((3, 5, 32)),
+    (3, 7): Version((3, 6, 11)),
+}
 """The lowest version that can be upgraded to each minor version.
 
 Older versions resurrect removed members or are incompatible (etcd.io, upgrade_3_6 and upgrade_3_7).
@@ -35,18 +38,18 @@ class Gate:
 
 def versions_of(snapshot: ClusterSnapshot) -> dict[int, Version | None]:
     """Return the etcd version of every member by ID; None if it is unknown."""
-    found: dict[int, Version | None] = {}
+    versions: dict[int, Version | None] = {}
     for member in snapshot.members:
         row = snapshot.row_of_member(member.id)
         status = row.reading.answer if row is not None else None
-        found[member.id] = parse_version(status.version) if status is not None else None
-    return found
+        versions[member.id] = parse_version(status.version) if status is not None else None
+    return versions
 
 
-def _known(snapshot: ClusterSnapshot) -> list[Version]:
+def _known_versions(snapshot: ClusterSnapshot) -> list[Version]:
     """Return the versions of the responding members, or else the versions that the nodes would start."""
-    if found := [version for version in versions_of(snapshot).values() if version]:
-        return found
+    if running := [version for version in versions_of(snapshot).values() if version]:
+        return running
     return [version for node in snapshot.nodes if (version := parse_version(node.etcd_version))]
 
 
@@ -55,12 +58,12 @@ def lowest(snapshot: ClusterSnapshot) -> Version | None:
 
     Source: ``server/etcdserver/version/monitor.go``, membersMinimalServerVersion.
     """
-    return min(_known(snapshot), default=None)
+    return min(_known_versions(snapshot), default=None)
 
 
 def highest(snapshot: ClusterSnapshot) -> Version | None:
     """Return the highest version of the responding members."""
-    return max(_known(snapshot), default=None)
+    return max(_known_versions(snapshot), default=None)
 
 
 def downgrade_target(snapshot: ClusterSnapshot) -> str:
@@ -101,7 +104,7 @@ def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
         return (Gate(False, f"{text}, {low[0]}.{low[1] + 1} is next", hard=True),)
     mixed = "" if low.minor == high.minor else ", in the middle of this upgrade"
     gates = [Gate(True, f"the members run etcd {low} to {high}{mixed}")]
-    least = LEAST.get(target.minor, low)
+    least = MIN_UPGRADE_SOURCE.get(target.minor, low)
     if low < least and low.minor < target.minor:
         text = f"etcd {low} can be upgraded to {target.minor} only through {least}"
         gates.append(Gate(False, f"{text} or newer: upgrade to that first"))
@@ -130,7 +133,7 @@ def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
             continue
         # With --quota-backend-bytes=-1 the quota is negative, which means unlimited.
         quota = status.db_size_quota or 0
-        if quota > 0 and status.db_size > FULL * quota:
+        if quota > 0 and status.db_size > QUOTA_FULL_RATIO * quota:
             share = 100 * status.db_size / quota
             gates.append(
                 Gate(False, f"the database of {sanitize(row.name)} fills {share:.0f} % of its quota")
@@ -157,7 +160,7 @@ def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]
             )
         )
     sizes = [s.db_size for s in snapshot.answers if s.db_size_quota is None]
-    if sizes and max(sizes) > FULL * DEFAULT_QUOTA:
+    if sizes and max(sizes) > QUOTA_FULL_RATIO * DEFAULT_QUOTA:
         notes.append(
             "a database is larger than etcd's default quota of 2 GiB: see that the new etcd gets its quota"
         )
@@ -191,8 +194,8 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
     """Check whether members with these versions can be downgraded to `target`."""
     if low.minor == target.minor:
         same = high.minor == target.minor
-        why = "the minor version stays" if same else "the cluster version has not moved yet"
-        return Gate(True, f"from etcd {high} back to {target}: {why}")
+        reason = "the minor version stays" if same else "the cluster version has not moved yet"
+        return Gate(True, f"from etcd {high} back to {target}: {reason}")
     if low.minor < target.minor:
         text = f"a member runs etcd {low}, older than {target}"
         return Gate(False, f"{text}: upgrade it, or go back to its version", hard=True)
@@ -213,8 +216,8 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
             "the members run more than one minor version: wait until the current upgrade has finished",
             True,
         )
-    way = "the downgrade API" if high >= (3, 6, 0) else f"--{COMPATIBLE}"
-    return Gate(True, f"from etcd {high} to {target} by {way}")
+    method = "the downgrade API" if high >= (3, 6, 0) else f"--{COMPATIBLE}"
+    return Gate(True, f"from etcd {high} to {target} by {method}")
 
 
 def needs_api(snapshot: ClusterSnapshot, target: Version) -> bool:
