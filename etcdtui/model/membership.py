@@ -96,12 +96,13 @@ def _too_few_connected(snapshot: ClusterSnapshot, needed: int, remedy: str) -> P
     # The leader handles the request and always counts as connected to itself.
     waits = sorted(0.0 if r.member_id == snapshot.leader_id else settling(snapshot, r) for r in connected)
     if len(connected) < needed:
-        text = f"{len(connected)} of {len(connected) + len(disconnected)} voters are connected, etcd asks for {needed}"
+        voters = len(connected) + len(disconnected)
+        text = f"{len(connected)} of {voters} voters are connected, etcd requires {needed}"
         reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(snapshot, row)}" for row in disconnected)
         return Prediction(True, UNHEALTHY, f"{text}; {reasons}" if disconnected else text, remedy)
     wait = waits[needed - 1]
     if wait > 0:
-        text = f"etcd asks for {MIN_CONNECTED:g} s of unbroken connection, {wait:.1f} s are missing"
+        text = f"etcd requires members to be connected for {MIN_CONNECTED:g} s; {wait:.1f} s to go"
         return Prediction(True, UNHEALTHY, text, "wait", wait)
     return ALLOWED
 
@@ -116,7 +117,7 @@ def _no_leader(snapshot: ClusterSnapshot) -> Prediction | None:
 def _not_enough_started(started: int, voters: int) -> Prediction | None:
     if started >= quorum_of(voters):
         return None
-    text = f"{started} started of then {voters} voters, quorum is {quorum_of(voters)}"
+    text = f"only {started} of {voters} voters would be started, quorum is {quorum_of(voters)}"
     return Prediction(True, NOT_ENOUGH_STARTED, text, "start the unstarted members, or remove them")
 
 
@@ -183,7 +184,7 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
         return problem
     if not member.is_learner:
         return Prediction(
-            True, NOT_A_LEARNER, f"{sanitize(member.label)} is a voter already", "nothing to do"
+            True, NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do"
         )
     learner_index, leader_index = learner_progress(snapshot, member_id)
     if learner_index is None or leader_index is None or learner_index < leader_index * READY:
@@ -192,9 +193,9 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
             if learner_index is None
             else f"is at index {learner_index} of {leader_index}"
         )
-        text = f"{sanitize(member.label)} {progress}; etcd asks for {READY:.0%} of the leader's log"
+        text = f"{sanitize(member.label)} {progress}; etcd requires {READY:.0%} of the leader's log"
         return Prediction(
-            True, NOT_IN_SYNC, text, "start it if it does not run, and wait until it is in sync"
+            True, NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync"
         )
     voters = [m for m in snapshot.members if not m.is_learner]
     return _not_enough_started(1 + sum(m.started for m in voters), len(voters) + 1) or ALLOWED

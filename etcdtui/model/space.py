@@ -49,7 +49,7 @@ class DefragRule:
     def sentence(self) -> str:
         """Describe the selected members, for example ``members with at least 45 % and 105 MB free``."""
         if not self.free_percent and not self.free:
-            return "every member, whatever its free space"
+            return "every member, regardless of free space"
         return f"members with at least {self.free_percent} % and {si_bytes(self.free)} free"
 
 

@@ -53,7 +53,7 @@ def read_json(text: str | bytes) -> Any:
     try:
         return json.loads(text)
     except RecursionError:
-        raise ValueError("JSON that is nested too deeply") from None
+        raise ValueError("JSON is nested too deeply") from None
 
 
 def read_yaml(text: str) -> Any:
@@ -65,7 +65,7 @@ def read_yaml(text: str) -> Any:
     try:
         return yaml.load(text, _loader())  # noqa: S506 - a SafeLoader
     except RecursionError:
-        raise ValueError("YAML that is nested too deeply") from None
+        raise ValueError("YAML is nested too deeply") from None
     except yaml.YAMLError as error:
         raise ValueError(f"not YAML: {error}") from None
 

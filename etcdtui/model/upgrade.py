@@ -97,7 +97,7 @@ def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
         text = f"a member runs etcd {high}, newer than {target}: that is a downgrade"
         return (Gate(False, text, hard=True),)
     if works_as < low.minor and target.minor > (works_as[0], works_as[1] + 1):
-        text = f"a downgrade to {works_as} is enabled, and the cluster works as {works_as} already"
+        text = f"a downgrade to {works_as} is enabled, and the cluster version is already {works_as}"
         return (Gate(False, f"{text}: upgrade to {low} first, which cancels it", hard=True),)
     if target[0] != low[0] or target[1] > low[1] + 1:
         text = f"from etcd {low} to {target} skips a minor version: one at a time is supported"
@@ -151,18 +151,19 @@ def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]
         if target.minor == (3, 5):
             notes.append("with authentication on, etcd does not support a rolling upgrade from 3.4 to 3.5")
         notes.append(
-            f"until the last member runs {target.minor}, every one can go back; "
-            "after it the cluster version moves, and "
+            f"until the last member runs {target.minor}, every member can be rolled back; "
+            "after that the cluster version changes, and "
             + (
-                "only the downgrade API leads back"
+                "a rollback needs the downgrade API"
                 if target >= (3, 6, 0)
-                else f"only a downgrade to {BACK_TO_34} or newer leads back, or a snapshot"
+                else f"a rollback needs a downgrade to {BACK_TO_34} or newer, or a snapshot"
             )
         )
     sizes = [s.db_size for s in snapshot.answers if s.db_size_quota is None]
     if sizes and max(sizes) > QUOTA_FULL_RATIO * DEFAULT_QUOTA:
         notes.append(
-            "a database is larger than etcd's default quota of 2 GiB: see that the new etcd gets its quota"
+            "a database is larger than etcd's default quota of 2 GiB: "
+            "make sure the new etcd keeps the quota setting"
         )
     return tuple(notes)
 
@@ -186,7 +187,7 @@ def downgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, .
     gates = [gate, *health_gates(snapshot)]
     if silent and low.minor == target.minor:
         names = ", ".join(sanitize(snapshot.label(mid)) for mid in silent)
-        gates.append(Gate(False, f"which etcd these run is not known: {names}"))
+        gates.append(Gate(False, f"the etcd version of these members is unknown: {names}"))
     return tuple(gates)
 
 
@@ -194,7 +195,7 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
     """Check whether members with these versions can be downgraded to `target`."""
     if low.minor == target.minor:
         same = high.minor == target.minor
-        reason = "the minor version stays" if same else "the cluster version has not moved yet"
+        reason = "same minor version" if same else "the cluster version has not changed yet"
         return Gate(True, f"from etcd {high} back to {target}: {reason}")
     if low.minor < target.minor:
         text = f"a member runs etcd {low}, older than {target}"
@@ -206,7 +207,7 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
         return Gate(
             False,
             f"etcd {high.minor} does not support a downgrade to {target}: every member runs it, the cluster "
-            f"version has moved, and only {BACK_TO_34} and newer start on such data; a snapshot saved "
+            f"version has changed, and only {BACK_TO_34} and newer start on such data; a snapshot saved "
             "before the upgrade can be restored into a new cluster",
             hard=True,
         )
@@ -217,7 +218,7 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
             True,
         )
     method = "the downgrade API" if high >= (3, 6, 0) else f"--{COMPATIBLE}"
-    return Gate(True, f"from etcd {high} to {target} by {method}")
+    return Gate(True, f"from etcd {high} to {target} using {method}")
 
 
 def needs_api(snapshot: ClusterSnapshot, target: Version) -> bool:

@@ -81,13 +81,13 @@ UNHEALTHY = membership.UNHEALTHY
         (add, seen(1), "", ""),
         (add_voter, seen(1), "", ""),
         (add, seen(3, leader=0), membership.NO_LEADER, "no leader"),
-        (add, seen(3, down=(3,)), UNHEALTHY, "2 of 3 voters are connected, etcd asks for 3; n3 is down"),
+        (add, seen(3, down=(3,)), UNHEALTHY, "2 of 3 voters are connected, etcd requires 3; n3 is down"),
         (add, seen(3, denied=(3,)), "", ""),
         (add, seen(3, learner="answers"), membership.TOO_MANY_LEARNERS, "n9 is a learner; etcd allows 1"),
         (add_voter, seen(3, learner="answers"), "", ""),
-        (add_voter, seen(1, unstarted=1), FEW, "1 started of then 3 voters, quorum is 2"),
-        (add_voter, seen(2, unstarted=1), FEW, "2 started of then 4 voters, quorum is 3"),
-        (add, seen(2, unstarted=1), UNHEALTHY, "2 of 3 voters are connected, etcd asks for 3"),
+        (add_voter, seen(1, unstarted=1), FEW, "only 1 of 3 voters would be started, quorum is 2"),
+        (add_voter, seen(2, unstarted=1), FEW, "only 2 of 4 voters would be started, quorum is 3"),
+        (add, seen(2, unstarted=1), UNHEALTHY, "2 of 3 voters are connected, etcd requires 3"),
         (lambda s: membership.predict_add(s, learner=True, peer_urls=[f"{peer(2)}/"]), seen(3),
          membership.PEER_URL_EXISTS, "member n2 has that peer URL"),
         (remove(3), seen(3), "", ""),
@@ -96,22 +96,24 @@ UNHEALTHY = membership.UNHEALTHY
         (remove(9), seen(3, down=(3,), learner="answers"), "", ""),
         (remove(3), seen(3, learner="answers"), "", ""),
         (remove(2), seen(2, learner="answers"), "", ""),
-        (remove(1), seen(1, unstarted=1), FEW, "0 started of then 1 voters, quorum is 1"),
-        (remove(1), seen(1), FEW, "0 started of then 1 voters, quorum is 1"),
-        (remove(2), seen(2, unstarted=1), FEW, "1 started of then 2 voters, quorum is 2"),
+        (remove(1), seen(1, unstarted=1), FEW, "only 0 of 1 voters would be started, quorum is 1"),
+        (remove(1), seen(1), FEW, "only 0 of 1 voters would be started, quorum is 1"),
+        (remove(2), seen(2, unstarted=1), FEW, "only 1 of 2 voters would be started, quorum is 2"),
         (remove(3), seen(3, down=(3,)), "", ""),
-        (remove(3), seen(3, down=(2,)), UNHEALTHY, "2 of 3 voters are connected, etcd asks for 3; n2 is dow"),
+        (remove(3), seen(3, down=(2,)), UNHEALTHY, "2 of 3 voters are connected, etcd requires 3; n2 is dow"),
         (remove(3), seen(3, down=(2,), denied=(3,)), UNHEALTHY, "2 of 3 voters are connected"),
         (remove(5), seen(5, down=(4,)), "", ""),
-        (remove(5), seen(5, down=(3, 4)), UNHEALTHY, "3 of 5 voters are connected, etcd asks for 4"),
+        (remove(5), seen(5, down=(3, 4)), UNHEALTHY, "3 of 5 voters are connected, etcd requires 4"),
         (promote, seen(3, learner="answers"), "", ""),
         (promote, seen(3), membership.NOT_FOUND, "no member has the ID 9"),
         (promote, seen(3, learner="answers", leader=0), membership.NO_LEADER, "no leader"),
         (promote, seen(3, learner="silent"), membership.NOT_IN_SYNC, "n9 has not answered yet"),
         (promote, seen(3, learner="answers", down=(1,)), membership.NOT_IN_SYNC, "n9 is at index 1000 of No"),
         (promote, seen(1, learner="answers", unstarted=1), "", ""),
-        (promote, seen(1, learner="answers", unstarted=2), FEW, "2 started of then 4 voters, quorum is 3"),
-        (lambda s: membership.predict_promote(s, 2), seen(3), membership.NOT_A_LEARNER, "n2 is a voter alre"),
+        (promote, seen(1, learner="answers", unstarted=2), FEW,
+         "only 2 of 4 voters would be started, quorum is 3"),
+        (lambda s: membership.predict_promote(s, 2), seen(3), membership.NOT_A_LEARNER,
+         "n2 is already a voter"),
         (update, seen(3), "", ""),
         (update, seen(1), membership.NOT_FOUND, "no member has the ID 2"),
         (update, seen(3, leader=0), membership.NO_LEADER, "no leader"),
@@ -168,7 +170,7 @@ def test_a_learner_must_hold_nine_tenths_of_the_leaders_log(index: int, refused:
     found = promote(at(seen(3, learner="answers"), {1: 1000, 9: index}))
     assert found.refused is refused
     assert found.explanation == (
-        "n9 is at index 899 of 1000; etcd asks for 90% of the leader's log" * refused
+        "n9 is at index 899 of 1000; etcd requires 90% of the leader's log" * refused
     )
 
 

@@ -80,9 +80,9 @@ def test_what_cannot_be_seen_is_said() -> None:
     notes = " / ".join(upgrade_notes(running(*("3.4.23",) * 3), Version((3, 5, 2))))
     assert "3.5.2 can corrupt its data" in notes
     assert "authentication" in notes
-    assert "only a downgrade to 3.4.32 or newer leads back" in notes
+    assert "a rollback needs a downgrade to 3.4.32 or newer" in notes
     later = " / ".join(upgrade_notes(running(*("3.5.26",) * 3), Version((3, 6, 4))))
-    assert "only the downgrade API leads back" in later
+    assert "a rollback needs the downgrade API" in later
     assert upgrade_notes(running(*("3.5.26",) * 3), Version((3, 5, 36))) == ()
     large = upgrade_notes(running("3.5.26", db_size=2 * 1024**3), Version((3, 5, 36)))
     assert "default quota of 2 GiB" in large[0]
@@ -109,7 +109,7 @@ def test_ways_down(now: tuple[str, ...], target: tuple[int, ...], words: str | N
 
 def test_a_silent_member_leaves_the_way_back_in_doubt() -> None:
     shut = closed(downgrade_gates(running("3.5.1", "", "3.4.23"), Version((3, 4, 23))))
-    assert shut == ["not healthy: n2", "which etcd these run is not known: n2"]
+    assert shut == ["not healthy: n2", "the etcd version of these members is unknown: n2"]
 
 
 def test_the_api_is_needed_once_every_member_is_newer() -> None:
@@ -149,7 +149,7 @@ def test_an_enabled_downgrade_is_the_version_of_the_cluster() -> None:
     assert (cluster_version(plain), cluster_version(enabled)) == ((3, 6), (3, 5))
     assert not [gate for gate in upgrade_gates(plain, Version((3, 7, 4))) if gate.hard]
     shut = [gate for gate in upgrade_gates(enabled, Version((3, 7, 4))) if gate.hard]
-    assert "the cluster works as 3.5 already: upgrade to 3.6.17 first" in shut[0].text
+    assert "the cluster version is already 3.5: upgrade to 3.6.17 first" in shut[0].text
     assert closed(upgrade_gates(enabled, Version((3, 6, 17)))) == []
     assert "a downgrade to 3.5.0 is enabled and has not ended" in str(findings(enabled))
 

@@ -157,10 +157,10 @@ def _voters_as_planned(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return problem
     now, planned = len(snapshot.voters), args["voters"]
     if args["change"] == "remove" and find(args, snapshot.members) is None:
-        return Answer(True, f"{called(args, snapshot)} has been removed already")
+        return Answer(True, f"{called(args, snapshot)} has already been removed")
     if now == planned:
         return Answer(True, f"{plural(now, 'voter')}, as planned")
-    text = f"{plural(now, 'voter')} instead of {planned}: the membership has changed since this plan was made"
+    text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
     return Answer(False, f"{text}; dismiss it and scale again")
 
 
@@ -171,7 +171,7 @@ def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
         return problem
     row, now = snapshot.row_of_member(args["member"]), quorum_status(snapshot)
     if now.voters <= 1 or row is None or not row.is_voter:
-        return Answer(True, f"quorum does not depend on it: {now.sentence()}")
+        return Answer(True, f"quorum does not depend on this member: {now.sentence()}")
     after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(snapshot, row), now.known)
     text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
     return Answer(after.has_quorum, text, True)
@@ -257,15 +257,15 @@ def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     member, row, problem = _find_member(args, snapshot)
     name = called(args, snapshot)
     if member is not None and not member.is_learner:
-        return CheckResult(True, f"{name} is a voter already")
+        return CheckResult(True, f"{name} is already a voter")
     if problem or member is None:
         return problem or CheckResult(False, f"{name} is not a member")
     learner_index, leader_index = membership.learner_progress(snapshot, member.id)
     if leader_index is None:
-        return CheckResult(False, "the leader does not respond: progress of the learner unknown")
+        return CheckResult(False, "the leader is not responding, so the learner's progress is unknown")
     if learner_index is None:
         return CheckResult(
-            False, f"{name} does not answer yet: {sanitize(row.reading.reason) if row else 'no endpoint'}"
+            False, f"{name} is not responding yet: {sanitize(row.reading.reason) if row else 'no endpoint'}"
         )
     text = f"{name} is at raft index {learner_index} of {leader_index}"
     if (
@@ -300,7 +300,7 @@ def check_voter(
 ) -> CheckResult:
     """Check that a member is a healthy voter and that all members not in `exclude` are healthy."""
     if not is_healthy_voter(snapshot, row):
-        reason = sanitize(row.reading.reason) or "it does not know the agreed leader yet"
+        reason = sanitize(row.reading.reason) or "it does not know the current leader yet"
         return CheckResult(False, f"{name} is not healthy yet: {reason}")
     if others := unhealthy_members(snapshot, exclude):
         return CheckResult(False, f"{name} is healthy; {', '.join(others)}")

@@ -75,7 +75,7 @@ def test_an_old_scaling_leaves_no_other_number_of_voters(tmp_path: Path) -> None
         (left,) = session.interrupted()
         refused = session.execute(session.resume(left), override="demo")
         assert refused.outcome is Outcome.REFUSED
-        assert "3 voters instead of 2: the membership has changed since" in refused.message
+        assert "3 voters instead of 2: the membership changed after" in refused.message
         serves(session, names)
 
 

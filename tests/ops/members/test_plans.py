@@ -229,7 +229,7 @@ def test_what_only_waiting_mends_is_waited_for() -> None:
     plan = make("add-member", young)
     verdicts = review(plan, young)
     assert all(v.ok for v in verdicts)
-    assert any("3.0 s are missing: the plan will wait" in v.reason for v in verdicts)
+    assert any("3.0 s to go: the plan will wait" in v.reason for v in verdicts)
     check = plan.steps[0].verify
     assert check is not None
     assert (run_check(check, young).done, run_check(check, young).lost) == (False, False)

@@ -262,7 +262,7 @@ def test_a_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
         versions("3.6.17", "3.5.36", "3.6.17", **ENABLED),
     )
     assert actions.newer(Request(begun, provider)) == ("3.6.17",)
-    with pytest.raises(GuardRefused, match=r"works as 3\.5 already: upgrade to 3\.6\.17 first"):
+    with pytest.raises(GuardRefused, match=r"is already 3\.5: upgrade to 3\.6\.17 first"):
         actions.plan_upgrade(Request(begun, provider, options={"version": "3.7.4"}))
     plan = actions.plan_upgrade(Request(begun, provider))
     assert [step.verb for step in plan.steps] == ["downgrade.cancel", "wait"]

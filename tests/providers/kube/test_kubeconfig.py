@@ -464,7 +464,7 @@ def test_oidc_token_that_has_expired_is_renewed_and_the_next_refresh_token_kept(
         assert "could not be renewed: (invalid_grant) used before (log in again)" in refusal(tmp_path, stale)
         hostile = {**config, "idp-issuer-url": f"{url}/deep"}
         file = kubeconfig(tmp_path / "h", "h", {"auth-provider": {"name": "oidc", "config": hostile}})
-        assert "could not be renewed: JSON that is nested too deeply" in refusal(tmp_path, file)
+        assert "could not be renewed: JSON is nested too deeply" in refusal(tmp_path, file)
         # Without a CA in the kubeconfig the system's count, for every request.
         public = {**config, "refresh-token": "refresh-2", "idp-certificate-authority": ""}
         del public["client-secret"]
