@@ -1,4 +1,6 @@
-"""What a killed console left is offered at the next launch, and goes through the ordinary review."""
+"""The console lists interrupted plans at the next launch, and resumes or undoes them through the normal
+review.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +46,7 @@ async def test_it_is_offered_once_and_finished_through_the_review() -> None:
 
 
 async def test_it_is_offered_where_nobody_answers_after_a_while() -> None:
-    """A bootstrap that stopped before its start has no member that could answer."""
+    """A bootstrap that was interrupted before starting etcd has no member that could respond."""
     session = left_session(RESTART)
     async with console(session) as (app, pilot):
         await feed(pilot, session, before_first())

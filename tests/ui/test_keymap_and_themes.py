@@ -1,4 +1,4 @@
-"""Keys and themes that users give, good ones and broken ones."""
+"""Valid and invalid user-defined keymaps and themes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The key browser on a real cluster: go down and up, search, edit beside somebody else, and lose nothing."""
+"""The key browser on a real cluster: navigation, search, and editing with concurrent writers."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ async def type_text(pilot: Pilot[int], typed: str) -> None:
 
 
 async def find(app: EtcdtuiApp, pilot: Pilot[int], typed: str) -> None:
-    """Search for something from the list."""
+    """Open the search field, type the text and press Enter."""
     await pilot.press("slash")
     await type_text(pilot, typed)
     await pilot.press("enter")
@@ -142,7 +142,7 @@ async def test_an_edit_is_refused_where_somebody_else_was_faster(
         await pilot.press("e")
         await shows(app, pilot, "Ctrl+S")
         await type_text(pilot, "my ")
-        # Esc does not lose the text, nor does somebody who was faster.
+        # Neither Esc nor a concurrent write may discard the edited text.
         await pilot.press("escape")
         await shows(app, pilot, "Esc again", "my port: 80")
         api.put(b"/app/config", b"theirs", 20)
@@ -191,7 +191,6 @@ async def test_a_wide_terminal_shows_values_beside_their_keys(
 
 
 async def test_hasty_keys_and_late_answers(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
-    """Every screen is closed again before what it reads has come."""
     async with browser(cluster, tmp_path) as (app, pilot):
         for keys in (
             "enter enter escape",
@@ -254,7 +253,7 @@ async def test_marked_keys_come_back_and_no_others(
         await shows(
             app, pilot, "Deleted keys", "/app/config", "/app/sub/a", "3 deleted", "before their deletion"
         )
-        # Esc out of the review changes nothing and leaves no value on the disk.
+        # Leaving the review with Esc changes nothing and leaves no values on disk.
         await pilot.press("space", "enter")
         await shows(app, pilot, "bring back 1 key", "Run (y)")
         await pilot.press("escape")

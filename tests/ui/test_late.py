@@ -1,4 +1,4 @@
-"""What comes too late, goes wrong in a thread, or does not come at all: the console stands, and says so."""
+"""The console survives and reports late results, errors in threads, and missing updates."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ FOUND = (interrupted("p1", "Restart n2", "its console ended"),)
 
 
 def nothing() -> None:
-    """A result that comes later."""
+    """A callback that does nothing, in place of background work."""
 
 
 Late = Callable[[Any], object]
@@ -77,11 +77,11 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     action.InterruptedScreen: (lambda: action.InterruptedScreen(FOUND), lambda _: None),
     leaving.LeavePanel: (lambda: leaving.LeavePanel([]), lambda _: None),
 }
-"""Every panel, and what may arrive for it."""
+"""For each panel class: a factory, and a function that delivers a late result to the panel."""
 
 
 def test_every_panel_is_tried() -> None:
-    # Charts are read from a history, which the scripted session does not have.
+    # ChartsScreen is excluded because it needs a history, which the scripted session does not have.
     assert set(Panel.__subclasses__()) - {charts.ChartsScreen} == set(LATE) - {reports.DetailsScreen}
 
 
@@ -179,7 +179,7 @@ async def test_the_timeline_keeps_no_more_lines_than_events(monkeypatch: pytest.
         timeline.on_resize()
         assert lines == timeline._lines
         assert len(timeline._events) == 20
-        # Nor after they were wrapped for another width, as while it is hidden.
+        # The same holds after the lines were wrapped for another width, as happens while the pane is hidden.
         monkeypatch.setattr(timeline, "_room", lambda: 30)
         timeline.on_resize()
         monkeypatch.undo()

@@ -1,4 +1,4 @@
-"""Quitting a console that keeps a cluster alive asks first; where `q` only closes something, nothing ends."""
+"""Quitting asks for confirmation if it would stop a local cluster. `q` in a panel only closes the panel."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.ui.scripted import ScriptedSession, healthy
 
 
 class Keeping(EndpointsProvider):
-    """A provider whose nodes end with the console."""
+    """A provider whose nodes stop when the console exits."""
 
     keep_running = False
     started_here = ("n1", "n2")

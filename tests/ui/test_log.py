@@ -1,4 +1,4 @@
-"""The log of a node on the screen: what is shown of it, and that a torrent leaves the console quick."""
+"""The log viewer: following, filtering, searching, and staying responsive with a fast-growing log."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ JSON = '{"level":"warn","ts":"2026-01-01T10:00:00.123Z","caller":"x.go:1","msg":
 
 
 class Source:
-    """A log that has some lines and gets those the test gives it."""
+    """A fake log source with initial lines. Lines appended to `more` are yielded while following."""
 
     def __init__(self, lines: tuple[str, ...] = ()) -> None:
         self.lines = lines
@@ -126,7 +126,7 @@ async def test_a_log_is_read_from_a_time_on() -> None:
         for turn, told in ((MouseScrollDown, "following"), (MouseScrollUp, "not following")):
             view.post_message(turn(view, 1, 1, 0, 1, 0, shift=False, meta=False, ctrl=False))
             await shows(app, pilot, f"120 lines · {told}")
-        # Two pages have one line in common: none is skipped.
+        # Consecutive pages overlap by one line, so no line is skipped.
         top, page = view.scroll_offset.y, view.size.height
         await pilot.press("pageup")
         await until(pilot, lambda: view.scroll_offset.y == top - page + 1)
@@ -145,7 +145,7 @@ def test_a_typed_time_is_the_last_one_before_the_newest_line() -> None:
 
 
 async def handled(app: EtcdtuiApp, view: LogView, key: str) -> None:
-    """Type a key and wait until the view has dealt with it."""
+    """Press a key and wait until the view has handled it."""
     done = asyncio.Event()
     app.post_message(Key(key, key))
     app.call_later(view.call_later, done.set)
@@ -153,7 +153,7 @@ async def handled(app: EtcdtuiApp, view: LogView, key: str) -> None:
 
 
 async def test_a_torrent_of_lines_is_not_taken_apart(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Only lines that are painted are: that leaves the console quick. Keys are handled while lines come."""
+    """Parsing only the painted lines keeps the console responsive, so keys are handled while lines arrive."""
     read, paint = Mock(side_effect=read_line), Mock(return_value=None)
     usual = LogView.render_line
     monkeypatch.setattr(log, "read_line", read)
@@ -193,7 +193,7 @@ async def test_the_log_is_of_the_selected_row() -> None:
 
 
 class Grown(Source):
-    """A log that grows between the reading of its end and following."""
+    """A log that grows between `log_tail` and `log_follow`."""
 
     come: tuple[str, ...] = ()
 
@@ -225,7 +225,7 @@ def test_what_came_between_the_end_and_following_is_shown_once_or_said_to_be_mis
 
 
 class Container(Source):
-    """A log that also has the run before."""
+    """A log source that also has the log of the previous run."""
 
     def log_previous(self, node: str, lines: int) -> tuple[str, ...]:
         return ("panic: no space left on device",)

@@ -1,4 +1,4 @@
-"""What the main screen shows, at three sizes and in bad times."""
+"""The main screen at three terminal sizes, with healthy and failing clusters."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ async def test_a_large_screen_shows_the_findings() -> None:
 
 
 async def test_the_demo_says_what_to_try() -> None:
-    """And nothing of the faults of its release, an old one."""
+    """The demo also hides the known issues of its old etcd version."""
     members = [Ep("n1", version="3.5.1"), Ep("n2", State.LEADER, version="3.5.1"), Ep("n3", version="3.5.1")]
     session = ScriptedSession(snapshot(members))
     async with console(session, (200, 50), demo=True) as (app, pilot):

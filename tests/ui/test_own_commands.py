@@ -1,4 +1,4 @@
-"""The operator's own commands: what they are given, and the terminal before, meanwhile and after."""
+"""Custom commands: placeholder expansion, and the terminal state before, during and after a command."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def test_a_command_runs_while_the_terminal_is_behind() -> None:
     try:
         terminal.pump(20, [b"quit"])
         terminal.order("begun")
-        # Much more to draw than a terminal takes that nobody reads.
+        # Produce far more output than the terminal can buffer while it is not being read.
         for _ in range(40):
             terminal.keys("w")
             time.sleep(0.02)

@@ -67,7 +67,7 @@ async def test_the_result_is_a_message_that_takes_no_keys() -> None:
         await shows(app, pilot, "Stop n1: Done", "so it ended")
         assert on_main(app)
         await pilot.press("j", "x")
-        # Esc belongs to the review now: who closes it must not run it with the next key.
+        # Esc must close the review, not the result message. Otherwise the next key could run the plan.
         await shows(app, pilot, "Stop n2?", "y: run")
         await pilot.press("escape")
         await until(pilot, lambda: on_main(app))

@@ -1,4 +1,4 @@
-"""Earlier moments and charts on the console, from a history on disk."""
+"""Browsing history and metric charts in the console, using a history file on disk."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.ui.scripted import ScriptedSession, healthy, leader_killed
 
 @pytest.fixture
 def session(tmp_path: Path) -> ScriptedSession:
-    """An hour with one failure half an hour ago."""
+    """A session with one hour of history that contains a failure 30 minutes ago."""
     history, now = Written(tmp_path / "prod.sqlite", pytest.fail), time.time()
     for ago in range(3600, 0, -30):
         shot = leader_killed() if 1800 >= ago > 1700 else healthy()
@@ -50,7 +50,7 @@ async def test_minutes_are_gone_back_and_forth_until_now(session: ScriptedSessio
         for pressed, shown in (("[", "1m"), ("[", "2m"), ("]", "1m")):
             await pilot.press({"[": "left_square_bracket", "]": "right_square_bracket"}[pressed])
             await shows(app, pilot, shown)
-        # Time goes on meanwhile: the last step may be a short one.
+        # The clock keeps running, so the last step may be shorter than a minute.
         while (at := app.past.at) is not None:
             await pilot.press("right_square_bracket")
             await until(pilot, lambda at=at: app.past.at != at)  # type: ignore[misc]
@@ -72,7 +72,7 @@ async def test_charts_of_a_member(session: ScriptedSession) -> None:
 
 
 async def test_the_pane_of_charts_waits_for_values(tmp_path: Path) -> None:
-    """What is below it would move otherwise."""
+    """Otherwise the panes below it would move when the first metrics arrive."""
     history = Written(tmp_path / "empty.sqlite", pytest.fail)
     session = ScriptedSession(healthy(), history=history)
     async with console(session, (120, 36)) as (app, pilot):

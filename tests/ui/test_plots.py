@@ -1,4 +1,4 @@
-"""Charts are calm: a constant value is a line, and old values say their age."""
+"""Chart rendering: constant values, limit markers, the time axis and stale values."""
 
 from __future__ import annotations
 

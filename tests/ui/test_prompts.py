@@ -1,4 +1,4 @@
-"""Questions of connections on the screen: nothing that is typed shows, and only `y` accepts a host key."""
+"""Connection prompts in the console: passwords are never displayed, and only `y` accepts a host key."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.ui.scripted import ScriptedSession, healthy
 
 
 class Question:
-    """One question asked in a thread of its own, as a connection does."""
+    """Calls the prompter from a separate thread, as a connection does."""
 
     def __init__(self, prompter: ConsolePrompter, call: str, *words: object) -> None:
         self.answer: object = "none yet"

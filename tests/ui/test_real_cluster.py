@@ -1,4 +1,4 @@
-"""The console on a real cluster: kill the leader with a key, be refused the second, start the first again."""
+"""The console on a real cluster: kill the leader, get a refusal for a second stop, and restart the member."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def provider(tmp_path: Path) -> Iterator[LocalProvider]:
 
 
 async def select(app: EtcdtuiApp, pilot: Pilot[int], wanted: Callable[[EndpointRow], bool]) -> EndpointRow:
-    """Move the cursor to a row that is wanted, from the top again where none was met."""
+    """Move the cursor to the first row that matches, wrapping around at the end of the table."""
     await pilot.press("g")
     while (row := app.main.selected) is None or not wanted(row):
         at_end = row is not None and row.key == app.main.snapshot.rows[-1].key
@@ -53,7 +53,7 @@ async def test_kill_the_leader_watch_the_election_mend_it(provider: LocalProvide
             await until(pilot, lambda: "Done" in _text(app), 30)
             await pilot.press("escape")
             await until(pilot, lambda: app.main.snapshot.leader_id not in (None, old.member_id), 20)
-            # The other one may hear of the new leader a moment later.
+            # The other follower may learn of the new leader slightly later.
             await shows(app, pilot, "Failure tolerance: 0", "✖ down")
             assert app.main.selected is not None and app.main.selected.key == old.key
 
