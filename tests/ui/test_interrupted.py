@@ -29,7 +29,7 @@ async def opened(app: Any, pilot: Any, session: ScriptedSession) -> str:
     return await shows(app, pilot, "Interrupted operations", "restart n2", "r: resume")
 
 
-async def test_it_is_offered_once_and_finished_through_the_review() -> None:
+async def test_interrupted_plan_is_announced_once_and_resumed_through_review() -> None:
     session = left_session(RESTART)
     async with console(session) as (app, pilot):
         text = await opened(app, pilot, session)
@@ -45,7 +45,7 @@ async def test_it_is_offered_once_and_finished_through_the_review() -> None:
         assert isinstance(app.screen, MainScreen)
 
 
-async def test_it_is_offered_where_nobody_answers_after_a_while() -> None:
+async def test_interrupted_plan_is_announced_even_if_no_member_responds() -> None:
     """A bootstrap that was interrupted before starting etcd has no member that could respond."""
     session = left_session(RESTART)
     async with console(session) as (app, pilot):
@@ -56,7 +56,7 @@ async def test_it_is_offered_where_nobody_answers_after_a_while() -> None:
         await shows(app, pilot, "1 interrupted operation")
 
 
-async def test_it_can_wait_be_chosen_undone_and_forgotten() -> None:
+async def test_interrupted_plans_can_be_postponed_selected_undone_and_dismissed() -> None:
     session = left_session(RESTART, SCALE)
     async with console(session) as (app, pilot):
         await opened(app, pilot, session)
@@ -77,7 +77,7 @@ async def test_it_can_wait_be_chosen_undone_and_forgotten() -> None:
         await until(pilot, lambda: app.main.interrupted == "")
 
 
-async def test_nothing_left_is_said() -> None:
+async def test_message_is_shown_when_there_are_no_interrupted_plans() -> None:
     session = left_session()
     async with console(session) as (app, pilot):
         await feed(pilot, session, healthy())
@@ -85,7 +85,7 @@ async def test_nothing_left_is_said() -> None:
         await shows(app, pilot, "No interrupted operations")
 
 
-async def test_archived_data_is_not_forgotten_by_one_key() -> None:
+async def test_dismissing_a_plan_with_archived_data_needs_confirmation() -> None:
     entry = RESTART.entry
     steps = (replace(entry.plan.steps[0], verb="data.shelve"), *entry.plan.steps[1:])
     states = (replace(entry.states[0], result="n2: its data is in /a/n2-p1"), *entry.states[1:])

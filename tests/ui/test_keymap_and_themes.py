@@ -34,20 +34,20 @@ def test_the_default_keys_do_not_clash() -> None:
         ({"action.fly": "f5"}, "action.fly: unknown ID"),
     ],
 )
-def test_a_wrong_keymap_is_explained(keymap: dict[str, str], words: str) -> None:
+def test_invalid_keymap_error_names_the_problem(keymap: dict[str, str], words: str) -> None:
     assert words in " ".join(keymap_problems(keymap, ["stop-node"]))
 
 
-def test_an_unknown_key_id_stops_the_console() -> None:
+def test_unknown_key_id_prevents_console_start() -> None:
     with pytest.raises(UsageError, match="helth: unknown ID"):
         EtcdtuiApp(ScriptedSession(healthy()), UiSettings(keymap={"helth": "f5"}))
 
 
-def test_keys_are_shown_as_people_write_them() -> None:
+def test_key_names_are_displayed_in_short_form() -> None:
     assert [shown(k) for k in ("ctrl+p", "question_mark", "plus,equals", "G")] == ["^p", "?", "+", "G"]
 
 
-def test_the_keymap_and_the_theme_list_need_no_textual() -> None:
+def test_keymap_and_theme_list_do_not_import_textual() -> None:
     code = (
         "import sys, etcdtui.ui.keymap, etcdtui.ui.themes as t; t.available_themes();"
         "assert not {'textual', 'rich'} & set(sys.modules)"
@@ -55,19 +55,21 @@ def test_the_keymap_and_the_theme_list_need_no_textual() -> None:
     subprocess.run([sys.executable, "-c", code], check=True, timeout=patience(30))
 
 
-def test_the_shipped_themes_are_fine() -> None:
+def test_bundled_themes_load_without_errors() -> None:
     loaded, failed = available_themes(paths.theme_dirs()[:1])
     assert failed == []
     assert {"dark", "light", "high-contrast", "ansi", "plain"} <= loaded.keys()
 
 
-def test_the_default_is_read_from_the_shipped_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_default_theme_is_loaded_from_the_bundled_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
     assert find_theme("dark") == (load(paths.theme_dirs()[0] / "dark.yaml"), [])
 
 
 @pytest.mark.parametrize("name", ["dark", "light", "high-contrast", "ansi", "plain"])
-async def test_every_shipped_theme_draws(name: str) -> None:
+async def test_every_bundled_theme_renders(name: str) -> None:
     async with console(ScriptedSession(healthy()), settings=UiSettings(theme=name)) as (app, pilot):
         assert app.theme == name
         await pilot.press("c")
@@ -94,7 +96,9 @@ BROKEN = [
 
 
 @pytest.mark.parametrize(("text", "key", "expected"), BROKEN)
-def test_a_broken_theme_is_explained(tmp_path: Path, text: str, key: str | None, expected: str) -> None:
+def test_invalid_theme_error_names_file_and_key(
+    tmp_path: Path, text: str, key: str | None, expected: str
+) -> None:
     file = tmp_path / "mine.yaml"
     file.write_text(text)
     with pytest.raises(ConfigError) as caught:
@@ -106,14 +110,14 @@ def test_a_broken_theme_is_explained(tmp_path: Path, text: str, key: str | None,
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "latin-1"])
-def test_a_theme_is_read_as_editors_leave_it(tmp_path: Path, encoding: str) -> None:
+def test_theme_loads_with_any_common_encoding_and_no_break_spaces(tmp_path: Path, encoding: str) -> None:
     text = '# für Müde\nprimary: "#123456"\nvariables:\n\u00a0\u00a0bar: "#000000"\n'
     (tmp_path / "mine.yml").write_text(text, encoding=encoding)
     loaded, failed = available_themes([tmp_path])
     assert (loaded["mine"].variables, failed) == ({"bar": "#000000"}, [])
 
 
-def test_a_theme_without_an_end_is_refused(tmp_path: Path) -> None:
+def test_endless_theme_file_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "endless.yaml").symlink_to("/dev/zero")
     loaded, failed = available_themes([tmp_path])
     assert not loaded and "cannot be read: " in str(failed[0])

@@ -81,7 +81,9 @@ async def find(app: EtcdtuiApp, pilot: Pilot[int], typed: str) -> None:
     await pilot.press("enter")
 
 
-async def test_go_down_and_up_and_search(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
+async def test_navigate_prefixes_and_search_keys(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
         await pilot.press("enter")
         shown = await shows(app, pilot, "config", "sub/", "3 keys")
@@ -119,7 +121,9 @@ async def test_go_down_and_up_and_search(cluster: EtcdCluster, api: EtcdWriter, 
         await until(pilot, lambda: app.screen is app.main)
 
 
-async def test_a_secret_is_hidden_at_first(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
+async def test_secret_value_is_hidden_until_revealed(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
     async with browser(cluster, tmp_path, read_only=True) as (app, pilot):
         await find(app, pilot, "token")
         await shows(app, pilot, "secrets/default/token")
@@ -131,7 +135,7 @@ async def test_a_secret_is_hidden_at_first(cluster: EtcdCluster, api: EtcdWriter
         assert "edit" not in shown and "Ctrl+S" not in shown
 
 
-async def test_an_edit_is_refused_where_somebody_else_was_faster(
+async def test_edit_is_refused_after_a_concurrent_write(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
@@ -190,7 +194,9 @@ async def test_a_wide_terminal_shows_values_beside_their_keys(
         assert "password" not in await shows(app, pilot, "token", "hidden")
 
 
-async def test_hasty_keys_and_late_answers(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
+async def test_closing_screens_before_their_data_arrives_does_not_crash(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
         for keys in (
             "enter enter escape",
@@ -208,7 +214,7 @@ async def test_hasty_keys_and_late_answers(cluster: EtcdCluster, api: EtcdWriter
         assert api.read_range(*prefix_range(b""), 5, count_only=True).count == 6
 
 
-async def test_a_compaction_begins_again_at_the_latest_revision(
+async def test_browser_reloads_at_latest_revision_after_compaction(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
@@ -218,7 +224,7 @@ async def test_a_compaction_begins_again_at_the_latest_revision(
         await shows(app, pilot, "has been compacted: showing the latest", "newer", "5 keys")
 
 
-async def test_keys_are_read_once_a_member_answers(
+async def test_keys_load_once_a_member_responds(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     (member,) = cluster.procs
@@ -235,7 +241,7 @@ async def test_keys_are_read_once_a_member_answers(
         session.close()
 
 
-async def test_marked_keys_come_back_and_no_others(
+async def test_undelete_restores_only_the_marked_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     states = [
@@ -279,7 +285,9 @@ async def test_marked_keys_come_back_and_no_others(
         await shows(app, pilot, "/app/", "/registry/", "7 keys")
 
 
-async def test_who_writes_and_what_takes_space(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
+async def test_space_usage_writer_and_watch_screens_show_data(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
         await pilot.press("s")
         await shows(app, pilot, "Space used", "/app/")

@@ -80,12 +80,12 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
 """For each panel class: a factory, and a function that delivers a late result to the panel."""
 
 
-def test_every_panel_is_tried() -> None:
+def test_late_result_table_covers_every_panel_class() -> None:
     # ChartsScreen is excluded because it needs a history, which the scripted session does not have.
     assert set(Panel.__subclasses__()) - {charts.ChartsScreen} == set(LATE) - {reports.DetailsScreen}
 
 
-async def test_what_arrives_for_a_panel_that_is_gone_is_dropped() -> None:
+async def test_late_results_for_a_closed_panel_are_ignored() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         for make, arrive in LATE.values():
             panel = make()
@@ -109,7 +109,9 @@ def is_gone(panel: Panel[Any]) -> bool:
 
 
 @pytest.mark.parametrize("key", ["c", "e"])
-async def test_a_panel_closed_before_its_result(key: str, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_closing_a_panel_before_its_result_arrives_does_not_crash(
+    key: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     session, gate = ScriptedSession(healthy()), threading.Event()
 
     def slow(_: object) -> Iterator[dict[str, Any]]:
@@ -128,7 +130,7 @@ async def test_a_panel_closed_before_its_result(key: str, monkeypatch: pytest.Mo
         await shows(app, pilot, "3 of 3 voters healthy")
 
 
-async def test_a_fault_in_an_action_leaves_no_state_behind(
+async def test_internal_error_in_an_action_does_not_block_the_next_action(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Any
 ) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
@@ -143,7 +145,7 @@ async def test_a_fault_in_an_action_leaves_no_state_behind(
     assert len(list(tmp_path.rglob("crash-*.log"))) == 1
 
 
-async def test_a_thread_that_dies_is_told_once(monkeypatch: pytest.MonkeyPatch, tmp_path: Any) -> None:
+async def test_thread_crash_is_reported_once(monkeypatch: pytest.MonkeyPatch, tmp_path: Any) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
     def die() -> None:
@@ -159,7 +161,7 @@ async def test_a_thread_that_dies_is_told_once(monkeypatch: pytest.MonkeyPatch, 
         assert len([e for e in session.events() if "doomed" in e.text]) == 1
 
 
-async def test_a_picture_that_is_not_replaced_says_its_age(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_stale_snapshot_shows_its_age(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(main, "OVERDUE", 0.0)
     session = ScriptedSession(healthy(refresh=0.5))
     async with console(session) as (app, pilot):
@@ -169,7 +171,7 @@ async def test_a_picture_that_is_not_replaced_says_its_age(monkeypatch: pytest.M
         await until(pilot, lambda: "Not updated" not in app.main._header.lines[0][-1].text)
 
 
-async def test_the_timeline_keeps_no_more_lines_than_events(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_timeline_drops_the_lines_of_discarded_events(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(widgets, "MAX_EVENTS", 20)
     async with console(ScriptedSession(healthy())) as (app, _):
         timeline = app.main.query_one(Timeline)

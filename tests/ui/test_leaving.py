@@ -27,7 +27,7 @@ def session() -> ScriptedSession:
 
 
 @pytest.mark.parametrize(("key", "keeps"), [("y", False), ("k", True)])
-async def test_quitting_asks_what_becomes_of_the_cluster(key: str, keeps: bool) -> None:
+async def test_quit_asks_whether_to_keep_the_cluster_running(key: str, keeps: bool) -> None:
     made = session()
     async with console(made) as (app, pilot):
         await pilot.press("q")
@@ -42,7 +42,7 @@ async def test_quitting_asks_what_becomes_of_the_cluster(key: str, keeps: bool) 
     assert (app.return_value, cast(Keeping, made.whole_provider).keep_running) == (0, keeps)
 
 
-async def test_a_console_that_keeps_nothing_alive_ends_at_once() -> None:
+async def test_quit_is_immediate_without_a_local_cluster() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.press("q")
         await until(pilot, lambda: app.return_value is not None)

@@ -82,7 +82,7 @@ async def test_a_log_is_followed_filtered_and_searched() -> None:
         assert not isinstance(app.screen, LogScreen)
 
 
-async def test_long_lines_are_read_whole() -> None:
+async def test_wrapping_shows_long_lines_in_full() -> None:
     long = f"{'word ' * 40}the end of it"
     source = Source((*(f"line {n}" for n in range(30)), long, "für 世界 " * 20 + "fin"))
     async with console(session(source), (80, 24)) as (app, pilot):
@@ -102,7 +102,7 @@ async def test_long_lines_are_read_whole() -> None:
         assert "one more" in screen_text(app)
 
 
-async def test_a_log_is_read_from_a_time_on() -> None:
+async def test_log_can_start_at_a_given_time() -> None:
     lines = tuple(JSON.replace("10:00", f"{h:02}:{m:02}") for h in (9, 10) for m in range(60))
     source = Source(lines)
     async with console(session(source), (80, 24)) as (app, pilot):
@@ -132,7 +132,7 @@ async def test_a_log_is_read_from_a_time_on() -> None:
         await until(pilot, lambda: view.scroll_offset.y == top - page + 1)
 
 
-def test_a_typed_time_is_the_last_one_before_the_newest_line() -> None:
+def test_typed_time_is_resolved_relative_to_the_newest_line() -> None:
     newest = "2026-03-01 00:10:00"
     assert parse_time("00:05", newest) == "2026-03-01 00:05:00"
     assert parse_time("23:50:10", newest) == "2026-02-28 23:50:10"
@@ -152,7 +152,7 @@ async def handled(app: EtcdtuiApp, view: LogView, key: str) -> None:
     await done.wait()
 
 
-async def test_a_torrent_of_lines_is_not_taken_apart(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_only_visible_lines_are_parsed_in_a_fast_growing_log(monkeypatch: pytest.MonkeyPatch) -> None:
     """Parsing only the painted lines keeps the console responsive, so keys are handled while lines arrive."""
     read, paint = Mock(side_effect=read_line), Mock(return_value=None)
     usual = LogView.render_line
@@ -174,14 +174,14 @@ async def test_a_torrent_of_lines_is_not_taken_apart(monkeypatch: pytest.MonkeyP
         await until(pilot, source.stopped.is_set)
 
 
-async def test_a_provider_without_logs_says_so() -> None:
+async def test_provider_without_logs_shows_a_notice() -> None:
     async with console(session(None)) as (app, pilot):
         await pilot.press("v")
         await until(pilot, lambda: any("not available" in n.message for n in app._notifications))
         assert screen_text(app)
 
 
-async def test_the_log_is_of_the_selected_row() -> None:
+async def test_row_without_a_node_shows_no_log_notice() -> None:
     source = Source()
     out = session(source)
     rows = tuple(replace(row, node=None) for row in out.first.rows)
@@ -203,7 +203,7 @@ class Grown(Source):
         return end
 
 
-def test_what_came_between_the_end_and_following_is_shown_once_or_said_to_be_missing() -> None:
+def test_lines_written_between_tail_and_follow_appear_once_or_as_a_gap() -> None:
     old = [f"line {n}" for n in range(TAIL)]
 
     def fed(more: int) -> list[str]:
@@ -231,7 +231,7 @@ class Container(Source):
         return ("panic: no space left on device",)
 
 
-async def test_the_run_before_is_a_key_away() -> None:
+async def test_p_switches_to_the_log_of_the_previous_run() -> None:
     one = session(Container(("this run",)))
     async with console(one) as (app, pilot):
         await pilot.press("v")

@@ -29,7 +29,7 @@ from tests.ui.scripted import (
 
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("count", [3, 5])
-async def test_everything_important_is_in_sight(size: tuple[int, int], count: int) -> None:
+async def test_key_cluster_information_is_visible_at_every_size(size: tuple[int, int], count: int) -> None:
     session = ScriptedSession(healthy(count))
     async with console(session, size) as (app, pilot):
         session.note(Severity.OK, "watching demo")
@@ -48,12 +48,12 @@ async def test_everything_important_is_in_sight(size: tuple[int, int], count: in
 
 @pytest.mark.parametrize("scene", sorted(SCENES))
 @pytest.mark.parametrize("size", SIZES)
-async def test_no_scene_breaks_the_screen(scene: str, size: tuple[int, int]) -> None:
+async def test_every_scene_renders_at_every_size(scene: str, size: tuple[int, int]) -> None:
     async with console(ScriptedSession(SCENES[scene]()), size) as (app, _):
         assert "demo" in screen_text(app)
 
 
-async def test_all_sixteen_columns_at_200() -> None:
+async def test_all_columns_are_shown_at_width_200() -> None:
     async with console(ScriptedSession(newer()), (200, 50)) as (app, _):
         keys = [s.key for s in app.main.query_one("#endpoints", Grid).slots]
         assert len(keys) == 21
@@ -70,7 +70,7 @@ async def test_a_large_screen_shows_the_findings() -> None:
         await until(pilot, lambda: "c findings" not in screen_text(app))
 
 
-async def test_the_demo_says_what_to_try() -> None:
+async def test_demo_shows_the_tour_hints() -> None:
     """The demo also hides the known issues of its old etcd version."""
     members = [Ep("n1", version="3.5.1"), Ep("n2", State.LEADER, version="3.5.1"), Ep("n3", version="3.5.1")]
     session = ScriptedSession(snapshot(members))
@@ -85,7 +85,7 @@ async def test_the_demo_says_what_to_try() -> None:
         await shows(app, pilot, "n1 is down · s")
 
 
-async def test_a_read_only_demo_has_nothing_to_try() -> None:
+async def test_read_only_demo_shows_no_tour_hints() -> None:
     async with console(ScriptedSession(healthy(), read_only=True), demo=True) as (app, pilot):
         assert "kills" not in await shows(app, pilot, "failure tolerance: 1")
 
@@ -105,7 +105,7 @@ async def test_w_shows_all_columns_in_a_narrow_terminal() -> None:
         assert len(grid.slots) == few
 
 
-async def test_a_dead_leader_is_loud_and_its_old_values_are_gone() -> None:
+async def test_dead_leader_is_shown_as_down_without_stale_values() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await feed(pilot, session, SCENES["leader_killed"]())
@@ -117,26 +117,26 @@ async def test_a_dead_leader_is_loud_and_its_old_values_are_gone() -> None:
         assert "★ leader n2, term 5" in text
 
 
-async def test_no_quorum_is_said_in_words() -> None:
+async def test_quorum_loss_is_explained_in_text() -> None:
     async with console(ScriptedSession(quorum_lost())) as (app, _):
         text = screen_text(app)
         assert "No quorum" in text and "No leader" in text and "writes are rejected" in text
         assert "✖ ✖ ○" in text
 
 
-async def test_an_alarm_stands_in_the_header() -> None:
+async def test_alarm_is_shown_in_the_header() -> None:
     async with console(ScriptedSession(SCENES["nospace"]())) as (app, _):
         assert "Alarm NOSPACE n1" in screen_text(app).splitlines()[1]
 
 
-async def test_not_permitted_is_not_down() -> None:
+async def test_permission_error_is_not_shown_as_down() -> None:
     async with console(ScriptedSession(not_permitted())) as (app, _):
         text = screen_text(app)
         assert "⊘ not permitted" in text and "down" not in text
         assert "Voters unknown" in text
 
 
-async def test_before_the_first_answer() -> None:
+async def test_screen_shows_connecting_until_the_first_response() -> None:
     session = ScriptedSession(before_first())
     async with console(session) as (app, pilot):
         text = screen_text(app)
@@ -145,7 +145,7 @@ async def test_before_the_first_answer() -> None:
         assert "3 of 3 voters healthy" in screen_text(app)
 
 
-async def test_read_only_and_pause_and_refresh_are_badges() -> None:
+async def test_header_shows_badges_for_read_only_pause_and_refresh_interval() -> None:
     session = ScriptedSession(healthy(paused=True, refresh=5.0), read_only=True)
     async with console(session) as (app, pilot):
         first = screen_text(app).splitlines()[0]
@@ -172,7 +172,7 @@ async def test_markup_and_escapes_in_names_are_harmless() -> None:
         await shows(app, pilot, "cluster ID", "[red]x[/]�[31m")
 
 
-async def test_the_cursor_stays_on_its_member_whatever_the_rows_do() -> None:
+async def test_cursor_stays_on_its_member_when_rows_are_reordered() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("j")
@@ -198,7 +198,7 @@ async def test_the_cursor_follows_a_row_that_gets_an_id() -> None:
         assert app.main.selected is not None and app.main.selected.member_id == IDS[2]
 
 
-async def test_panes_take_turns_where_there_is_no_room() -> None:
+async def test_small_terminal_shows_either_members_or_timeline() -> None:
     async with console(ScriptedSession(healthy(5))) as (app, pilot):
         assert "peer addrs" not in screen_text(app)
         await pilot.press("2")
@@ -211,7 +211,7 @@ async def test_panes_take_turns_where_there_is_no_room() -> None:
         await until(pilot, lambda: app.main.pane == "endpoints")
 
 
-async def test_resizing_brings_columns_back() -> None:
+async def test_resizing_adjusts_the_visible_columns() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         assert "raft applied" not in screen_text(app).splitlines()[2]
         await pilot.resize_terminal(200, 50)
@@ -221,7 +221,7 @@ async def test_resizing_brings_columns_back() -> None:
         assert "3 of 3 voters healthy" in screen_text(app)
 
 
-async def test_the_timeline_keeps_its_place_when_scrolled() -> None:
+async def test_scrolled_timeline_keeps_its_position_on_new_events() -> None:
     session = ScriptedSession(healthy(5))
     async with console(session) as (app, pilot):
         for n in range(40):
@@ -241,7 +241,7 @@ async def test_the_timeline_keeps_its_place_when_scrolled() -> None:
         await shows(app, pilot, "event number 40")
 
 
-async def test_the_mouse_selects_rows_and_presses_keys_of_the_footer() -> None:
+async def test_mouse_selects_rows_and_clicks_footer_keys() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.click("#endpoints", offset=(5, 3))
         assert app.main.selected is not None and app.main.selected.member_id == IDS[1]
@@ -254,7 +254,7 @@ async def test_the_mouse_selects_rows_and_presses_keys_of_the_footer() -> None:
 
 
 @pytest.mark.parametrize(("name", "value"), [("NO_COLOR", "1"), ("TERM", "vt100")])
-async def test_without_color_there_are_glyphs_words_and_reversed_text(
+async def test_no_color_mode_uses_symbols_words_and_reverse_video(
     monkeypatch: pytest.MonkeyPatch, name: str, value: str
 ) -> None:
     monkeypatch.setenv(name, value)

@@ -22,7 +22,7 @@ from tests.ui.terminal import Terminal
 SSH = OwnCommand("shell", "f5", ("ssh", "{host}", "journalctl -u {member}"))
 
 
-def test_a_command_gets_the_selected_row() -> None:
+def test_placeholders_are_filled_from_the_selected_row() -> None:
     values = values_of(healthy().rows[1], "demo", "")
     assert expand(SSH, values) == ["ssh", "n2", "journalctl -u n2"]
     etcdctl = OwnCommand("status", "", ("etcdctl", "--endpoints={endpoint}", "{id}"))
@@ -35,13 +35,13 @@ def test_a_command_gets_the_selected_row() -> None:
     "name",
     ["-oProxyCommand=reboot", "a b", "a;reboot", "$(reboot)", "`x`", "../x", "a\n", "a'b", "ä", "\x1b[2J"],
 )
-def test_a_name_that_may_be_something_else_is_refused(name: str) -> None:
+def test_unsafe_member_name_is_refused(name: str) -> None:
     with pytest.raises(UsageError, match=r"refused: the member .* is not a plain name") as caught:
         expand(SSH, {"host": "n1", "member": name})
     assert "\x1b" not in str(caught.value)
 
 
-async def test_a_refusal_is_told() -> None:
+async def test_refused_command_shows_the_reason() -> None:
     snapshot = healthy()
     first, *rest = snapshot.rows
     assert first.member is not None
@@ -64,7 +64,7 @@ def terminal() -> Iterator[Terminal]:
     opened.close()
 
 
-def test_a_command_has_the_terminal_and_gives_it_back(terminal: Terminal) -> None:
+def test_command_takes_over_the_terminal_and_returns_it(terminal: Terminal) -> None:
     terminal.keys("\x1b[17~")
     terminal.until(b"24 80")
     assert terminal.order("bump 1") == b""
@@ -78,7 +78,7 @@ def test_a_command_has_the_terminal_and_gives_it_back(terminal: Terminal) -> Non
     assert terminal.wait() == 0
 
 
-def test_a_command_runs_while_the_terminal_is_behind() -> None:
+def test_command_runs_while_terminal_output_is_backed_up() -> None:
     terminal = Terminal("tests.ui.child", "healthy", size=(200, 50))
     try:
         terminal.pump(20, [b"quit"])
@@ -99,7 +99,7 @@ def test_a_command_runs_while_the_terminal_is_behind() -> None:
         terminal.close()
 
 
-def test_a_command_that_is_killed_leaves_a_whole_terminal(terminal: Terminal) -> None:
+def test_terminal_is_restored_after_a_command_is_killed(terminal: Terminal) -> None:
     terminal.keys("\x1b[18~")
     terminal.until(b"killed by SIGKILL")
     assert termios.tcgetattr(terminal.master)[3] & termios.ECHO
@@ -110,7 +110,7 @@ def test_a_command_that_is_killed_leaves_a_whole_terminal(terminal: Terminal) ->
     assert b"\x1b[?1049l" in terminal.output
 
 
-def test_a_signal_ends_the_console_and_the_command(terminal: Terminal) -> None:
+def test_sigterm_stops_the_console_and_the_running_command(terminal: Terminal) -> None:
     terminal.keys("\x1b[19~")
     terminal.until(b" waiting")
     found = re.search(rb"(\d+) waiting", terminal.output)

@@ -41,7 +41,7 @@ def on_main(app: Any) -> bool:
     return isinstance(app.screen, MainScreen)
 
 
-async def test_an_action_is_reviewed_run_and_told() -> None:
+async def test_action_is_reviewed_run_and_reported() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (80, 30)) as (app, pilot):
         await pilot.press("j", "x")
@@ -58,7 +58,7 @@ async def test_an_action_is_reviewed_run_and_told() -> None:
         await shows(app, pilot, "Stop n2: done")
 
 
-async def test_the_result_is_a_message_that_takes_no_keys() -> None:
+async def test_result_message_does_not_capture_keys() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (80, 30)) as (app, pilot):
         await pilot.press("x")
@@ -75,7 +75,7 @@ async def test_the_result_is_a_message_that_takes_no_keys() -> None:
         await until(pilot, lambda: "so it ended" not in screen_text(app))
 
 
-def test_the_result_is_told_in_numbers() -> None:
+def test_defrag_result_shows_sizes_before_and_after() -> None:
     def sizes(*sizes: int) -> ClusterSnapshot:
         first, *others = (Ep(f"n{n}", size=size) for n, size in enumerate(sizes, 1))
         return snapshot([replace(first, state=State.LEADER), *others])
@@ -88,7 +88,7 @@ def test_the_result_is_told_in_numbers() -> None:
 
 
 @pytest.mark.parametrize("keys", [["escape"], ["enter"]])
-async def test_the_careful_answer_is_the_default(keys: list[str]) -> None:
+async def test_review_defaults_to_cancel(keys: list[str]) -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("x")
@@ -101,7 +101,7 @@ async def test_the_careful_answer_is_the_default(keys: list[str]) -> None:
         await shows(app, pilot, "Stop n1?")
 
 
-async def test_a_refused_plan_needs_the_clusters_name_typed() -> None:
+async def test_override_requires_typing_the_cluster_name() -> None:
     session = ScriptedSession(healthy(), verdict=(NO,))
     async with console(session) as (app, pilot):
         await pilot.press("x")
@@ -118,7 +118,7 @@ async def test_a_refused_plan_needs_the_clusters_name_typed() -> None:
         assert session.executed == [("stop-node", "demo")]
 
 
-async def test_what_cannot_be_overridden_can_only_be_closed() -> None:
+async def test_review_without_override_can_only_be_closed() -> None:
     session = ScriptedSession(healthy(), verdict=(verdict(False, "another change is in flight"),))
     async with console(session) as (app, pilot):
         await pilot.press("x")
@@ -131,7 +131,7 @@ async def test_what_cannot_be_overridden_can_only_be_closed() -> None:
         assert session.executed == []
 
 
-async def test_an_open_review_follows_the_cluster() -> None:
+async def test_open_review_updates_when_the_cluster_changes() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("x")
@@ -143,7 +143,7 @@ async def test_an_open_review_follows_the_cluster() -> None:
         assert session.executed == []
 
 
-async def test_a_refusal_to_plan_is_a_notice() -> None:
+async def test_planning_error_is_shown_as_a_notice() -> None:
     session = ScriptedSession(healthy(), refuse=GuardRefused("n1 [red]runs[/] already"))
     async with console(session) as (app, pilot):
         await pilot.press("s")
@@ -172,7 +172,7 @@ async def test_a_running_plan_shows_its_step_and_can_be_cancelled() -> None:
         await shows(app, pilot, "Cancelled")
 
 
-async def test_cancelling_says_what_is_still_done_and_why() -> None:
+async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         steps = tuple(Step("wait", {}, f"step {number}", "") for number in range(3))
         panel = ProgressPanel(Plan("p", "restart", "Restart n2", "demo", 1, steps), threading.Event())
@@ -185,7 +185,7 @@ async def test_cancelling_says_what_is_still_done_and_why() -> None:
         await shows(app, pilot, "If you quit now, n2 stays stopped", "runs again after step 2 of 3")
 
 
-async def test_who_quits_after_a_step_is_told_if_it_fails() -> None:
+async def test_quit_after_step_shows_the_failure_if_the_step_fails() -> None:
     session = ScriptedSession(healthy(), outcome=Outcome.FAILED)
     session.run_gate.clear()
     async with console(session) as (app, pilot):
@@ -202,7 +202,7 @@ async def test_who_quits_after_a_step_is_told_if_it_fails() -> None:
 
 
 @pytest.mark.parametrize("outcome", [Outcome.FAILED, Outcome.UNKNOWN, Outcome.REFUSED])
-async def test_every_outcome_has_its_word(outcome: Outcome) -> None:
+async def test_every_outcome_is_displayed_by_name(outcome: Outcome) -> None:
     session = ScriptedSession(healthy(), outcome=outcome)
     async with console(session) as (app, pilot):
         await pilot.press("x")
@@ -239,7 +239,7 @@ async def test_the_health_check_keeps_the_old_result_while_it_runs_again() -> No
         await until(pilot, lambda: on_main(app))
 
 
-async def test_what_is_known_stands_in_the_health_check_at_once() -> None:
+async def test_health_check_shows_known_findings_immediately() -> None:
     session = ScriptedSession(leader_killed())
     session.health_gate.clear()
     async with console(session, (120, 36)) as (app, pilot):
@@ -253,7 +253,7 @@ async def test_what_is_known_stands_in_the_health_check_at_once() -> None:
 
 
 @pytest.mark.parametrize("theme", ["dark", "plain"])
-async def test_the_verdict_stands_out(theme: str) -> None:
+async def test_unhealthy_verdict_is_highlighted(theme: str) -> None:
     session = ScriptedSession(healthy())
     session.report = HealthReport((), (Finding("data", Severity.CRITICAL, "differ"),), NOW)
     async with console(session, settings=UiSettings(theme=theme)) as (app, pilot):
@@ -268,7 +268,7 @@ async def test_the_verdict_stands_out(theme: str) -> None:
             assert style.bgcolor is not None and style.bgcolor.name == app.theme_variables["error"].lower()
 
 
-async def test_data_that_differs_is_told_in_the_title() -> None:
+async def test_data_mismatch_marks_the_health_check_unhealthy() -> None:
     session = ScriptedSession(healthy())
     session.report = HealthReport((EndpointHealth("http://127.0.0.1:1", "n1", True, 0.01),), (), NOW)
     async with console(session) as (app, pilot):
@@ -279,7 +279,7 @@ async def test_data_that_differs_is_told_in_the_title() -> None:
         await shows(app, pilot, " Unhealthy ", "the data of n1 differs")
 
 
-async def test_a_finding_is_fixed_by_its_key_on_its_own_member() -> None:
+async def test_remedy_key_targets_the_member_of_the_finding() -> None:
     session = ScriptedSession(healthy())
     found = Finding("members", Severity.WARNING, "n3 is down", "start-node", healthy().rows[2].key)
     session.report = HealthReport((), (found,), NOW)
@@ -291,7 +291,7 @@ async def test_a_finding_is_fixed_by_its_key_on_its_own_member() -> None:
         assert session.prepared == [("start-node", IDS[2])]
 
 
-def test_a_finding_names_the_action_and_the_key_that_mend_it() -> None:
+def test_finding_shows_its_remedy_action_and_key() -> None:
     found = (
         Finding("alarms", Severity.CRITICAL, "NOSPACE on n1", "free-space"),
         Finding("fragmentation", Severity.WARNING, "n1 has free space", "defrag"),
@@ -303,7 +303,7 @@ def test_a_finding_names_the_action_and_the_key_that_mend_it() -> None:
     assert text[-2].endswith("n1 has free space")
 
 
-def test_what_only_follows_is_folded_under_its_cause() -> None:
+def test_consequent_findings_are_nested_under_their_cause() -> None:
     lines = report_lines(HealthReport((), findings(quorum_lost()), NOW), {})
     text = ["".join(span.text for span in line) for line in lines]
     at = next(n for n, line in enumerate(text) if "quorum lost" in line)
@@ -312,7 +312,7 @@ def test_what_only_follows_is_folded_under_its_cause() -> None:
     assert text[at + 3].strip().startswith("└ errors: n3 reports: etcdserver: no leader")
 
 
-def test_details_tell_the_space_and_the_alarms() -> None:
+def test_details_show_space_usage_and_alarms() -> None:
     shot = healthy()
     row = shot.rows[0]
     pairs = dict(details(replace(shot, alarms=(Alarm(row.member_id or 0, "NOSPACE"),)), row))
@@ -320,7 +320,7 @@ def test_details_tell_the_space_and_the_alarms() -> None:
     assert pairs["alarms"] == "NOSPACE"
 
 
-async def test_help_lists_the_live_keys() -> None:
+async def test_help_shows_remapped_keys() -> None:
     session = ScriptedSession(healthy())
     settings = UiSettings(keymap={"health": "f5", "action.stop-node": "f9"})
     async with console(session, (80, 70), settings=settings) as (app, pilot):
@@ -335,7 +335,7 @@ async def test_help_lists_the_live_keys() -> None:
         await shows(app, pilot, "Stop n1?")
 
 
-async def test_the_palette_holds_every_action() -> None:
+async def test_command_palette_lists_every_action() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, _):
         titles = " ".join(f"{c.title} ({c.key})" for c in app.commands())
@@ -343,7 +343,7 @@ async def test_the_palette_holds_every_action() -> None:
             assert word in titles
 
 
-async def test_details_follow_the_snapshot_and_can_be_copied() -> None:
+async def test_details_update_with_the_snapshot_and_can_be_copied() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (100, 50)) as (app, pilot):
         await pilot.press("enter")
@@ -356,7 +356,7 @@ async def test_details_follow_the_snapshot_and_can_be_copied() -> None:
         await until(pilot, lambda: "SIGKILL" in app.clipboard and "\nname " in app.clipboard)
 
 
-async def test_the_audit_log_has_a_line_a_change_and_its_records_on_enter() -> None:
+async def test_audit_log_shows_one_line_per_change_and_details_on_enter() -> None:
     session = ScriptedSession(healthy())
     one = {"plan": "p1", "action": "stop-node", "cluster": "demo", "step": 1, "total": 1}
     session.records = [
@@ -400,7 +400,7 @@ async def test_pause_and_refresh_keys() -> None:
         assert session.refresh == 60.0
 
 
-async def test_the_prepared_line_lands_in_the_timeline() -> None:
+async def test_prepare_result_appears_in_the_timeline() -> None:
     session = ScriptedSession(healthy())
     async with console(session, prepare=lambda: "3 nodes started") as (app, pilot):
         await shows(app, pilot, "3 nodes started")

@@ -27,7 +27,7 @@ def session(tmp_path: Path) -> ScriptedSession:
     return ScriptedSession(healthy(), history=history)
 
 
-async def test_the_last_failure_is_shown_as_it_was_and_nothing_runs_there(session: ScriptedSession) -> None:
+async def test_jump_to_last_failure_shows_history_and_blocks_actions(session: ScriptedSession) -> None:
     async with console(session, (120, 36)) as (app, pilot):
         await pilot.press("left_curly_bracket")
         text = await shows(app, pilot, "30m", "✖ down", "n1 down: connection refused")
@@ -45,7 +45,7 @@ async def test_the_last_failure_is_shown_as_it_was_and_nothing_runs_there(sessio
         await until(pilot, lambda: session.prepared)
 
 
-async def test_minutes_are_gone_back_and_forth_until_now(session: ScriptedSession) -> None:
+async def test_history_steps_back_and_forward_by_minutes(session: ScriptedSession) -> None:
     async with console(session) as (app, pilot):
         for pressed, shown in (("[", "1m"), ("[", "2m"), ("]", "1m")):
             await pilot.press({"[": "left_square_bracket", "]": "right_square_bracket"}[pressed])
@@ -60,7 +60,7 @@ async def test_minutes_are_gone_back_and_forth_until_now(session: ScriptedSessio
         await shows(app, pilot, "The history begins here")
 
 
-async def test_charts_of_a_member(session: ScriptedSession) -> None:
+async def test_member_metrics_are_shown_as_charts(session: ScriptedSession) -> None:
     async with console(session, (120, 36)) as (app, pilot):
         await feed(pilot, session, healthy())
         await shows(app, pilot, "metrics of n1", "disk fsync p99", "4 ms")
@@ -71,7 +71,7 @@ async def test_charts_of_a_member(session: ScriptedSession) -> None:
         await pilot.press("escape")
 
 
-async def test_the_pane_of_charts_waits_for_values(tmp_path: Path) -> None:
+async def test_chart_pane_is_shown_before_any_metrics_arrive(tmp_path: Path) -> None:
     """Otherwise the panes below it would move when the first metrics arrive."""
     history = Written(tmp_path / "empty.sqlite", pytest.fail)
     session = ScriptedSession(healthy(), history=history)
@@ -80,7 +80,7 @@ async def test_the_pane_of_charts_waits_for_values(tmp_path: Path) -> None:
         await shows(app, pilot, "metrics of n1", "No metrics yet")
 
 
-async def test_charts_move_at_once_when_they_tell_something(session: ScriptedSession) -> None:
+async def test_charts_update_when_new_metrics_are_recorded(session: ScriptedSession) -> None:
     async with console(session, (120, 36)) as (app, pilot):
         await feed(pilot, session, healthy())
         await shows(app, pilot, "memory", "50 MB")
@@ -94,7 +94,7 @@ async def test_charts_move_at_once_when_they_tell_something(session: ScriptedSes
         await shows(app, pilot, "90 MB")
 
 
-async def test_without_a_history_this_is_said() -> None:
+async def test_missing_history_shows_a_notice() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.press("left_square_bracket", "m")
         await shows(app, pilot, "No history is recorded")

@@ -9,7 +9,7 @@ from etcdtui.ui.screens.charts import chart_lines
 BLANK = "⠀"
 
 
-def test_a_constant_value_is_a_line_at_its_height() -> None:
+def test_constant_value_is_drawn_as_a_flat_line() -> None:
     assert small([5.0, None, 5.0]) == "─ ─"
     assert small([5e7, 6e7]) == "──" and small([0.0, 0.0]) == "──"
     assert small([0.0, 8.0]) == "▁█"
@@ -17,13 +17,13 @@ def test_a_constant_value_is_a_line_at_its_height() -> None:
     assert [line for line in lines if line.strip(BLANK)] == ["⣀" * 10]
 
 
-def test_a_limit_is_a_mark_once_it_is_near() -> None:
+def test_limit_is_drawn_only_when_values_are_near_it() -> None:
     near, far = plot([0.004] * 20, 4, 0.01), plot([0.0001] * 20, 4, 0.01)
     assert any("┄" in line for line in near)
     assert not any("┄" in line for line in far)
 
 
-def test_charts_have_a_time_axis_and_old_values_their_age() -> None:
+def test_charts_show_a_time_axis_and_the_age_of_stale_values() -> None:
     charts: dict[str, Values] = {chart.key: [None] * 100 for chart in CHARTS}
     charts["memory"] = [5e7] * 50 + [None] * 50
     charts["size"] = [1e9] * 100

@@ -25,7 +25,7 @@ class Question:
         return not self._thread.is_alive()
 
 
-async def test_a_secret_is_typed_unseen_and_may_be_declined() -> None:
+async def test_password_is_hidden_and_the_prompt_can_be_cancelled() -> None:
     prompter = ConsolePrompter()
     early = Question(prompter, "ask_secret", "passphrase of [red]id[/] for ops@bastion: \x1b[2J")
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
@@ -44,7 +44,7 @@ async def test_a_secret_is_typed_unseen_and_may_be_declined() -> None:
         assert second.answer is None
 
 
-async def test_an_unknown_host_key_is_accepted_with_y_alone() -> None:
+async def test_only_y_accepts_an_unknown_host_key() -> None:
     prompter = ConsolePrompter()
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
         for key, answer in (("enter", None), ("n", False), ("y", True), ("escape", False)):
@@ -58,7 +58,7 @@ async def test_an_unknown_host_key_is_accepted_with_y_alone() -> None:
             assert question.answer is (answer or False)
 
 
-async def test_one_of_several_is_chosen_by_its_line() -> None:
+async def test_choice_prompt_returns_the_selected_index() -> None:
     prompter = ConsolePrompter()
     several = [("prod/etcd", "StatefulSet, 3 of 3 ready"), ("kube-system/[b]x[/]", "static pods, etcd-cp1")]
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
@@ -75,7 +75,7 @@ async def test_one_of_several_is_chosen_by_its_line() -> None:
             assert question.answer == answer
 
 
-async def test_a_console_that_ends_leaves_nobody_waiting() -> None:
+async def test_console_exit_unblocks_pending_prompts() -> None:
     prompter = ConsolePrompter()
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
         question = Question(prompter, "ask_secret", "password of ops@bastion: ")

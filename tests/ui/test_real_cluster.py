@@ -39,7 +39,9 @@ async def select(app: EtcdtuiApp, pilot: Pilot[int], wanted: Callable[[EndpointR
     return row
 
 
-async def test_kill_the_leader_watch_the_election_mend_it(provider: LocalProvider, tmp_path: Path) -> None:
+async def test_kill_leader_then_refuse_second_stop_then_restart(
+    provider: LocalProvider, tmp_path: Path
+) -> None:
     audit, store = AuditLog(tmp_path / "audit" / "audit.jsonl"), PlanStore(tmp_path / "plans")
     session = Session(provider, profile="demo", refresh=0.2, timeout=1.0, audit=audit, store=store)
     app = EtcdtuiApp(session)
