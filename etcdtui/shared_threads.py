@@ -1,7 +1,7 @@
-"""Threads that all open clusters share, so that a hundred clusters need hardly more of them than one.
+"""A thread pool shared by all open clusters, so that a hundred clusters need few more threads than one.
 
-Work that waits, as for a member that does not answer, holds up no other: its thread does not count, and
-another takes its place.
+A blocked task, such as a poll of an unresponsive member, does not delay other tasks. Its thread no longer
+counts against the limit, and another thread is started.
 """
 
 from __future__ import annotations
@@ -14,16 +14,16 @@ from collections import deque
 from collections.abc import Callable
 
 AT_ONCE = 4
-"""Threads that work at the same time; more would only take the processor from each other."""
+"""Maximum number of active threads. More threads would only compete for the CPU."""
 WAITS = 0.1
-"""Seconds after which work that has not ended is taken to wait for somebody."""
+"""Time in seconds after which a running task is assumed to be blocked."""
 IDLE = 10.0
-"""Seconds after which a thread without work ends."""
+"""Time in seconds after which an idle thread exits."""
 Work = Callable[[], object]
 
 
 class SharedThreads:
-    """Runs functions soon, or at a time."""
+    """Runs functions as soon as possible or at a scheduled time."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -33,18 +33,18 @@ class SharedThreads:
         self._later: list[tuple[float, int, Work]] = []
         self._numbers = itertools.count()
         self._began: dict[int, float] = {}
-        """When each working thread began what it does, by its number."""
+        """The time at which each busy thread started its current task, by thread number."""
         self._idle = 0
         self._clock_runs = False
 
     def run(self, work: Work) -> None:
-        """Run a function soon; does not block."""
+        """Queue a function to run as soon as possible. Does not block."""
         with self._lock:
             self._ready.append(work)
             self._assign()
 
     def run_at(self, when: float, work: Work) -> None:
-        """Run a function at that time, in monotonic seconds; does not block."""
+        """Schedule a function to run at a monotonic time. Does not block."""
         with self._lock:
             entry = (when, next(self._numbers), work)
             heapq.heappush(self._later, entry)
@@ -52,13 +52,13 @@ class SharedThreads:
                 self._call_clock()
 
     def _assign(self) -> None:
-        """See that somebody takes what is ready. Requires the lock."""
+        """Make sure that a thread picks up the queued tasks. Requires the lock."""
         if self._idle >= len(self._ready):
             self._work.notify()
         elif len(self._began) + self._idle < AT_ONCE:
             self._hire()
         else:
-            # It looks again soon, lest all of them wait for somebody.
+            # All threads are busy. Let the scheduler check soon whether they are blocked.
             self._call_clock()
 
     def _hire(self) -> None:
@@ -68,7 +68,7 @@ class SharedThreads:
         try:
             threading.Thread(target=self._serve, args=(number,), name="etcdtui-shared", daemon=True).start()
         except RuntimeError:
-            # The system allows no more, or the process ends: those that are there go on.
+            # The thread limit is reached or the interpreter is exiting. The existing threads keep working.
             del self._began[number]
 
     def _serve(self, number: int) -> None:
@@ -80,7 +80,7 @@ class SharedThreads:
                 self._began.pop(number, None)
 
     def _next(self, number: int) -> Work | None:
-        """Wait for work; None if there is none for some time."""
+        """Wait for the next task. Returns None after the idle timeout."""
         with self._lock:
             del self._began[number]
             self._idle += 1
@@ -92,7 +92,7 @@ class SharedThreads:
             return self._ready.popleft()
 
     def _call_clock(self) -> None:
-        """Have the clock look at what is due. Requires the lock."""
+        """Wake the scheduler thread, starting it if necessary. Requires the lock."""
         if self._clock_runs:
             self._time.notify()
         else:
@@ -115,10 +115,10 @@ class SharedThreads:
                 self._relieve(late=time.monotonic() - look_at > WAITS / 2)
 
     def _relieve(self, *, late: bool) -> None:
-        """Replace the threads that wait for somebody. Requires the lock.
+        """Start new threads to replace blocked ones. Requires the lock.
 
         Args:
-            late: whether there is no processor for this thread either: more of them would not help.
+            late: True if the scheduler itself is CPU-starved, in which case more threads would not help.
         """
         now = time.monotonic()
         able = self._idle + sum(now - began < WAITS for began in self._began.values())

@@ -1,4 +1,4 @@
-"""Reads the small files that users name: kubeconfigs, certificates, keys, tokens and passwords."""
+"""Reads small user-specified files: kubeconfigs, certificates, keys, tokens and passwords."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from pathlib import Path
 MAX_BYTES = 16 << 20
 CHUNK = 65536
 PIPE_TIMEOUT = 5.0
-"""Seconds in which a pipe must end."""
+"""Timeout in seconds for reading a pipe to its end."""
 _BOMS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 
 
 def read_user_file(path: str | Path) -> bytes:
-    """Return the content of a file, or of a pipe, as the shell makes for ``<(COMMAND)``.
+    """Return the contents of a file or a pipe, such as the shell's ``<(COMMAND)``.
 
-    Raises OSError: it cannot be read, has no end, or is too large; `strerror` says so.
+    Raises OSError, with the reason in `strerror`, if the file is unreadable, too large or never ends.
     """
     if "\0" in str(path):
         raise OSError(errno.EINVAL, os.strerror(errno.EINVAL))
-    # Else, opening a pipe would wait for somebody who writes.
+    # Without O_NONBLOCK, opening a FIFO would block until a writer opens it.
     with os.fdopen(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOCTTY), "rb", 0) as stream:
         found = os.fstat(stream.fileno())
         if stat.S_ISDIR(found.st_mode):
@@ -41,7 +41,7 @@ def read_user_file(path: str | Path) -> bytes:
 
 
 def _read_pipe(number: int) -> bytes:
-    """Return what is written to a pipe. Raises OSError if that is nothing, or takes too long."""
+    """Read a pipe to its end. Raises OSError if it is empty or the read times out."""
     data, deadline = bytearray(), time.monotonic() + PIPE_TIMEOUT
     while len(data) <= MAX_BYTES:
         try:
@@ -59,12 +59,12 @@ def _read_pipe(number: int) -> bytes:
 
 
 def first_line(data: bytes) -> str:
-    """Return the password in a file: its first line, as editors and web pages leave it."""
+    """Return the first line of a password file, without a trailing CR or copy-pasted no-break spaces."""
     return decode_text(data).split("\n", 1)[0].rstrip("\r").strip("\N{NO-BREAK SPACE}")
 
 
 def decode_text(data: bytes) -> str:
-    """Return the text of a file in UTF-8, in UTF-16 with its mark, or else in Windows-1252 (Latin-1)."""
+    """Decode a file as UTF-8, as UTF-16 if it has a byte order mark, or else as Windows-1252."""
     for mark, encoding in _BOMS.items():
         if data.startswith(mark):
             return data[len(mark) :].decode(encoding, "replace")

@@ -1,4 +1,4 @@
-"""Whether a member seems silent only because this machine is too busy to hear it."""
+"""Detects CPU starvation of this process, which can make a healthy member look unresponsive."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ import os
 import time
 
 LATE = 0.25
-"""Share of a deadline by which this process may itself be late before its silence proves anything."""
+"""Fraction of the timeout by which a poll may start late before this process is considered CPU-starved."""
 STARVED = 0.5
-"""Share of its deadline that a reading may wait for a processor, in however many short waits."""
+"""Fraction of the timeout that a poll may spend waiting for a CPU, summed over all waits."""
 
 
 def processor_wait() -> float:
-    """Return the seconds that this thread has waited for a processor; 0 where the system does not count."""
+    """Return the total seconds this thread has waited for a CPU, or 0 if the system does not report it."""
     try:
-        # For each reading of each member: a file object would take twice as long.
+        # This runs for every poll of every member, and a file object would take twice as long.
         descriptor = os.open("/proc/thread-self/schedstat", os.O_RDONLY)
         try:
             return int(os.read(descriptor, 100).split()[1]) / 1e9
@@ -25,21 +25,21 @@ def processor_wait() -> float:
 
 
 class Lateness:
-    """When this process last went without a processor, and so probably all of its work."""
+    """Tracks when this process was last CPU-starved, which probably affects all of its threads."""
 
     def __init__(self) -> None:
         self._late_at = float("-inf")
 
     def note_turn(self, due: float, timeout: float) -> None:
-        """Note that a turn begins now that was due at that time."""
+        """Record that a poll cycle scheduled for `due` is starting now."""
         if time.monotonic() - due > LATE * timeout:
             self._late_at = time.monotonic()
 
     def note_reading(self, waited: float, timeout: float) -> None:
-        """Note how long a reading has waited for a processor: a TLS handshake takes many turns on one."""
+        """Record how long a poll waited for a CPU. A TLS handshake can be descheduled many times."""
         if waited > STARVED * timeout:
             self._late_at = time.monotonic()
 
     def excuses(self, timeout: float) -> bool:
-        """Return whether a reading that misses its deadline now proves nothing about its member."""
+        """Return whether CPU starvation was so recent that a timed-out poll says nothing about the member."""
         return time.monotonic() - self._late_at < 2 * timeout

@@ -1,4 +1,4 @@
-"""What the actions and the diagnosis need to know of a session."""
+"""The session interface that actions and the diagnosis depend on."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from etcdtui.providers.base import Logged
 
 
 class OpenCluster(Context, Protocol):
-    """An open cluster: the `etcdtui.runtime.session.Session` that made them."""
+    """An open cluster, implemented by `etcdtui.runtime.session.Session`."""
 
     @property
     def read_only(self) -> bool:
@@ -19,14 +19,14 @@ class OpenCluster(Context, Protocol):
 
     @property
     def logs(self) -> Logged | None:
-        """Where the members' logs are read; None if they cannot be."""
+        """The source of the members' logs, or None if they cannot be read."""
 
     @property
     def snapshots(self) -> Snapshots:
-        """What the profile says of snapshots."""
+        """The profile's snapshot settings."""
 
     def note(self, severity: Severity, text: str) -> None:
         """Add an event to the timeline."""
 
     def refresh_now(self) -> None:
-        """Read the cluster now; does not block."""
+        """Trigger a poll of the cluster without blocking."""

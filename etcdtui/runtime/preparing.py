@@ -1,4 +1,4 @@
-"""Prepares a cluster for the console: connects to it, or starts the nodes of a local one."""
+"""Prepares a cluster for the console by connecting to it or, for a local cluster, starting its nodes."""
 
 from __future__ import annotations
 
@@ -10,13 +10,14 @@ from etcdtui.providers.base import Placed, Provider
 from etcdtui.providers.factory import OpenCluster
 
 _MOVED = frozenset({"data.shelve", "data.copy", "node.restore"})
-"""Steps after which some nodes have the data of an old cluster, and others that of a new one."""
+"""Verbs that can leave some nodes with the old cluster's data and others with the new cluster's."""
 
 
 def prepare(opened: OpenCluster) -> str:
-    """Connect, or start nodes; return the result in words. Raises ProviderError.
+    """Connect or start the nodes, and return a result message. Raises ProviderError.
 
-    Nodes whose data is half replaced do not start by themselves: clients would write to what may be undone.
+    Nodes are not started during an unfinished restore, because clients would write data that an undo
+    discards.
     """
     if opened.prepare is None:
         return ""
@@ -26,7 +27,7 @@ def prepare(opened: OpenCluster) -> str:
 
 
 def _half_replaced(provider: Provider) -> str:
-    """Return the title of an interrupted restore or recovery of a cluster; empty if there is none."""
+    """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
     place = provider.place() if isinstance(provider, Placed) else ""
     for found in interrupted_plans(PlanStore(paths.plans_dir()), ClusterSnapshot(provider.name, place=place)):
         if any(step.verb in _MOVED for step in found.executed):

@@ -1,4 +1,4 @@
-"""Charts from a Prometheus that watches the cluster already: they reach back as far as it does."""
+"""Loads chart data from an existing Prometheus server, which usually has a longer history than etcdtui."""
 
 from __future__ import annotations
 
@@ -21,17 +21,18 @@ from etcdtui.model.untrusted import read_json
 _TIMEOUT = 10.0
 _LARGEST = 4 << 20
 _WINDOW = 300
-"""Least seconds that a rate is taken over: four readings of a Prometheus that reads every minute."""
+"""Minimum window for ``rate()`` in seconds. It covers at least four samples at a one-minute scrape interval.
+"""
 
 
 def _queries(labels: str, member: int | None, window: int) -> dict[str, str]:
-    """Return what gives each chart of a member, by its key.
+    """Return the PromQL query for each chart of a member, by chart key.
 
-    Whatever else runs on its machine has metrics of the same names: only what comes from the same place as
-    the ID of the member counts.
+    Other processes on the same machine can export metrics with the same names, so each query is joined with
+    the member's ``etcd_server_id`` series.
 
     Args:
-        window: seconds that a rate is taken over.
+        window: the ``rate()`` window in seconds.
     """
     ours = labels if member is None else f'{labels}, server_id="{member:x}"'
     own = f"and on (job, instance, pod, namespace) etcd_server_id{{{ours}}}"
@@ -60,19 +61,19 @@ def _queries(labels: str, member: int | None, window: int) -> dict[str, str]:
 
 @dataclass(frozen=True, slots=True)
 class Prometheus:
-    """The HTTP API of a Prometheus, or of anything that speaks it: Thanos, Mimir, VictoriaMetrics."""
+    """Client for the Prometheus HTTP API, which Thanos, Mimir and VictoriaMetrics also implement."""
 
     url: str
-    """Up to where ``/api/v1`` begins."""
+    """Base URL, without ``/api/v1``."""
     namespace: str = ""
-    """That of the members' pods, if they are pods."""
+    """Namespace of the members' pods, if they run in Kubernetes."""
 
     def charts(
         self, snapshot: ClusterSnapshot, row: EndpointRow, until: float, seconds: float, count: int
     ) -> dict[str, Values]:
-        """Return the numbers of a member, by `Chart.key`, at so many equal distances; see `History.charts`.
+        """Return `count` evenly spaced samples per chart for a member; see `History.charts`.
 
-        Raises ProviderError: it does not answer, or does not know the member.
+        Raises ProviderError if Prometheus does not respond or has no metrics for the member.
         """
         window = round(max(_WINDOW, 2 * seconds / count))
         for labels in _labels(snapshot, row, self.namespace):
@@ -108,7 +109,10 @@ class Prometheus:
 
 
 def _labels(snapshot: ClusterSnapshot, row: EndpointRow, namespace: str) -> Iterator[str]:
-    """Yield what may tell a member from others: its address, with any port if it has it alone; its pod."""
+    """Yield label selectors that may identify a member: first by instance address, then by pod name.
+
+    The port is ignored if no other member has the same host.
+    """
     host, netloc = urlsplit(row.endpoint).hostname or "", urlsplit(row.endpoint).netloc
     alone = sum(urlsplit(other.endpoint).hostname == host for other in snapshot.rows) == 1
     address = re.escape(host) + "(:.*)?" if alone else re.escape(netloc)

@@ -1,7 +1,7 @@
-"""Endpoints that refuse our certificate or password: when they are asked again, and with what.
+"""Backoff and credential reloading for endpoints that reject our certificate or password.
 
-A member logs each refused handshake and login, so they must not come with every tick. What replaces a
-certificate or password on this machine is seen at once; what is elsewhere is read again with each attempt.
+etcd logs every rejected handshake and login, so they must not be retried on every poll. Changes to local
+credential files trigger a retry immediately. Remote credentials are reloaded on each retry.
 """
 
 from __future__ import annotations
@@ -13,35 +13,35 @@ from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.providers.base import Credentialed, Provider
 
 FIRST, LONGEST = 1.0, 8.0
-"""Seconds until an endpoint is asked again; doubled with each refusal."""
+"""Initial and maximum backoff in seconds. The backoff doubles with each rejection."""
 
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """The last refusal of an endpoint."""
+    """The most recent rejection by an endpoint."""
 
     error: EtcdtuiError
     at: float
     pause: float
     files: object
-    """The files of the credentials that were refused, as `Credentialed.credential_files` tells them."""
+    """The `Credentialed.credential_files` value at the time of the rejection."""
 
 
 class Refusals:
-    """Who refuses us. A key stands for an endpoint and what is asked; one thread at a time uses it."""
+    """Tracks rejections by key (an endpoint and request type). Each key is used by one thread at a time."""
 
     def __init__(self, provider: Provider) -> None:
         self._provider = provider if isinstance(provider, Credentialed) else None
         self._refused: dict[str, Refusal] = {}
         self._connected_at: dict[str, float] = {}
         self._files = self._stamp()
-        """The files that were read last."""
+        """The `credential_files` value when the credentials were last loaded."""
         self._renewed_at = float("-inf")
 
     def check(self, key: str) -> None:
-        """Raise the last refusal until it is time to ask again; then read the credentials again.
+        """Re-raise the last rejection during its backoff. After the backoff, reload the credentials.
 
-        Raises ProviderError: they cannot be read.
+        Raises ProviderError if the credentials cannot be read.
         """
         refusal = self._refused.get(key)
         if refusal is None:
@@ -51,9 +51,9 @@ class Refusals:
         self._renew(refusal)
 
     def add(self, key: str, error: EtcdtuiError) -> bool:
-        """Note a refusal; return whether to connect again at once: there are other credentials by now.
+        """Record a rejection. Returns True if newer credentials exist, so the caller should reconnect now.
 
-        Raises ProviderError: they cannot be read.
+        Raises ProviderError if the credentials cannot be read.
         """
         before, files = self._refused.get(key), self._stamp()
         pause = max(FIRST, min(2 * before.pause, LONGEST)) if before is not None else FIRST
@@ -66,11 +66,11 @@ class Refusals:
         return True
 
     def accepted(self, key: str) -> None:
-        """Note an answer."""
+        """Clear the backoff after a successful request."""
         self._refused.pop(key, None)
 
     def ask_now(self) -> None:
-        """Have all of them asked at the next reading."""
+        """Cancel all backoffs, so that the next poll retries every endpoint."""
         for key, refusal in list(self._refused.items()):
             self._refused[key] = replace(refusal, pause=0.0)
 
@@ -78,7 +78,7 @@ class Refusals:
         return self._provider.credential_files() if self._provider is not None else None
 
     def _renew(self, refusal: Refusal) -> None:
-        """Read the credentials again, unless that has been done for another endpoint since the refusal."""
+        """Reload the credentials, unless they were already reloaded for another endpoint since the rejection."""
         files = self._stamp()
         if self._provider is None or (files == self._files and self._renewed_at > refusal.at):
             return

@@ -1,4 +1,4 @@
-"""Readings that take place whenever they are woken, or all at once."""
+"""Background workers that poll on demand, and helpers for running functions in threads."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ def spawn(work: Callable[[], object], name: str) -> threading.Thread:
 
 
 def run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:
-    """Run functions at the same time, each in a thread; return once all have ended or the time is over."""
+    """Run functions in parallel threads and wait until all have finished or `seconds` have passed."""
     deadline = time.monotonic() + seconds
     for thread in [spawn(function, name) for function in functions]:
         thread.join(max(0.0, deadline - time.monotonic()))
 
 
 class Worker:
-    """Performs one kind of reading whenever it is woken, in one of the shared threads; never twice at once.
+    """Runs one kind of poll in a shared thread whenever it is woken. Its polls never overlap.
 
     Args:
-        work: the blocking reading. It turns the errors it expects into data.
-        failed: told what an unexpected exception said, so that nothing is swallowed.
-        done: called after every reading, in its thread.
-        ended: called once it is closed and its last reading has ended.
+        work: the blocking poll. It must convert expected errors to data.
+        failed: called with the message of any unexpected exception.
+        done: called after every poll, in the polling thread.
+        ended: called once after the worker is closed and its last poll has finished.
     """
 
     def __init__(
@@ -41,9 +41,9 @@ class Worker:
         ended: Callable[[], None] = lambda: None,
     ) -> None:
         self.began = float("-inf")
-        """When the last completed reading began, monotonic seconds."""
+        """Monotonic start time of the last completed poll."""
         self.running_since: float | None = None
-        """When the reading under way began; None while there is none."""
+        """Monotonic start time of the running poll, or None."""
         self._work = work
         self._failed = failed
         self._done = done
@@ -51,16 +51,16 @@ class Worker:
         self._lock = threading.Lock()
         self._wanted = False
         self._has_thread = False
-        """Whether a shared thread performs the readings, or will soon."""
+        """Whether a shared thread is running this worker or is scheduled to."""
         self._closed = False
 
     @property
     def busy(self) -> bool:
-        """Return whether a reading is running or pending."""
+        """Whether a poll is running or pending."""
         return self._wanted or self.running_since is not None
 
     def wake(self, *, again: bool = False) -> None:
-        """Start a reading; with `again`, one more after the current one."""
+        """Start a poll. If one is already running, queue another only if `again` is set."""
         with self._lock:
             if not again and self.running_since is not None:
                 return
@@ -70,7 +70,7 @@ class Worker:
             SHARED.run(self._read)
 
     def close(self) -> None:
-        """End after the current reading; does not block."""
+        """Stop after the current poll. Does not block."""
         with self._lock:
             self._closed = True
             starts, self._has_thread = not self._has_thread, True
@@ -88,13 +88,13 @@ class Worker:
             self._done(self)
 
     def _begin(self) -> bool:
-        """Begin the reading that is wanted; return False, and give the thread back, if there is none."""
+        """Start the pending poll. If there is none, release the thread and return False."""
         with self._lock:
             begins = self._wanted and not self._closed
             if begins:
                 self.running_since = time.monotonic()
             self._wanted = False
-            # Once closed it keeps the thread for good, so that it ends once.
+            # A closed worker keeps `_has_thread` set, so that `ended` is called only once.
             self._has_thread, ends = begins or self._closed, self._closed
         if ends:
             self._ended()

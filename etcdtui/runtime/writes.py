@@ -1,4 +1,4 @@
-"""Who writes most: the changes of some seconds, counted by the beginning of their keys."""
+"""Finds the key prefix with the most writes by watching all keys for a few seconds."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 MANY = 100
-"""Writes a second that are a finding where half of them come from one place."""
+"""Write rate per second that triggers a warning if more than half of the writes go to one prefix."""
 _ALL = b"\0"
 
 
 def find_most_written(session: Session, seconds: float) -> Finding:
-    """Watch all keys for some seconds; return which beginning of a key has more than half of the writes."""
+    """Watch all keys for `seconds` and report the longest prefix that gets more than half of the writes."""
     snapshot = session.snapshot()
     rows = [row for row in snapshot.rows if row.reading.answered]
-    # A follower has less to do.
+    # Prefer a follower, because it has less load than the leader.
     rows.sort(key=lambda row: row.member_id == snapshot.leader_id)
     writes, sizes = Counter[str](), Counter[str]()
     try:
@@ -57,7 +57,7 @@ def find_most_written(session: Session, seconds: float) -> Finding:
 
 
 def _prefixes(key: str) -> Iterator[str]:
-    """Yield the beginnings of a key, up to where its parts end."""
+    """Yield the prefixes of a key that end at a separator."""
     yield ""
     for part in re.finditer(r"(?<=[^/])/" if "/" in key[1:] else r"[:._-]", key):
         yield key[: part.end()]

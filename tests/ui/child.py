@@ -1,4 +1,4 @@
-"""The console on a scripted session, driven line by line: the child side of `tests.ui.terminal`."""
+"""Runs the console on a scripted session and obeys line-based commands from `tests.ui.terminal`."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.ui.scripted import SCENES, ScriptedSession, interrupted
 
 
 def bumped(old: ClusterSnapshot, by: int) -> ClusterSnapshot:
-    """The same with one other raft index."""
+    """Return the snapshot with the first member's raft index increased."""
     first, *rest = old.rows
     assert first.reading.status is not None
     status = replace(first.reading.status, raft_index=first.reading.status.raft_index + by)

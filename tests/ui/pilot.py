@@ -1,4 +1,4 @@
-"""Running the console under Textual's pilot and reading its screen as text."""
+"""Helpers that run the console under Textual's pilot and read its screen as text."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SIZES = [(80, 24), (120, 36), (200, 50)]
 
 
 def screen_text(app: EtcdtuiApp) -> str:
-    """What the terminal shows, line by line, panels above the main screen included."""
+    """Return the visible screen as text, including panels above the main screen."""
     width, height = app.size
     strips = app.screen._compositor.render_strips(app.size)
     lines = ["".join(segment.text for segment in strip).ljust(width) for strip in strips]
@@ -28,9 +28,9 @@ def screen_text(app: EtcdtuiApp) -> str:
 async def console(
     session: ScriptedSession, size: tuple[int, int] = (80, 24), **kwargs: Any
 ) -> AsyncIterator[tuple[EtcdtuiApp, Pilot[int]]]:
-    """A running console that has drawn its first frame and subscribed to the session."""
+    """Yield a running console that has drawn its first frame and subscribed to the session."""
     app = EtcdtuiApp(session, **kwargs)
-    # On a busy machine a notice would be gone before the test has looked.
+    # On a busy machine, a notification could expire before the test checks it.
     app.NOTIFICATION_TIMEOUT = 3600  # type: ignore[misc]
     async with app.run_test(size=size, notifications=True) as pilot:
         await until(pilot, session.started.is_set)
@@ -38,7 +38,7 @@ async def console(
 
 
 async def until(pilot: Pilot[int], condition: Callable[[], object], timeout: float = 20) -> None:
-    """Let the console work until something is true."""
+    """Run the console until the condition is true."""
     deadline = time.monotonic() + patience(timeout)
     while not condition():
         if time.monotonic() > deadline:
@@ -48,13 +48,13 @@ async def until(pilot: Pilot[int], condition: Callable[[], object], timeout: flo
 
 
 async def shows(app: EtcdtuiApp, pilot: Pilot[int], *words: str) -> str:
-    """Until the screen shows all of these words; its text."""
+    """Wait until the screen shows all of the words, and return the screen's text."""
     await until(pilot, lambda: all(word in screen_text(app) for word in words))
     return screen_text(app)
 
 
 async def focused(app: EtcdtuiApp, pilot: Pilot[int], id: str) -> None:
-    """Until the widget of that ID has the focus: a panel is drawn before it is given away."""
+    """Wait until the widget with this ID has the focus. A panel is drawn before it gets the focus."""
     await until(pilot, lambda: app.focused is not None and app.focused.id == id)
 
 

@@ -1,4 +1,4 @@
-"""A session that shows snapshots made up by the test; it proves nothing about reading or acting on etcd."""
+"""A fake session that shows snapshots built by the test. It proves nothing about polling or changing etcd."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ NOW = 1_700_000_000.0
 
 @dataclass
 class Ep:
-    """One endpoint of a made-up cluster."""
+    """One endpoint of a fake cluster."""
 
     name: str
     state: State = State.FOLLOWER
@@ -62,7 +62,7 @@ class Ep:
 
 
 def snapshot(eps: Sequence[Ep], *, known: bool = True, name: str = "demo", **fields: Any) -> ClusterSnapshot:
-    """A cluster of these endpoints."""
+    """Build a cluster snapshot from these endpoints."""
     leader = next((IDS[i] for i, e in enumerate(eps) if e.state is State.LEADER), 0)
     rows = []
     for i, ep in enumerate(eps):
@@ -93,7 +93,7 @@ REFUSED = "connection refused: nothing listens on 127.0.0.1:12379"
 
 
 def healthy(n: int = 3, **fields: Any) -> ClusterSnapshot:
-    """All is well; n1 leads."""
+    """Return a healthy cluster with n1 as the leader."""
     return snapshot([Ep(f"n{i + 1}", State.LEADER if i == 0 else State.FOLLOWER) for i in range(n)], **fields)
 
 
@@ -144,7 +144,7 @@ def before_first() -> ClusterSnapshot:
 
 
 def newer() -> ClusterSnapshot:
-    """A 3.6 cluster with all sixteen columns."""
+    """Return a 3.6 cluster that fills all sixteen columns."""
     base = healthy(3)
     rows = []
     for row in base.rows:
@@ -163,12 +163,11 @@ SCENES: Mapping[str, Callable[[], ClusterSnapshot]] = {
 
 
 def verdict(ok: bool, reason: str, overridable: bool = False) -> Verdict:
-    """What a guard says."""
     return Verdict(Check("scripted"), ok, reason, overridable)
 
 
 def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:
-    """A plan whose console died in the second of three steps."""
+    """Return a plan whose console crashed during the second of three steps."""
     steps = tuple(Step("node.stop", {}, each, "") for each in ("stop n2", "start n2", "check"))
     plan = Plan(plan_id, "restart-node", title, "demo", CLUSTER, steps)
     states = tuple(StepState(mark) for mark in (StepStatus.DONE, StepStatus.RUNNING, StepStatus.PENDING))
@@ -208,7 +207,7 @@ ACTIONS = (
 
 
 class ScriptedAudit(AuditLog):
-    """Records that are in no file."""
+    """An in-memory audit log."""
 
     def __init__(self, records: list[dict[str, Any]]) -> None:
         super().__init__(Path("/nonexistent"))
@@ -220,7 +219,7 @@ class ScriptedAudit(AuditLog):
 
 @dataclass
 class ScriptedSession(Session):
-    """A session that reads and changes nothing."""
+    """A session that never contacts etcd."""
 
     first: ClusterSnapshot
     read_only: bool = False
@@ -231,7 +230,7 @@ class ScriptedSession(Session):
     refuse: EtcdtuiError | None = None
     outcome: Outcome = Outcome.DONE
     records: list[dict[str, Any]] = field(default_factory=list)
-    """Of the audit log."""
+    """The audit log records."""
     report: HealthReport | None = None
     left: tuple[InterruptedPlan, ...] = ()
     logs: Logged | None = None
@@ -253,7 +252,7 @@ class ScriptedSession(Session):
         self.run_gate = threading.Event()
         self.run_gate.set()
         self.ignores_cancel = False
-        """Whether the last step of a plan runs when it is cancelled."""
+        """Whether a plan runs to its end even if it is cancelled."""
         self.prepared: list[tuple[str, int | None]] = []
         self.options: list[Mapping[str, Any]] = []
         self.executed: list[tuple[str, str | None]] = []
@@ -266,10 +265,10 @@ class ScriptedSession(Session):
         del every
 
     def keep_history(self) -> None:
-        """It has the history that it was given."""
+        """Do nothing: the test provides the history."""
 
     def attend(self, tell: Callable[[str], None] | None = None) -> None:
-        """Its profile asks for nothing."""
+        """Do nothing: the profile has no background tasks."""
 
     def start(self) -> None:
         self.started.set()
@@ -289,7 +288,7 @@ class ScriptedSession(Session):
         return tuple(self._events)
 
     def feed(self, new: ClusterSnapshot) -> None:
-        """What a worker does: tell everybody of a new snapshot."""
+        """Publish a new snapshot to all subscribers, as the poller would."""
         self._latest = new
         for watcher in list(self._watchers):
             watcher(new)
@@ -402,7 +401,7 @@ def clean_reason(row: EndpointRow) -> str:
 
 
 if __name__ == "__main__":
-    # python -m tests.ui.scripted SCENE [TICK]: look at a scene in a terminal.
+    # Show a scene in a terminal: python -m tests.ui.scripted SCENE
     import sys
 
     from etcdtui.ui.app import EtcdtuiApp, run_console

@@ -1,4 +1,4 @@
-"""A console in a terminal of its own (a pty), whose every byte is counted."""
+"""Runs the console in its own pty and records every byte that it writes."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ from tests.support.patience import patience
 
 
 def in_tmux(socket: Path, argv: Sequence[str]) -> list[str]:
-    """The command that runs another one in a tmux of its own, which waits half a second for a key after Esc.
+    """Wrap a command in a private tmux that waits half a second for a key after Esc.
 
-    tmux closes what it inherits: the command opens its control channel again, its first two arguments.
+    tmux closes inherited file descriptors, so the command reopens its control channel (its first two
+    arguments).
     """
     python, dash, module, command, reply, *args = argv
     inner = " ".join(["exec", python, dash, module, "8", "9", *args])
@@ -32,10 +33,10 @@ def in_tmux(socket: Path, argv: Sequence[str]) -> list[str]:
 
 
 class Terminal:
-    """A child process on a pty, with a line-based control channel beside it.
+    """A child process on a pty, with a separate line-based control channel.
 
     Args:
-        tmux: socket of a tmux to run it in; None for none.
+        tmux: socket of a tmux server to run the child in, or None.
     """
 
     def __init__(
@@ -59,13 +60,13 @@ class Terminal:
             os.close(fd)
         self.output = b""
         self.answers = True
-        """Whether it tells where its cursor is, as terminals do."""
+        """Whether to answer cursor position requests, as real terminals do."""
         self.replied = b""
         """The child's last answer on the control channel."""
         self._asked = (b"1", b"1")
 
     def pump(self, seconds: float, until: Sequence[bytes] = ()) -> bytes:
-        """What is written within some seconds, or until one of these strings was seen."""
+        """Return the output of the next `seconds` seconds, stopping early if one of `until` appears."""
         got = b""
         deadline = time.monotonic() + seconds
         while (left := deadline - time.monotonic()) > 0:
@@ -92,18 +93,18 @@ class Terminal:
         return data
 
     def answer(self) -> None:
-        """Tell where the cursor is, as a terminal does once it has drawn what came before the question."""
+        """Report the cursor position, as a terminal does after drawing everything before the request."""
         os.write(self.master, b"\x1b[%s;%sR" % self._asked)
 
     def until(self, word: bytes) -> None:
-        """Until this is written, from now on."""
+        """Discard the previous output and wait until `word` is written."""
         self.output = b""
         self.pump(patience(20), [word])
         if word not in self.output:
             raise TimeoutError(f"{word!r} was not written: {self.output!r}")
 
     def settle(self, quiet: float = 0.6, limit: float = 20) -> None:
-        """Until nothing was written for a while."""
+        """Wait until there has been no output for `quiet` seconds."""
         deadline = time.monotonic() + patience(limit)
         while time.monotonic() < deadline:
             if not self.pump(quiet):
@@ -111,14 +112,14 @@ class Terminal:
         raise TimeoutError("the console does not stop writing")
 
     def send(self, line: str) -> None:
-        """Send a command, and read nothing."""
+        """Send a command without reading any output."""
         os.write(self._command, line.encode() + b"\n")
 
     def order(self, line: str, timeout: float = 20, shows: bytes = b"") -> bytes:
-        """Send a command and pump until the child has answered; what was written meanwhile.
+        """Send a command, wait for the child's reply, and return the output written in the meantime.
 
         Args:
-            shows: what it is to write; that is waited for, too.
+            shows: output to wait for as well.
         """
         self.send(line)
         got = b""
@@ -137,23 +138,22 @@ class Terminal:
         return got + self.pump(0.6)
 
     def keys(self, text: str) -> None:
-        """Type."""
         os.write(self.master, text.encode())
 
     def drawn(self, text: str) -> None:
-        """Type, and wait until what that changes is on the screen."""
+        """Type keys and wait until the screen has been updated."""
         self.keys(text)
         if not select.select([self.master], [], [], patience(20))[0]:
             raise TimeoutError(f"nothing was drawn after {text!r}")
         self.settle()
 
     def hang_up(self) -> None:
-        """The terminal vanishes."""
+        """Close the terminal, as if the connection had dropped."""
         os.close(self.master)
         self.master = -1
 
     def wait(self, timeout: float = 30) -> int:
-        """The exit code."""
+        """Wait for the child to exit and return its exit code."""
         deadline = time.monotonic() + patience(timeout)
         while self.process.poll() is None and time.monotonic() < deadline:
             if self.master >= 0:
@@ -163,12 +163,12 @@ class Terminal:
         if self.process.poll() is None:
             raise TimeoutError("still running")
         if self.master >= 0:
-            # What it wrote last may not have been read yet.
+            # Read any remaining output.
             self.pump(1)
         return self.process.returncode
 
     def close(self) -> None:
-        """End it whatever it does."""
+        """Kill the child if it is still running, and close all file descriptors."""
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGKILL)
             self.process.wait(patience(10))

@@ -1,4 +1,4 @@
-"""The key browser opens a snapshot, or the data of a stopped member, as it opens a cluster."""
+"""The key browser can open a snapshot or a stopped member's data directory like a live cluster."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The list of clusters, on real ones: trouble first, opened and left, questions only where one is opened."""
+"""The cluster list with real clusters: sort order, opening and leaving clusters, and password prompts."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ async def test_trouble_comes_first_and_a_cluster_is_opened_and_left(profiles: li
             text = await shows(app, pilot, "2 healthy", "1 unreachable", "no password is set", "refused")
             lines = [line for line in text.splitlines() if line[:1].isdigit()]
             assert [line.split()[1] for line in lines] == ["gone", "locked", "billing", "shop"]
-            # Numbers are those of the profiles, whatever the order.
+            # The numbers follow the order of the profiles, not the display order.
             await pilot.press("2")
             await shows(app, pilot, " shop ", "1 of 1 voters healthy", "esc clusters")
             assert app.session.profile == "shop"
@@ -81,7 +81,7 @@ async def test_trouble_comes_first_and_a_cluster_is_opened_and_left(profiles: li
 async def test_whoever_goes_back_while_a_cluster_opens_is_not_taken_there(
     profiles: list[Profile], fleet: Fleet, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A slow host answers when the operator works on another cluster: the next key must not go there."""
+    """A slow cluster connects after the operator has moved on. The next key must not go to it."""
     reached, opened, open_now = threading.Event(), list[str](), fleet.open
 
     def slowly(name: str) -> Session:
@@ -146,7 +146,7 @@ async def test_a_newcomer_is_told_where_was_searched_and_what_to_press() -> None
     async with app.run_test(size=(80, 24)) as pilot:
         text = await shows(app, pilot, "1 not running", "kubeconfig: no contexts", "a cluster to play with")
         assert "etcdtui adopt NAME" in text
-        # There is nothing behind the list.
+        # Esc does nothing, because no cluster is open behind the list.
         await pilot.press("escape")
         assert "1 not running" in screen_text(app)
 

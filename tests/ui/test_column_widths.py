@@ -1,4 +1,4 @@
-"""Which columns fit where, and text cut and wrapped to terminal cells."""
+"""Fitting columns to the screen width, and truncating and wrapping text."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def test_more_room_never_shows_fewer_columns() -> None:
 
 
 def test_what_a_pod_says_stands_before_its_long_address() -> None:
-    """At 80 cells how it is, in wide terminals all that Kubernetes tells."""
+    """80 columns show the pod status. Wide terminals show all Kubernetes columns."""
     shot = snapshot([_Ep("etcd-0"), _Ep("etcd-1")])
     cells = (("restarts", "3 (OOMKilled 137)"), ("pod age", "3d"), ("claim", "data-etcd-0 1Gi"))
     rows = [
@@ -154,5 +154,5 @@ def test_what_is_told_late_stands_where_it_happened() -> None:
 
     events = [told(second) for second in (100.0, 110.2, 110.9, 117.0)]
     assert [index_of(told(second), events) for second in (118, 110.1, 109.9, 99)] == [4, 3, 1, 0]
-    # A clock that was put back hides nothing.
+    # If the clock was set back, the event goes to the end so that it stays visible.
     assert index_of(told(50), events) == 4

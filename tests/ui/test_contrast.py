@@ -1,4 +1,4 @@
-"""All text can be read in every theme, and the theme fits the terminal."""
+"""Text has enough contrast in every theme, and the default theme suits the terminal."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, leader_killed, verdict
 
 ENOUGH = 4.5
-"""What WCAG 2 asks of text."""
+"""Minimum contrast ratio for text according to WCAG 2."""
 NAMES = ("black", "red", "green", "yellow", "blue", "magenta", "cyan", "white")
 PALETTES = {
     "linux": "000000 aa0000 00aa00 aa5500 0000aa aa00aa 00aaaa aaaaaa "
@@ -27,7 +27,7 @@ PALETTES = {
     "xterm": "000000 cd0000 00cd00 cdcd00 0000ee cd00cd 00cdcd e5e5e5 "
              "7f7f7f ff0000 00ff00 ffff00 5c5cff ff00ff 00ffff ffffff",
 }  # fmt: skip
-"""The sixteen colors of terminals that have no more."""
+"""The palettes of 16-color terminals."""
 THEMES = available_themes(paths.theme_dirs()[:1])[0]
 
 
@@ -43,7 +43,7 @@ def contrast(one: Color, other: Color) -> float:
 
 
 def in_256(color: Color) -> Color:
-    """Return the color that a terminal with 256 colors shows instead."""
+    """Return the closest color on a 256-color terminal."""
     shown = color.rich_color.downgrade(ColorSystem.EIGHT_BIT).get_truecolor()
     return Color(*shown)
 
@@ -81,10 +81,10 @@ def test_all_text_can_be_read(theme: str, palette: str) -> None:
 
 
 def faint_texts(app: EtcdtuiApp) -> dict[str, float]:
-    """Return the texts on the screen that are hard to read, with their contrast."""
+    """Return the low-contrast texts on the screen with their contrast ratios."""
     found = {}
     for text, style, _ in chain.from_iterable(app.screen._compositor.render_strips(app.size)):
-        # Lines and charts are no text.
+        # Skip borders and charts.
         if not re.search(r"\w", text) or style is None or style.color is None or style.bgcolor is None:
             continue
         colors = (Color(*color.get_truecolor()) for color in (style.color, style.bgcolor))
@@ -95,7 +95,7 @@ def faint_texts(app: EtcdtuiApp) -> dict[str, float]:
 
 @pytest.mark.parametrize("theme", ["dark", "light", "high-contrast"])
 async def test_the_screens_have_no_faint_text(theme: str) -> None:
-    """Placeholders and disabled buttons as well, whose colors are Textual's."""
+    """Includes placeholders and disabled buttons, which use Textual's colors."""
     session = ScriptedSession(leader_killed(), verdict=(verdict(False, "quorum", True),))
     async with console(session, (120, 36), settings=UiSettings(theme=theme)) as (app, pilot):
         await shows(app, pilot, "n1 is down")
@@ -114,7 +114,7 @@ async def test_the_screens_have_no_faint_text(theme: str) -> None:
         ("xterm-256color", "", "dark", "light"),
         ("xterm-kitty", "", "dark", "light"),
         ("alacritty", "truecolor", "dark", "light"),
-        # Sixteen colors on a light background are too faint.
+        # The 16 ANSI colors have too little contrast on a light background.
         ("xterm", "", "ansi", "plain"),
         ("linux", "", "ansi", "plain"),
         ("screen", "", "ansi", "plain"),
@@ -141,7 +141,7 @@ async def test_a_theme_that_was_named_stays() -> None:
 
 
 async def test_a_selected_row_of_sixteen_colors_has_no_blocks_of_color() -> None:
-    """Its empty column of errors was solid red."""
+    """Regression test: the empty errors column was drawn solid red."""
     async with console(ScriptedSession(leader_killed()), (120, 36), settings=UiSettings(theme="ansi")) as (
         app,
         _,

@@ -1,4 +1,4 @@
-"""Esc and a key typed right after it, which reach the console as Alt+key."""
+"""Esc followed immediately by another key, which reaches the console as Alt+key."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ from tests.ui.terminal import Terminal
 
 SENT = {
     "\x1by": ["alt+y"], "\x1bY": ["alt+shift+y"], "\x1b\r": ["alt+enter"], "\x1b ": ["alt+space"],
-    # Textual knows these by other names: ctrl+right, ™ and ctrl+w.
+    # Textual's own parser maps these to ctrl+right, ™ and ctrl+w.
     "\x1bf": ["alt+f"], "\x1b2": ["alt+2"], "\x1b\x7f": ["alt+backspace"],
     "\x1b[121;3u": ["alt+y"], "\x1b[27;3;121~": ["alt+y"], "\x1b[1;3A": ["alt+up"],
-    # Another key or an answer of the terminal follows at once.
+    # Followed immediately by another key or a terminal response.
     "\x1by\x1b[A": ["alt+y", "up"], "\x1b[\x1b[A": ["alt+left_square_bracket", "up"],
     "\x1b\x1b[A": ["escape", "up"],
     "\x1b[A": ["up"], "\x1bOP": ["f1"], "^": ["circumflex_accent"], "\x1b[1;2;3;4~j": ["j"],
 }  # fmt: skip
-"""What terminals send, and which keys that is."""
+"""Maps the bytes that terminals send to the expected keys."""
 
 
 @pytest.mark.parametrize("sent", SENT)
@@ -37,7 +37,7 @@ def test_alt_is_not_lost(sent: str) -> None:
 
 @pytest.mark.parametrize("where", ["terminal", "tmux"])
 def test_esc_closes_a_review_whatever_is_typed_after_it(where: str, tmp_path: Path) -> None:
-    """tmux waits half a second for the next key, and sends both as one."""
+    """tmux waits half a second for the next key and then sends both together."""
     if where == "tmux" and not shutil.which("tmux"):
         pytest.skip("needs tmux")
     socket = tmp_path / "tmux"
@@ -53,7 +53,7 @@ def test_esc_closes_a_review_whatever_is_typed_after_it(where: str, tmp_path: Pa
             terminal.pump(0.2)
             terminal.keys("y")
         else:
-            # The terminal may answer a question at that very moment.
+            # A cursor position report may arrive at the same moment.
             terminal.keys("\x1by\x1b[2;3R")
         terminal.settle()
         terminal.keys("y")

@@ -1,4 +1,4 @@
-"""What an action asks before its review: the form, its proposals, and the way back to it."""
+"""The form that an action shows before its review: defaults, validation, and returning to it."""
 
 from __future__ import annotations
 

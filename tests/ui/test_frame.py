@@ -1,4 +1,4 @@
-"""What is left out of the output to a terminal, and that it looks the same."""
+"""Redundant terminal output is skipped without changing how the screen looks."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ STYLES = (
 
 
 class Screen:
-    """A terminal: moves, styles as a set of what is on, and text."""
+    """A minimal terminal emulator that tracks the cursor, the active styles and the text."""
 
     def __init__(self) -> None:
         self.cells: dict[tuple[int, int], tuple[str, frozenset[str]]] = {}

@@ -1,4 +1,4 @@
-"""Keys typed in a hurry: they run no plan, and each finds the field that it was typed for."""
+"""Type-ahead: keys typed quickly never run a plan, and they reach the intended field."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from tests.ui.scripted import ScriptedSession, healthy
 from tests.ui.terminal import Terminal
 
 TIMES = int(os.environ.get("HASTE", "1"))
-"""How often every burst is typed; hundreds find what one may miss."""
+"""Number of times each burst is typed. Use hundreds to find rare races."""
 BURSTS = ["xyyyy\r\r", "ur\r", "jkxjy\ry\ryGcxyyyyyy"]
 
 
 @pytest.fixture
 def terminal() -> Iterator[Terminal]:
-    """A console in a terminal, with an interrupted plan."""
+    """A console in a pty, with an interrupted plan."""
     opened = Terminal("tests.ui.child", "healthy", "left")
     try:
         opened.order("begun")
@@ -44,7 +44,7 @@ def test_nothing_runs_before_its_review_was_visible(terminal: Terminal) -> None:
         for _ in range(3):
             terminal.keys("\x1b")
             terminal.settle(0.2)
-    # On a slow line the plan is on its way to the operator, who types on.
+    # Simulate a slow connection: the review has not reached the operator, who keeps typing.
     terminal.answers = False
     terminal.keys("x")
     terminal.until(b"\x1b[6n")

@@ -1,4 +1,4 @@
-"""The second line names the worst problem and the key that mends it, at every width."""
+"""The second header line shows the worst problem and the key that fixes it, at every width."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def test_the_second_line_has_the_problem_and_its_key(what: str, width: int) -> N
     text = "".join(span.text for span in line)
     assert problem in text and f" · {key}" in text, text
     assert len(text) <= width
-    # A cluster that rejects writes has no green signs.
+    # A cluster that rejects writes must not show green markers.
     assert "rejected" not in text or not any(span.tone == "ok" for span in line)
 
 
@@ -70,7 +70,7 @@ def test_an_interrupted_operation_may_be_why_nothing_serves() -> None:
 
     assert "No quorum  interrupted: restore x.db · unfinished" in text(snapshot(_down("n1", "n2", "n3")))
     assert "▲ interrupted: restore x.db · unfinished" in text(healthy())
-    # What is down has its own key, and may have another reason.
+    # A single failed member takes precedence: it has its own key and may be unrelated.
     assert "n1 is down · start-node" in text(leader_killed())
 
 
@@ -85,7 +85,7 @@ def test_the_footer_begins_with_the_key_that_mends_it() -> None:
     line = footer_line(effective({"pause": "unbound"}), ACTIONS, KEYS | {"start-node": "unbound"}, 200)
     text = "".join(span.text for span in line)
     assert "pause" not in text and " s start" not in text and "x stop" in text
-    # Rare and dangerous ones are run by name, or by who knows their keys.
+    # Rare and dangerous actions are left out of the footer.
     assert "kill" not in footer(healthy(), 500) and "stop all" not in footer(healthy(), 500)
 
 
