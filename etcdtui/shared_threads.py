@@ -15,9 +15,9 @@ from collections.abc import Callable
 
 AT_ONCE = 4
 """Maximum number of active threads. More threads would only compete for the CPU."""
-WAITS = 0.1
+BLOCKED_THRESHOLD = 0.1
 """Time in seconds after which a running task is assumed to be blocked."""
-IDLE = 10.0
+THREAD_IDLE_TIMEOUT = 10.0
 """Time in seconds after which an idle thread exits."""
 Work = Callable[[], object]
 
@@ -49,19 +49,19 @@ class SharedThreads:
             entry = (when, next(self._numbers), work)
             heapq.heappush(self._later, entry)
             if self._later[0] is entry:
-                self._call_clock()
+                self._wake_scheduler()
 
     def _assign(self) -> None:
         """Make sure that a thread picks up the queued tasks. Requires the lock."""
         if self._idle >= len(self._ready):
             self._work.notify()
         elif len(self._began) + self._idle < AT_ONCE:
-            self._hire()
+            self._start_thread()
         else:
             # All threads are busy. Let the scheduler check soon whether they are blocked.
-            self._call_clock()
+            self._wake_scheduler()
 
-    def _hire(self) -> None:
+    def _start_thread(self) -> None:
         """Start a thread. Requires the lock."""
         number = next(self._numbers)
         self._began[number] = time.monotonic()
@@ -84,22 +84,22 @@ class SharedThreads:
         with self._lock:
             del self._began[number]
             self._idle += 1
-            there = self._work.wait_for(lambda: self._ready, IDLE)
+            has_work = self._work.wait_for(lambda: self._ready, THREAD_IDLE_TIMEOUT)
             self._idle -= 1
-            if not there:
+            if not has_work:
                 return None
             self._began[number] = time.monotonic()
             return self._ready.popleft()
 
-    def _call_clock(self) -> None:
+    def _wake_scheduler(self) -> None:
         """Wake the scheduler thread, starting it if necessary. Requires the lock."""
         if self._clock_runs:
             self._time.notify()
         else:
             self._clock_runs = True
-            threading.Thread(target=self._keep_time, name="etcdtui-clock", daemon=True).start()
+            threading.Thread(target=self._run_scheduler, name="etcdtui-clock", daemon=True).start()
 
-    def _keep_time(self) -> None:
+    def _run_scheduler(self) -> None:
         with self._lock:
             while True:
                 now = time.monotonic()
@@ -110,20 +110,20 @@ class SharedThreads:
                 if not self._ready:
                     self._time.wait(None if due is None else due - now)
                     continue
-                look_at = now + WAITS
+                look_at = now + BLOCKED_THRESHOLD
                 self._time.wait((look_at if due is None else min(due, look_at)) - now)
-                self._relieve(late=time.monotonic() - look_at > WAITS / 2)
+                self._replace_blocked_threads(late=time.monotonic() - look_at > BLOCKED_THRESHOLD / 2)
 
-    def _relieve(self, *, late: bool) -> None:
+    def _replace_blocked_threads(self, *, late: bool) -> None:
         """Start new threads to replace blocked ones. Requires the lock.
 
         Args:
             late: True if the scheduler itself is CPU-starved, in which case more threads would not help.
         """
         now = time.monotonic()
-        able = self._idle + sum(now - began < WAITS for began in self._began.values())
+        able = self._idle + sum(now - began < BLOCKED_THRESHOLD for began in self._began.values())
         for _ in range(0 if late else min(len(self._ready) - self._idle, AT_ONCE - able)):
-            self._hire()
+            self._start_thread()
 
 
 SHARED = SharedThreads()

@@ -26,16 +26,16 @@ def read_user_file(path: str | Path) -> bytes:
         raise OSError(errno.EINVAL, os.strerror(errno.EINVAL))
     # Without O_NONBLOCK, opening a FIFO would block until a writer opens it.
     with os.fdopen(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOCTTY), "rb", 0) as stream:
-        found = os.fstat(stream.fileno())
-        if stat.S_ISDIR(found.st_mode):
+        info = os.fstat(stream.fileno())
+        if stat.S_ISDIR(info.st_mode):
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
-        if stat.S_ISFIFO(found.st_mode):
+        if stat.S_ISFIFO(info.st_mode):
             data = _read_pipe(stream.fileno())
-        elif stat.S_ISREG(found.st_mode) or found.st_rdev == os.stat(os.devnull).st_rdev:  # noqa: PTH116
-            data = stream.read(MAX_BYTES + 1) if found.st_size <= MAX_BYTES else b""
+        elif stat.S_ISREG(info.st_mode) or info.st_rdev == os.stat(os.devnull).st_rdev:  # noqa: PTH116
+            data = stream.read(MAX_BYTES + 1) if info.st_size <= MAX_BYTES else b""
         else:
             raise OSError(errno.EINVAL, "Not a regular file")
-    if found.st_size > MAX_BYTES or len(data) > MAX_BYTES:
+    if info.st_size > MAX_BYTES or len(data) > MAX_BYTES:
         raise OSError(errno.EFBIG, f"Larger than {MAX_BYTES >> 20} MiB")
     return data
 

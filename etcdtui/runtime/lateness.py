@@ -5,9 +5,9 @@ from __future__ import annotations
 import os
 import time
 
-LATE = 0.25
+MAX_START_DELAY_RATIO = 0.25
 """Fraction of the timeout by which a poll may start late before this process is considered CPU-starved."""
-STARVED = 0.5
+MAX_CPU_WAIT_RATIO = 0.5
 """Fraction of the timeout that a poll may spend waiting for a CPU, summed over all waits."""
 
 
@@ -32,12 +32,12 @@ class Lateness:
 
     def note_turn(self, due: float, timeout: float) -> None:
         """Record that a poll cycle scheduled for `due` is starting now."""
-        if time.monotonic() - due > LATE * timeout:
+        if time.monotonic() - due > MAX_START_DELAY_RATIO * timeout:
             self._late_at = time.monotonic()
 
     def note_reading(self, waited: float, timeout: float) -> None:
         """Record how long a poll waited for a CPU. A TLS handshake can be descheduled many times."""
-        if waited > STARVED * timeout:
+        if waited > MAX_CPU_WAIT_RATIO * timeout:
             self._late_at = time.monotonic()
 
     def excuses(self, timeout: float) -> bool:

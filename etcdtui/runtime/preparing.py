@@ -29,7 +29,7 @@ def prepare(opened: OpenCluster) -> str:
 def _half_replaced(provider: Provider) -> str:
     """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
     place = provider.place() if isinstance(provider, Placed) else ""
-    for found in interrupted_plans(PlanStore(paths.plans_dir()), ClusterSnapshot(provider.name, place=place)):
-        if any(step.verb in _MOVED for step in found.executed):
-            return found.title
+    for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterSnapshot(provider.name, place=place)):
+        if any(step.verb in _MOVED for step in plan.executed):
+            return plan.title
     return ""

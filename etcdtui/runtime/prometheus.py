@@ -19,8 +19,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
 _TIMEOUT = 10.0
-_LARGEST = 4 << 20
-_WINDOW = 300
+_MAX_RESPONSE_BYTES = 4 << 20
+_MIN_RATE_WINDOW = 300
 """Minimum window for ``rate()`` in seconds. It covers at least four samples at a one-minute scrape interval.
 """
 
@@ -75,12 +75,12 @@ class Prometheus:
 
         Raises ProviderError if Prometheus does not respond or has no metrics for the member.
         """
-        window = round(max(_WINDOW, 2 * seconds / count))
+        window = round(max(_MIN_RATE_WINDOW, 2 * seconds / count))
         for labels in _labels(snapshot, row, self.namespace):
             queries = _queries(labels, row.member_id, window)
-            found = {chart.key: self._range(queries[chart.key], until, seconds, count) for chart in CHARTS}
-            if any(value is not None for values in found.values() for value in values):
-                return found
+            samples = {chart.key: self._range(queries[chart.key], until, seconds, count) for chart in CHARTS}
+            if any(value is not None for values in samples.values() for value in values):
+                return samples
         raise ProviderError(
             f"{self.url} knows no metrics of {sanitize(row.name, 60)}", "is the member among its targets?"
         )
@@ -99,8 +99,8 @@ class Prometheus:
     def _ask(self, query: bytes) -> list[tuple[float, float]]:
         try:
             with urlopen(f"{self.url.rstrip('/')}/api/v1/query_range", query, _TIMEOUT) as answer:  # noqa: S310
-                found = read_json(answer.read(_LARGEST).decode())["data"]["result"]
-            return [(float(moment), float(value)) for series in found for moment, value in series["values"]]
+                result = read_json(answer.read(_MAX_RESPONSE_BYTES).decode())["data"]["result"]
+            return [(float(moment), float(value)) for series in result for moment, value in series["values"]]
         except HTTPError as error:
             raise ProviderError(f"{self.url}: HTTP status {error.code}: {_reason(error)}") from None
         except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
@@ -124,6 +124,6 @@ def _labels(snapshot: ClusterSnapshot, row: EndpointRow, namespace: str) -> Iter
 
 def _reason(error: HTTPError) -> str:
     try:
-        return sanitize(str(read_json(error.read(_LARGEST).decode())["error"]), 200)
+        return sanitize(str(read_json(error.read(_MAX_RESPONSE_BYTES).decode())["error"]), 200)
     except (OSError, ValueError, KeyError, TypeError):
         return sanitize(error.reason, 200)

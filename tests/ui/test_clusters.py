@@ -48,7 +48,9 @@ def fleet(profiles: list[Profile]) -> Iterator[Fleet]:
     made.close()
 
 
-async def test_trouble_comes_first_and_a_cluster_is_opened_and_left(profiles: list[Profile]) -> None:
+async def test_unhealthy_clusters_are_listed_first_and_clusters_can_be_switched(
+    profiles: list[Profile],
+) -> None:
     prompter = ConsolePrompter()
     fleet = Fleet(profiles, lambda _: UiSettings(refresh=0.2), prompter)
     nothing = Session(NoCluster(), profile="")
@@ -78,7 +80,7 @@ async def test_trouble_comes_first_and_a_cluster_is_opened_and_left(profiles: li
         fleet.close()
 
 
-async def test_whoever_goes_back_while_a_cluster_opens_is_not_taken_there(
+async def test_cancelled_open_does_not_switch_cluster_later(
     profiles: list[Profile], fleet: Fleet, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A slow cluster connects after the operator has moved on. The next key must not go to it."""
@@ -105,7 +107,9 @@ async def test_whoever_goes_back_while_a_cluster_opens_is_not_taken_there(
         assert "shop" not in screen_text(app)
 
 
-async def test_trouble_elsewhere_is_told(tmp_path: Path, clusters: dict[str, EtcdCluster]) -> None:
+async def test_failure_in_another_cluster_shows_a_notification(
+    tmp_path: Path, clusters: dict[str, EtcdCluster]
+) -> None:
     with running(tmp_path, 1) as other:
         urls = {"shop": clusters["shop"].urls, "other": other.urls}
         profiles = [EndpointsProfile(name=name, endpoints=tuple(found)) for name, found in urls.items()]
@@ -122,7 +126,7 @@ async def test_trouble_elsewhere_is_told(tmp_path: Path, clusters: dict[str, Etc
             fleet.close()
 
 
-async def test_a_password_is_asked_for_only_where_a_cluster_is_opened(profiles: list[Profile]) -> None:
+async def test_password_prompt_appears_only_when_a_cluster_is_opened(profiles: list[Profile]) -> None:
     prompter = ConsolePrompter()
     fleet = Fleet(profiles, lambda _: UiSettings(refresh=0.2), prompter)
     app = EtcdtuiApp(Session(NoCluster(), profile=""), prompter=prompter, fleet=lambda: fleet, from_list=True)
@@ -139,7 +143,7 @@ async def test_a_password_is_asked_for_only_where_a_cluster_is_opened(profiles: 
         fleet.close()
 
 
-async def test_a_newcomer_is_told_where_was_searched_and_what_to_press() -> None:
+async def test_list_without_config_shows_searched_places_and_first_steps() -> None:
     fleet = Fleet([LocalProfile(name="demo")], lambda _: UiSettings(), configured=False)
     fleet.add((), "kubeconfig: no contexts")
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
@@ -151,13 +155,13 @@ async def test_a_newcomer_is_told_where_was_searched_and_what_to_press() -> None
         assert "1 not running" in screen_text(app)
 
 
-def test_what_was_found_is_added_once(fleet: Fleet, profiles: list[Profile]) -> None:
+def test_discovered_clusters_are_not_added_twice(fleet: Fleet, profiles: list[Profile]) -> None:
     fleet.start()
     fleet.add([EndpointsProfile(name="found", endpoints=("127.0.0.1:9",)), profiles[0]])
     assert [summary.name for summary in fleet.summaries()] == ["billing", "shop", "gone", "locked", "found"]
 
 
-def test_opening_without_an_operator_says_what_lacks(fleet: Fleet) -> None:
+def test_opening_without_a_prompter_reports_the_missing_password(fleet: Fleet) -> None:
     with pytest.raises(UsageError, match="locked: no password"):
         fleet.open("locked")
     opened = fleet.open("shop")

@@ -23,7 +23,7 @@ TEXTS = {key: [cells[i].text for _, cells in SHEET.rows] for i, key in enumerate
 
 
 @pytest.mark.parametrize("width", range(80, 240, 7))
-def test_what_is_shown_fits(width: int) -> None:
+def test_visible_columns_fit_the_width(width: int) -> None:
     slots = fit(COLUMNS, TEXTS, width)
     assert sum(s.width + s.gap for s in slots[:-1]) + slots[-1].width <= width
     keys = [s.key for s in slots]
@@ -37,7 +37,7 @@ def test_more_room_never_shows_fewer_columns() -> None:
     assert counts[0] >= 8
 
 
-def test_what_a_pod_says_stands_before_its_long_address() -> None:
+def test_pod_status_column_has_priority_over_a_long_endpoint() -> None:
     """80 columns show the pod status. Wide terminals show all Kubernetes columns."""
     shot = snapshot([_Ep("etcd-0"), _Ep("etcd-1")])
     cells = (("restarts", "3 (OOMKilled 137)"), ("pod age", "3d"), ("claim", "data-etcd-0 1Gi"))
@@ -74,14 +74,14 @@ def test_what_a_pod_says_stands_before_its_long_address() -> None:
         ),
     ],
 )
-def test_how_many_voters_live_is_never_pushed_out(width: int, said: dict[str, Any], end: str) -> None:
+def test_healthy_voter_count_is_always_visible(width: int, said: dict[str, Any], end: str) -> None:
     eps = [_Ep("etcd-0", State.LEADER), _Ep("etcd-1"), _Ep("etcd-2")]
     _, line = header_lines(snapshot(eps, **said), False, width)
     text = "".join(span.text for span in line).rstrip()
     assert text.startswith(" ● ● ● 3 of 3 voters healthy") and text.endswith(end), text
 
 
-def test_long_names_give_way_before_columns_do() -> None:
+def test_long_names_are_truncated_before_columns_are_dropped() -> None:
     long = "etcd-with-a-very-long-name.example"
     columns, sheet = status_sheet(snapshot([_Ep(long), _Ep("n2")]))
     texts = {key: [cells[i].text for _, cells in sheet.rows] for i, key in enumerate(sheet.columns)}
@@ -106,9 +106,7 @@ TONED = st.lists(st.tuples(st.text("ab漢", max_size=3), st.sampled_from(["", "o
 
 
 @given(TONED, TONED)
-def test_the_difference_of_two_lines_covers_all_that_changed(
-    one: list[tuple[str, str]], two: list[tuple[str, str]]
-) -> None:
+def test_line_diff_covers_every_changed_cell(one: list[tuple[str, str]], two: list[tuple[str, str]]) -> None:
     def cells(line: list[tuple[str, str]]) -> list[tuple[str, str]]:
         out = []
         for text, tone in line:
@@ -123,7 +121,7 @@ def test_the_difference_of_two_lines_covers_all_that_changed(
     assert all(start in changed and end - 1 in changed for start, end in found)
 
 
-def test_changes_that_are_far_apart_are_drawn_alone() -> None:
+def test_distant_changes_are_redrawn_separately() -> None:
     one, two = ((Span(f"a{' ' * gap}b"),) for gap in (APART, APART))
     other = (Span(f"c{' ' * APART}d"),)
     assert differences(one, two) == []
@@ -148,7 +146,7 @@ def test_lines_fit_and_wrapping_loses_no_short_word(words: list[str], width: int
         assert out == letters
 
 
-def test_what_is_told_late_stands_where_it_happened() -> None:
+def test_late_event_is_inserted_in_time_order() -> None:
     def told(second: float) -> Event:
         return Event(second, "node", Severity.OK, "")
 

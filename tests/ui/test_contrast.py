@@ -49,7 +49,7 @@ def in_256(color: Color) -> Color:
 
 
 @pytest.mark.parametrize(("theme", "palette"), [*product(THEMES, ["linux", "256 colors"]), ("ansi", "xterm")])
-def test_all_text_can_be_read(theme: str, palette: str) -> None:
+def test_all_theme_colors_have_enough_contrast(theme: str, palette: str) -> None:
     made = THEMES[theme].to_textual()
     values = {**defaults(made), **made.variables}
     colors = [Color.parse(f"#{code}") for code in PALETTES.get(palette, PALETTES["linux"]).split()]
@@ -133,14 +133,14 @@ async def test_the_theme_follows_the_terminal(
         await until(pilot, lambda: app.theme == light)
 
 
-async def test_a_theme_that_was_named_stays() -> None:
+async def test_configured_theme_ignores_the_terminal_background() -> None:
     async with console(ScriptedSession(healthy()), settings=UiSettings(theme="dark")) as (app, pilot):
         app.post_message(Background(light=True))
         await pilot.pause(0.2)
         assert app.theme == "dark"
 
 
-async def test_a_selected_row_of_sixteen_colors_has_no_blocks_of_color() -> None:
+async def test_selected_row_in_the_ansi_theme_has_no_solid_color_blocks() -> None:
     """Regression test: the empty errors column was drawn solid red."""
     async with console(ScriptedSession(leader_killed()), (120, 36), settings=UiSettings(theme="ansi")) as (
         app,
@@ -152,7 +152,7 @@ async def test_a_selected_row_of_sixteen_colors_has_no_blocks_of_color() -> None
         assert all(style.reverse and (style.color is None or style.color.is_default) for style in styles)
 
 
-def test_the_answer_about_the_background_is_no_keys() -> None:
+def test_background_color_response_is_not_parsed_as_keys() -> None:
     parser = KeyParser()
 
     def typed(*parts: str) -> list[object]:

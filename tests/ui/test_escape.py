@@ -31,7 +31,7 @@ SENT = {
 
 
 @pytest.mark.parametrize("sent", SENT)
-def test_alt_is_not_lost(sent: str) -> None:
+def test_parser_keeps_the_alt_modifier(sent: str) -> None:
     assert [event.key for event in KeyParser().feed(sent) if isinstance(event, Key)] == SENT[sent]
 
 
@@ -66,7 +66,7 @@ def test_esc_closes_a_review_whatever_is_typed_after_it(where: str, tmp_path: Pa
         terminal.close()
 
 
-async def test_alt_and_a_key_leave_a_form_unless_the_operator_has_bound_them() -> None:
+async def test_alt_key_closes_a_form_but_still_works_as_a_binding() -> None:
     settings = UiSettings(keymap={"health": "alt+h"})
     async with console(ScriptedSession(healthy()), settings=settings) as (app, pilot):
         await pilot.press("alt+h")

@@ -11,7 +11,7 @@ from tests.ui.scripted import ScriptedSession, healthy
 
 
 @pytest.mark.parametrize("size", SIZES)
-async def test_what_is_required_is_asked_first(size: tuple[int, int]) -> None:
+async def test_form_opens_first_if_a_field_is_required(size: tuple[int, int]) -> None:
     session = ScriptedSession(healthy())
     async with console(session, size) as (app, pilot):
         await pilot.press("S")
@@ -24,7 +24,7 @@ async def test_what_is_required_is_asked_first(size: tuple[int, int]) -> None:
         await shows(app, pilot, "Done")
 
 
-async def test_a_wrong_value_is_told_and_can_be_mended() -> None:
+async def test_invalid_value_is_reported_and_can_be_corrected() -> None:
     session = ScriptedSession(healthy(), refuse=UsageError("Voters: expected a whole number, got 'x[/]'"))
     async with console(session) as (app, pilot):
         await pilot.press("S")
@@ -38,7 +38,7 @@ async def test_a_wrong_value_is_told_and_can_be_mended() -> None:
         assert session.options[-1]["voters"] == "7"
 
 
-async def test_what_is_optional_waits_behind_a_key() -> None:
+async def test_optional_fields_are_opened_from_the_review() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("O")
@@ -51,7 +51,7 @@ async def test_what_is_optional_waits_behind_a_key() -> None:
         assert session.options[-1] == {"pause": "9s"}
 
 
-async def test_leaving_the_form_leaves_everything() -> None:
+async def test_closing_the_form_cancels_the_action() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("S")

@@ -78,7 +78,7 @@ def drawn(pieces: list[tuple[int, int, str, str, str]]) -> str:
 
 
 @given(writes)
-def test_the_terminal_looks_the_same(updates: list[list[tuple[int, int, str, str, str]]]) -> None:
+def test_reduced_output_renders_the_same_screen(updates: list[list[tuple[int, int, str, str, str]]]) -> None:
     whole, shorter, frame = Screen(), Screen(), Frame()
     for update in updates:
         output = drawn(update)
@@ -90,7 +90,7 @@ def test_the_terminal_looks_the_same(updates: list[list[tuple[int, int, str, str
         assert frame.difference(output) == "" or len(update) > 1 or output.endswith("H")
 
 
-def test_what_is_there_already_is_not_written_until_the_screen_is_forgotten() -> None:
+def test_unchanged_cells_are_skipped_until_the_frame_is_reset() -> None:
     frame, output = Frame(), "\x1b[1;1H\x1b[1;31mab\x1b[0m\x1b[1;31mcd\x1b[0m"
     assert frame.difference(output) == "\x1b[1;1H\x1b[1;31mabcd\x1b[0m"
     assert frame.difference(output) == ""
@@ -100,7 +100,7 @@ def test_what_is_there_already_is_not_written_until_the_screen_is_forgotten() ->
     assert frame.difference(output) != ""
 
 
-def test_other_sequences_pass_as_they_are() -> None:
+def test_other_escape_sequences_pass_through_unchanged() -> None:
     frame = Frame()
     for output in (
         "\x1b]52;c;YQ==\x07",

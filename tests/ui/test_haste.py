@@ -59,7 +59,7 @@ def test_nothing_runs_before_its_review_was_visible(terminal: Terminal) -> None:
     assert runs(terminal) == 1
 
 
-async def test_what_is_typed_at_once_lands_in_its_fields() -> None:
+async def test_typed_ahead_keys_reach_the_right_fields() -> None:
     name, secret, role = (
         Prompt(word, word, kind, "", True, "")
         for word, kind in (("name", Kind.TEXT), ("password", Kind.SECRET), ("role", Kind.TEXT))
@@ -96,7 +96,7 @@ async def test_quitting_asks_while_a_plan_runs() -> None:
     assert app.return_value == 0
 
 
-async def test_a_screen_that_opens_while_the_console_quits_is_no_crash() -> None:
+async def test_opening_a_screen_while_quitting_does_not_crash() -> None:
     async with console(ScriptedSession(healthy())) as (app, _):
         app.exit(0)
         app.push_screen(Form("User", [Prompt("name", "name", Kind.TEXT, "", True, "")]))

@@ -53,7 +53,7 @@ PROBLEMS: dict[str, tuple[ClusterSnapshot, str, str]] = {
 
 @pytest.mark.parametrize("width", [80, 120, 200])
 @pytest.mark.parametrize("what", PROBLEMS)
-def test_the_second_line_has_the_problem_and_its_key(what: str, width: int) -> None:
+def test_headline_shows_the_problem_and_its_key(what: str, width: int) -> None:
     shot, problem, key = PROBLEMS[what]
     line = header_lines(shot, False, width, key_of=lambda remedy: KEYS.get(remedy) or "c")[1]
     text = "".join(span.text for span in line)
@@ -63,7 +63,7 @@ def test_the_second_line_has_the_problem_and_its_key(what: str, width: int) -> N
     assert "rejected" not in text or not any(span.tone == "ok" for span in line)
 
 
-def test_an_interrupted_operation_may_be_why_nothing_serves() -> None:
+def test_headline_shows_an_interrupted_operation() -> None:
     def text(shot: ClusterSnapshot) -> str:
         line = header_lines(shot, False, 80, key_of=lambda remedy: remedy, interrupted="restore x.db")[1]
         return "".join(span.text for span in line)
@@ -74,7 +74,7 @@ def test_an_interrupted_operation_may_be_why_nothing_serves() -> None:
     assert "n1 is down · start-node" in text(leader_killed())
 
 
-def test_the_footer_begins_with_the_key_that_mends_it() -> None:
+def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:
     def footer(shot: ClusterSnapshot, width: int = 80) -> str:
         line = footer_line(effective({}), ACTIONS, KEYS, width, headline(shot))
         return "".join(span.text for span in line)
