@@ -51,10 +51,10 @@ def _read_pipe(number: int) -> bytes:
         except BlockingIOError:
             if not select.select([number], [], [], max(0, deadline - time.monotonic()))[0]:
                 raise TimeoutError(
-                    errno.ETIMEDOUT, f"This pipe does not end within {PIPE_TIMEOUT:g} s"
+                    errno.ETIMEDOUT, f"The pipe was not closed within {PIPE_TIMEOUT:g} s"
                 ) from None
     if not data:
-        raise OSError(errno.EPIPE, "Nothing is written to this pipe")
+        raise OSError(errno.EPIPE, "Nothing was written to this pipe")
     return bytes(data)
 
 

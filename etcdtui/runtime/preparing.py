@@ -22,7 +22,7 @@ def prepare(opened: OpenCluster) -> str:
     if opened.prepare is None:
         return ""
     if opened.starts and (title := _half_replaced(opened.provider)):
-        return f"no node was started, because this was interrupted: {title}"
+        return f"no node was started, because this operation was interrupted: {title}"
     return opened.prepare()
 
 

@@ -82,7 +82,8 @@ class Prometheus:
             if any(value is not None for values in samples.values() for value in values):
                 return samples
         raise ProviderError(
-            f"{self.url} knows no metrics of {sanitize(row.name, 60)}", "is the member among its targets?"
+            f"{self.url} has no metrics for {sanitize(row.name, 60)}",
+            "check that the member is a scrape target",
         )
 
     def _range(self, query: str, until: float, seconds: float, count: int) -> Values:
@@ -105,7 +106,7 @@ class Prometheus:
             raise ProviderError(f"{self.url}: HTTP status {error.code}: {_reason(error)}") from None
         except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
             reason = sanitize(str(getattr(error, "reason", error)), 200)
-            raise ProviderError(f"{self.url} gives no metrics: {reason}") from None
+            raise ProviderError(f"{self.url} returned no metrics: {reason}") from None
 
 
 def _labels(snapshot: ClusterSnapshot, row: EndpointRow, namespace: str) -> Iterator[str]:

@@ -78,7 +78,7 @@ class Refusals:
         return self._provider.credential_files() if self._provider is not None else None
 
     def _renew(self, refusal: Refusal) -> None:
-        """Reload the credentials, unless they were already reloaded for another endpoint since the rejection."""
+        """Reload the credentials, unless that happened for another endpoint since the rejection."""
         files = self._stamp()
         if self._provider is None or (files == self._files and self._renewed_at > refusal.at):
             return

@@ -50,7 +50,7 @@ def find_most_written(session: Session, seconds: float) -> Finding:
     most = max((prefix for prefix, count in writes.items() if count * 2 > total), key=len, default="")
     rate = f"{total / took:.0f} writes a second"
     if not most:
-        return Finding("writes", Severity.OK, f"{rate}, of which no prefix has half")
+        return Finding("writes", Severity.OK, f"{rate}, and no prefix gets more than half of them")
     severity = Severity.WARNING if total / took >= MANY else Severity.OK
     share = f"{writes[most] * 100 // total} % are below {sanitize(most, 100)}"
     return Finding("writes", severity, f"{rate}: {share}, {si_bytes(round(sizes[most] / took))}/s")

@@ -39,13 +39,13 @@ def test_what_has_no_end_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     os.mkfifo(pipe)
     for path, said in (
         ("/dev/zero", "Not a regular file"),
-        (pipe, "Nothing is written"),
+        (pipe, "Nothing was written"),
         (tmp_path, "directory"),
     ):
         with pytest.raises(OSError, match=said):
             read_user_file(path)
     silent = os.open(pipe, os.O_RDWR)
-    with pytest.raises(OSError, match="does not end within"):
+    with pytest.raises(OSError, match="was not closed within"):
         read_user_file(pipe)
     os.close(silent)
 

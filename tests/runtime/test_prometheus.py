@@ -73,7 +73,7 @@ def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:
         gone = EndpointsProvider("lab", ["http://127.0.0.9:1"])
         with (
             session_on(gone, tmp_path, prometheus=address) as session,
-            pytest.raises(ProviderError, match="knows no metrics of"),
+            pytest.raises(ProviderError, match="has no metrics for"),
         ):
             wait_until(lambda: bool(session.snapshot().rows), "it is listed")
             session.charts(session.snapshot().rows[0], time.time(), 60, 30)
