@@ -1,4 +1,4 @@
-"""The terminal: hung up while much is still to be drawn, and after a crash."""
+"""Tests a terminal that hangs up with output pending, and the terminal output after a crash."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class Drawing(App):
 
 sys.exit(Drawing().run())
 """
-"""It goes on drawing after it was asked to end, as a console does that waits for what it has started."""
+"""An app that keeps drawing after it is asked to exit, like a console that waits for its nodes."""
 
 
 @pytest.mark.parametrize("driver", ["robust_driver", "Textual's own"])
@@ -63,7 +63,7 @@ def test_a_terminal_that_hangs_up_holds_nobody(driver: str) -> None:
         if driver == "robust_driver":
             assert process.wait(patience(40)) == 7
         else:
-            # What this is for: once Textual ends by itself here, the driver may go.
+            # Textual's own driver hangs here. Once it no longer does, `robust_driver` can be removed.
             with pytest.raises(subprocess.TimeoutExpired):
                 process.wait(3)
     finally:
@@ -74,7 +74,7 @@ def test_a_terminal_that_hangs_up_holds_nobody(driver: str) -> None:
 def test_a_crash_leaves_no_values_on_the_terminal(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    """The entry point gets the error, and writes a report without them."""
+    """The error propagates to the entry point, which writes a crash report without local variables."""
 
     def crash(_app: EtcdtuiApp) -> None:
         password = "s3cret"

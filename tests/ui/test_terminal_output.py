@@ -1,4 +1,4 @@
-"""What the console writes to its terminal: nothing while nothing changes, little for one cell."""
+"""Tests the amount of terminal output: none while idle, and little when one cell changes."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_it_ends_when_the_terminal_vanishes(open_terminal: Opener) -> None:
 
 
 def block(terminal: Terminal) -> None:
-    """Have much more drawn than a terminal takes that nobody reads."""
+    """Trigger more output than the terminal can buffer while it is not being read."""
     for _ in range(40):
         terminal.keys("w")
         time.sleep(0.02)

@@ -1,4 +1,4 @@
-"""What users of other consoles reach for: filters, commands by name, zoom."""
+"""Tests filters, the command palette, zoom, screenshots and the column chooser."""
 
 from __future__ import annotations
 

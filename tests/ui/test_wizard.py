@@ -1,4 +1,4 @@
-"""The wizard by its keys alone; its backend is a script that looks at no host and writes no file."""
+"""Drives the wizard by keyboard, with a fake backend that contacts no host and writes no file."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.ui.pilot import SIZES, screen_text, until
 
 
 class Script:
-    """Answers for hosts of certain names."""
+    """A fake backend with canned preflight results."""
 
     file = "/home/op/.config/etcdtui/config.yaml"
 
@@ -79,7 +79,7 @@ async def test_three_hosts_by_the_keyboard(size: tuple[int, int]) -> None:
         await until(pilot, lambda: "h2 is listed 2 times" in text(app))
         await pilot.press("backspace", "3", "tab", "tab", "tab", *"1237")
         await until(pilot, lambda: "✔ h3: amd64, 9 GB free" in text(app))
-        # What forbids it on a host that is not under the cursor is not out of result.
+        # An error on a host other than the selected one is still shown.
         assert "✖ h1: port 2379 is taken" in text(app)
         await pilot.press("ctrl+n", *"h4")
         await until(pilot, lambda: "4 voters" in text(app))
@@ -107,7 +107,7 @@ async def test_three_hosts_by_the_keyboard(size: tuple[int, int]) -> None:
 
 async def test_a_key_typed_fast_finds_the_field_that_a_choice_has_brought() -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
-        # A name that is taken keeps nobody from looking at the hosts.
+        # A duplicate profile name does not block the preflight checks.
         await pilot.press(*"prod", "pagedown")
         await until(pilot, lambda: "h1" in app.results)
         await pilot.press("pagedown")

@@ -1,4 +1,4 @@
-"""kubectl for the tests that compare with it, and a server that both can ask."""
+"""A kubectl runner for comparison tests, and a server that both kubectl and etcdtui can query."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.support.https import serving
 
 
 class Kubectl:
-    """Runs kubectl with kubeconfigs, from a folder that has none of their files."""
+    """Runs kubectl with the given kubeconfigs, from a directory that contains none of their files."""
 
     def __init__(self, folder: Path) -> None:
         lab = settings.from_environment().bin_dir / "kubectl"
@@ -43,9 +43,9 @@ class Kubectl:
 
 @contextlib.contextmanager
 def api_server(pki: TlsFiles) -> Iterator[tuple[str, list[dict[str, Any]]]]:
-    """A server on loopback that answers everything and keeps the headers that say who asks.
+    """Run a loopback server that accepts every request and records its authentication headers.
 
-    It does not prove that Kubernetes accepts them.
+    It does not prove that Kubernetes accepts these headers.
     """
     seen: list[dict[str, Any]] = []
 
@@ -63,7 +63,7 @@ def api_server(pki: TlsFiles) -> Iterator[tuple[str, list[dict[str, Any]]]]:
             self.wfile.write(b"{}")
 
         def log_message(self, *args: object) -> None:
-            """Nothing on the terminal."""
+            """Suppress request logging."""
 
     with serving(Handler, pki) as url:
         yield url, seen

@@ -1,4 +1,4 @@
-"""StatefulSets of etcd as others make them, with any of these deviations at once."""
+"""Generates etcd StatefulSets in third-party styles, with any combination of `DEVIATIONS`."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ SIZE = 3
 
 @dataclass(frozen=True)
 class Shape:
-    """How a StatefulSet of etcd is made; by default as in `tests/labs/kube/manifests/config-files`."""
+    """The design of an etcd StatefulSet. The defaults match `tests/labs/kube/manifests/config-files`."""
 
     settings: str = "files"
-    """Where etcd has them from: ``files`` of each pod, ``flags``, ``variables``, or a shared ``script``."""
+    """The source of etcd's settings: per-pod ``files``, ``flags``, ``variables``, or a shared ``script``."""
     start: int = 0
     sets: Mapping[str, int] = field(default_factory=lambda: {"etcd": SIZE})
     """The StatefulSets of the cluster, with their replicas."""
     volume: Json | None = None
-    """Holds the data in place of PVCs."""
+    """A volume source that holds the data instead of PVCs."""
     sidecar: bool = False
-    """Whether another container comes first, and neither etcd's nor the Service has its usual name."""
+    """Whether a sidecar is the first container, and the etcd container and Service have unusual names."""
     policy: str = "Parallel"
     ready_seconds: int = 0
     strategy: Json = field(default_factory=lambda: {"type": "RollingUpdate"})
@@ -33,9 +33,9 @@ class Shape:
     budget: Json | None = None
     """Selector of a PodDisruptionBudget."""
     autoscaler: tuple[int, int] | None = None
-    """The least and most replicas of a HorizontalPodAutoscaler."""
+    """The minimum and maximum replicas of a HorizontalPodAutoscaler."""
     set_back: bool = False
-    """Whether somebody sets the replicas back whenever they change."""
+    """Whether another client reverts every change to the replicas."""
 
     @property
     def container(self) -> str:
@@ -43,7 +43,7 @@ class Shape:
         return "db" if self.sidecar else "etcd"
 
     def pods(self, name: str) -> list[str]:
-        """Return the first pods of a StatefulSet."""
+        """Return the initial pods of a StatefulSet."""
         return [f"{name}-{ordinal}" for ordinal in range(self.start, self.start + self.sets[name])]
 
     def service(self, name: str) -> str:
@@ -73,7 +73,7 @@ DEVIATIONS: dict[str, dict[str, Any]] = {
 
 
 def refusal(shape: Shape, action: str) -> str:
-    """Return words of the reason for which the documentation says that an action is refused."""
+    """Return part of the documented reason for refusing an action; empty if it is allowed."""
     if shape.retention.get("whenScaled") == "Delete" and action in ("stop-node", "stop-all", "restore"):
         return "set its whenScaled to Retain first"
     if shape.autoscaler and action == "stop-node":
@@ -86,7 +86,7 @@ def refusal(shape: Shape, action: str) -> str:
 
 
 def pairs(seed: int = 30) -> list[tuple[str, str]]:
-    """Return every two deviations that can be had at once, in an order that the seed decides."""
+    """Return all compatible pairs of deviations, shuffled with the seed."""
     every = itertools.combinations(DEVIATIONS, 2)
     found = [(one, two) for one, two in every if DEVIATIONS[one].keys().isdisjoint(DEVIATIONS[two])]
     random.Random(seed).shuffle(found)
@@ -99,7 +99,7 @@ def shape_of(*deviations: str) -> Shape:
 
 
 def objects(shape: Shape, namespace: str, image: str) -> list[Json]:
-    """Return the manifests of a cluster; the image needs a shell."""
+    """Return the manifests of a cluster. The image must contain a shell."""
     hosts = {
         pod: f"{pod}.{shape.service(name)}.{namespace}.svc.cluster.local"
         for name in shape.sets
@@ -129,7 +129,7 @@ def _object(version: str, kind: str, name: str, **rest: Any) -> Json:
 
 
 def _settings(host: str, name: str, cluster: str) -> dict[str, str]:
-    """Return the settings of a pod by the names of etcd's flags."""
+    """Return a pod's settings, keyed by etcd flag name."""
     return {
         "name": name,
         "data-dir": "/var/lib/etcd/data",
@@ -160,7 +160,7 @@ def _one_set(shape: Shape, name: str, namespace: str, image: str, cluster: str) 
     else:
         command = ["etcd", "--config-file=/etc/etcd/$(POD_NAME).yaml"]
         for pod in shape.pods(name):
-            # YAML has JSON's strings.
+            # JSON strings are valid YAML.
             lines = (f"{k}: {json.dumps(v)}\n" for k, v in _settings(f"{pod}.{domain}", pod, cluster).items())
             files[f"{pod}.yaml"] = "".join(lines)
     container: Json = {

@@ -1,4 +1,4 @@
-"""What a lost answer of the API server means, and what is sent again, on real connections."""
+"""Tests lost responses and retries of API server requests, over real connections."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.patience import patience
 
 
 class Forgetful(BaseHTTPRequestHandler):
-    """Takes every request and ends the connection before it answers."""
+    """Reads each request and closes the connection without responding."""
 
     def handle_one_request(self) -> None:
         self.rfile.readline()
@@ -69,7 +69,7 @@ def test_a_change_whose_answer_was_lost_may_have_happened(api: Api) -> None:
 
 
 class Slow(BaseHTTPRequestHandler):
-    """Answers once it is told to."""
+    """Responds once the `told` event is set."""
 
     told: ClassVar[threading.Event]
 
@@ -81,7 +81,7 @@ class Slow(BaseHTTPRequestHandler):
         self.wfile.write(b"{}")
 
     def log_message(self, *args: object) -> None:
-        """Nothing on the terminal."""
+        """Suppress request logging."""
 
 
 def test_a_step_of_a_plan_waits_longer_for_an_answer(tmp_path: Path) -> None:
@@ -102,7 +102,7 @@ def test_a_change_that_never_left_did_not_happen(api: Api) -> None:
 
 
 class Busy(BaseHTTPRequestHandler):
-    """Answers with the next status of a list, each with what its Retry-After says; then all is well."""
+    """Responds with the queued statuses and Retry-After values, then with 200."""
 
     protocol_version = "HTTP/1.1"
     answers: ClassVar[list[tuple[int, str]]] = []
@@ -122,7 +122,7 @@ class Busy(BaseHTTPRequestHandler):
     do_PATCH = do_POST = do_DELETE = do_GET
 
     def log_message(self, *args: object) -> None:
-        """Nothing on the terminal."""
+        """Suppress request logging."""
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""kubectl is the judge: generated kubeconfigs are read alike, and servers get the same requests."""
+"""Compares with kubectl: generated kubeconfigs must parse the same and produce the same requests."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ WORDS = ("x", "007", "a: b", "#1", "ü", "on", "1e3", "-", "")
 
 
 class Files:
-    """Writes kubeconfigs as people, tools and editors do."""
+    """Generates kubeconfigs in the styles that people, tools and editors write."""
 
     def __init__(self, seed: int, root: Path) -> None:
         self._random = random.Random(seed)
@@ -151,7 +151,7 @@ FLAGS = ("insecure-skip-tls-verify", "disable-compression")
 
 
 def as_read(stanza: Stanza) -> dict[str, Any]:
-    """The settings as `kubectl config view --raw --flatten` prints them, less what is empty."""
+    """Return the settings as `kubectl config view --raw --flatten` prints them, without empty values."""
     found: dict[str, Any] = {}
     for key, value in plain(stanza.settings).items():
         if key.endswith("-data"):

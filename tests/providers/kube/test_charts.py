@@ -1,6 +1,6 @@
-"""StatefulSets as common charts and operators make them: names, ports, settings and who adds members.
+"""Tests parsing the StatefulSets of common charts and operators: names, ports, settings and scripts.
 
-Their images are not there: this proves how they are read, not that they run.
+Their images are not available, so this proves only that they are parsed correctly, not that they run.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ Json = dict[str, Any]
 
 
 class Chart(NamedTuple):
-    """What is told apart, and how it must be read."""
+    """A chart's StatefulSet and the values that must be parsed from it."""
 
     made: Json
     client_url: str
-    """Of the first pod; its certificate may have no other name."""
+    """The first pod's client URL. Its certificate may not contain any other name."""
     peer_url: str
-    """Of a further pod; empty where we add none."""
+    """The peer URL of an additional pod; empty if etcdtui does not add pods to this chart."""
     lost: str = ""
-    """Why its data may be gone with the pod."""
+    """The expected reason why the data may be lost with the pod."""
 
 
 def field(name: str, path: str = "metadata.name") -> Json:
@@ -52,7 +52,7 @@ def chart(
     volume: Json | None = None,
     path: str = "/var/lib/etcd",
 ) -> Json:
-    """A StatefulSet in namespace shop; its data is on a PVC, or on that volume."""
+    """Return a StatefulSet in the namespace `shop`, with its data on a PVC or on `volume`."""
     container = {"name": "etcd", "volumeMounts": [{"name": "data", "mountPath": path}], **container}
     volumes = [{"name": "data", **volume}] if volume else []
     pod = {"containers": [*others, container], "volumes": volumes}
@@ -118,7 +118,7 @@ CHARTS = {
         "https://db-0.db-headless.shop.svc:2379",
         "https://db-3.db-headless.shop.svc:2380",
     ),
-    # A wrapper gets the configuration from the container beside it.
+    # A wrapper gets the configuration from a sidecar.
     "druid": Chart(
         chart(
             "etcd-main",
@@ -196,7 +196,7 @@ CHARTS = {
         "https://dev-etcd-3.dev-etcd-headless.shop:2380",
         "on emptyDir volume data: the data is lost with the pod",
     ),
-    # The example of etcd's documentation: even the scheme is in a variable.
+    # The example from etcd's documentation, where even the scheme is in a variable.
     "etcd.io": Chart(
         chart(
             "etcd",
@@ -222,7 +222,7 @@ CHARTS = {
         "https://etcd-0.etcd:2379",
         "https://etcd-3.etcd:2380",
     ),
-    # In the network of its machine, with ports of its own and named after its address.
+    # Uses the host network and custom ports, and names the member after its IP address.
     "cilium": Chart(
         chart(
             "etcd-cilium",
@@ -246,7 +246,7 @@ CHARTS = {
         "",
         "another machine does not have the data",
     ),
-    # Also in the charts of APISIX and Milvus.
+    # Also used by the APISIX and Milvus charts.
     "bitnami": Chart(
         chart(
             "db-etcd",
@@ -309,7 +309,7 @@ FILES = {
 
 
 def scripted(stop: str, *, at: str = "/scripts", sub_path: str = "", **pod: Any) -> Json:
-    """A chart that starts etcd by a script of a ConfigMap, and runs another one when a pod ends."""
+    """Return a chart that starts etcd with a ConfigMap script and runs `stop` as its preStop hook."""
     mounts = [
         {"name": "data", "mountPath": "/etcd"},
         {"name": "scripts", "mountPath": at, "subPath": sub_path},
@@ -339,11 +339,11 @@ def scripted(stop: str, *, at: str = "/scripts", sub_path: str = "", **pod: Any)
     ids=["harmless", "by-name", "by-sub-path", "init-container"],
 )
 def test_scripts_in_config_maps_are_read(made: Json, leaves: bool, changes: bool) -> None:
-    """Else a restart would remove the member, and delete its data."""
+    """If such a script were missed, a restart would remove the member and delete its data."""
     assert script_maps(made) == ("db-scripts",)
     etcd = read_set(made, FILES)
     assert (etcd.leaves_at_end, etcd.scripted) == (leaves, changes)
-    # One that may not be read could do so.
+    # An unreadable script is assumed to remove the member.
     assert read_set(made, {"db-scripts": {}}).leaves_at_end
 
 
@@ -364,11 +364,11 @@ def test_a_value_that_a_script_computes_is_replaced_as_a_whole() -> None:
     assert change.container["command"][2] == "ETCD_INITIAL_CLUSTER_STATE=existing exec /usr/bin/etcd"
 
 
-# -- others beside etcd ------------------------------------------------------------------------
+# -- containers that are not etcd members ------------------------------------------------------
 
 
 def test_another_program_with_the_same_ports_is_not_etcd() -> None:
-    """TiDB's placement driver, which has an etcd in it and is scaled by its own scripts."""
+    """TiDB's placement driver embeds etcd, but is scaled by its own scripts."""
     container = {"name": "pd", "image": "pingcap/pd:v8.5.0", "command": ["/bin/sh", "/start.sh"]}
     made = chart("shop-pd", "shop-pd-peer", {**container, "ports": ports(2380, 2379)}, path="/var/lib/pd")
     made["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][0]["name"] = "pd"
@@ -395,7 +395,7 @@ def test_the_member_is_told_from_what_helps_it() -> None:
 
 
 def test_a_member_that_advertises_an_address_has_a_pod() -> None:
-    """In the network of its machine, for instance. Else its pod would be put up for removal."""
+    """This happens with host networking. Without the match, the pod would be reported as having no member."""
     made = CHARTS["cilium"].made
     pod = {
         "metadata": {"name": "etcd-cilium-0"},

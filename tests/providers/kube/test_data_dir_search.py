@@ -1,4 +1,4 @@
-"""The data directory of pods whose template does not name it, from what real etcds say."""
+"""Tests finding a pod's data directory from the log and open files of a real etcd."""
 
 from __future__ import annotations
 

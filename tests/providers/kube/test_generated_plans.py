@@ -1,6 +1,6 @@
-"""Plans on generated StatefulSets, played as Kubernetes' controller would carry them out.
+"""Simulates plans on generated StatefulSets, following the rules of the Kubernetes controller.
 
-No Kubernetes and no etcd runs: this proves what the reviews promise, not that a server takes the calls.
+Neither Kubernetes nor etcd runs. This checks the calls shown in reviews, not that a server accepts them.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ Json = dict[str, Any]
 
 
 class Objects:
-    """The objects of a namespace, by the paths of the API server."""
+    """A fake API with the objects of a namespace, keyed by API path."""
 
     def __init__(self, shape: Shape, stopped: int = 0) -> None:
         self.shape = shape
@@ -78,7 +78,7 @@ class Objects:
                     "status": status,
                 }
 
-    # -- as `Api` --------------------------------------------------------------------------
+    # -- the `Api` interface ---------------------------------------------------------------
 
     def get(self, path: str, query: object = None, timeout: float = 0) -> Json:
         del query, timeout
@@ -99,7 +99,7 @@ class Objects:
         return []
 
     def close(self) -> None:
-        """Nothing is open."""
+        """Do nothing: there is no connection."""
 
 
 def deletes(shape: Shape) -> bool:
@@ -108,7 +108,7 @@ def deletes(shape: Shape) -> bool:
 
 @pytest.fixture
 def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
-    """Opens a provider on objects; closes all of them."""
+    """Yield a function that opens a provider on fake objects. Close all providers afterwards."""
     opened = []
 
     def on(found: Objects) -> KubeProvider:
@@ -137,7 +137,7 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
 
 
 def seen(provider: KubeProvider, shape: Shape) -> ClusterSnapshot:
-    """What a session sees while all pods that run are healthy members."""
+    """Return the cluster state in which every running pod is a healthy member."""
     hosts = {
         pod: f"{pod}.{shape.service(s)}.{SPACE}.svc.cluster.local"
         for s in shape.sets
@@ -148,7 +148,7 @@ def seen(provider: KubeProvider, shape: Shape) -> ClusterSnapshot:
         for at, (pod, host) in enumerate(hosts.items(), 1)
     )
     provider.refresh()
-    # As when a session connects to its members.
+    # A session does this when it connects to the members.
     provider.siblings.look_for(hosts.values())
     nodes = provider.nodes()
     run = {node.name for node in nodes if str(node.run_state) == "running"}
@@ -165,14 +165,14 @@ DELETE = re.compile(r"DELETE \S+/(pods|persistentvolumeclaims)/([^\s;,]+)")
 
 
 class Controller:
-    """Plays the calls that a review shows by the rules of Kubernetes, and tells what must not happen."""
+    """Simulates the calls in a plan's review and collects the unsafe effects in `wrong`."""
 
     def __init__(self, found: Objects, snapshot: ClusterSnapshot, plan: Plan) -> None:
         self.shape = found.shape
         self.wrong: list[str] = []
         self.members = {member.name for member in snapshot.members}
         self.joining: set[str] = set()
-        """The members that the plan has added: only they may start without data, and on none but theirs."""
+        """The members that the plan added. Only they may start without data, and never on old data."""
         self.replicas = {
             name: found.objects[f"/apis/apps/v1/namespaces/{SPACE}/statefulsets/{name}"]["spec"]["replicas"]
             for name in self.shape.sets
@@ -185,7 +185,7 @@ class Controller:
             self.play(step)
 
     def pods(self, name: str) -> list[str]:
-        """Return the pods that the controller wants: from getStartOrdinal to getEndOrdinal."""
+        """Return the desired pods, from the controller's getStartOrdinal to getEndOrdinal."""
         return [f"{name}-{at}" for at in range(self.shape.start, self.shape.start + self.replicas[name])]
 
     def play(self, step: Step) -> None:
@@ -221,13 +221,13 @@ class Controller:
             self.begin(step, pod)
 
     def lose(self, step: Step, pod: str) -> None:
-        """The data of a pod is gone."""
+        """Record that a pod's data is lost."""
         self.data.discard(pod)
         if pod in self.members - self.joining and not self.refused:
             self.wrong.append(f"{step.title}: {pod} loses its data unasked")
 
     def begin(self, step: Step, pod: str) -> None:
-        """A pod is created."""
+        """Record that a pod is created."""
         if pod in self.joining and pod in self.data:
             self.wrong.append(f"{step.title}: {pod} starts with the data of a removed member")
         told = self.refused or "an empty database" in step.call
@@ -248,7 +248,7 @@ BY_ID = {action.id: action for action in ACTIONS}
 
 
 def plans(provider: KubeProvider, snapshot: ClusterSnapshot) -> Iterator[tuple[str, Plan | str]]:
-    """Yield what an action is asked for, and its plan or refusal."""
+    """Yield a description of each requested action, with its plan or refusal."""
     for name, options in ASKED:
         action = BY_ID[name]
         for row in snapshot.rows if action.scope.value == "node" else (None,):
@@ -260,7 +260,7 @@ def plans(provider: KubeProvider, snapshot: ClusterSnapshot) -> Iterator[tuple[s
 
 
 def said(plan: Plan | str, snapshot: ClusterSnapshot) -> str:
-    """Return why something is refused, when it is planned or by a guard; empty if it is not."""
+    """Return the reason for a refusal during planning or by a guard; empty if there is none."""
     if isinstance(plan, str):
         return plan
     refused = [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok]
@@ -271,7 +271,7 @@ def said(plan: Plan | str, snapshot: ClusterSnapshot) -> str:
 def test_no_plan_on_any_pair_of_deviations_does_harm(
     offline: Any, stopped: int, request: pytest.FixtureRequest
 ) -> None:
-    """Nothing is refused but what the documentation says. All pairs: ``pytest --matrix``."""
+    """Also checks that only the documented cases are refused. ``pytest --matrix`` runs all pairs."""
     wrong, count = [], None if request.config.getoption("--matrix") else 20
     for pair in [(), *((name,) for name in DEVIATIONS), *pairs()[:count]]:
         shape = shape_of(*pair)

@@ -1,4 +1,4 @@
-"""Where pods keep their data, the pod beside their PVCs, and its scripts in a real shell; no Kubernetes."""
+"""Tests data locations, the helper pod's manifest, and its scripts in a real shell, without Kubernetes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A server that refuses, redirects and listens: nothing here proves that a real Kubernetes is understood."""
+"""Tests against a fake API server that refuses, redirects or stalls. It is not a real Kubernetes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from tests.support.pki import make_pki
 
 @dataclass
 class Server:
-    """What it takes, and what it was given."""
+    """The fake server's behavior and the tokens that it received."""
 
     url: str = ""
     ca: Path = Path()
@@ -35,13 +35,13 @@ class Server:
     redirects_to: str = ""
     tokens: list[str] = field(default_factory=list)
     body: bytes = b"{}"
-    """Sent again and again; once where it is JSON."""
+    """The response body. It is repeated endlessly unless it is ``{}``."""
     pause: float = 0
     together: threading.Barrier = field(default_factory=lambda: threading.Barrier(1))
-    """The first refusals are held back until so many requests are there."""
+    """Refusals are delayed until this barrier's number of requests has arrived."""
 
     def kubeconfig(self, file: Path, user: dict[str, Any]) -> Path:
-        """Write one that leads to it."""
+        """Write a kubeconfig that points to this server."""
         cluster = {"server": self.url, "certificate-authority": str(self.ca)}
         content = {
             "clusters": [{"name": "c", "cluster": cluster}],
@@ -78,7 +78,7 @@ def server(root: Path) -> Iterator[Server]:
                     self.wfile.write(state.body)
 
         def log_message(self, *args: object) -> None:
-            """Nothing on the terminal."""
+            """Suppress request logging."""
 
     with serving(Handler, pki) as url:
         state.url, state.ca = url, pki.ca
@@ -86,7 +86,7 @@ def server(root: Path) -> Iterator[Server]:
 
 
 def test_one_renewal_serves_all_requests_that_were_refused(tmp_path: Path) -> None:
-    """A plug-in may open a browser, and some tokens are good for one use."""
+    """A plugin may open a browser, and some tokens can be used only once."""
     runs = tmp_path / "runs"
     script = tmp_path / "plugin"
     script.write_text(
@@ -108,7 +108,7 @@ echo '{{"status": {{"token": "'$token'"}}}}'
 
 
 def test_a_token_is_for_its_own_server(tmp_path: Path) -> None:
-    """Neither a redirect nor a kubeconfig that changed meanwhile takes it to another one."""
+    """Covers both a redirect and a kubeconfig that has changed in the meantime."""
     with server(tmp_path / "a") as asked, server(tmp_path / "b") as other:
         file = asked.kubeconfig(tmp_path / "config", {"token": "good"})
         access = open_access("", file, keys=tmp_path)
@@ -126,7 +126,7 @@ def test_a_token_is_for_its_own_server(tmp_path: Path) -> None:
 
 
 def test_a_silent_answer_is_let_go_at_once(tmp_path: Path) -> None:
-    """As the log of a quiet pod, whose panel was closed."""
+    """For example the log of a quiet pod, after its panel is closed."""
     unwanted = threading.Event()
     with server(tmp_path / "pki") as asked:
         api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
@@ -154,7 +154,7 @@ def test_a_renewed_ca_is_read_again(tmp_path: Path) -> None:
 
 
 def test_an_answer_without_end_is_given_up(tmp_path: Path) -> None:
-    """Whether it comes fast, or one byte at a time."""
+    """Covers both a fast response and one that arrives byte by byte."""
     with server(tmp_path / "pki") as asked:
         api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
         asked.body = b" " * (1 << 20)
@@ -167,7 +167,7 @@ def test_an_answer_without_end_is_given_up(tmp_path: Path) -> None:
 
 
 class EndsAtOnce:
-    """An API server, or a proxy before it, that ends every watch as soon as it has begun."""
+    """A fake API server, or a proxy in front of it, that closes every watch immediately."""
 
     def __init__(self, event: bytes = b"") -> None:
         self.lists = self.watches = 0
