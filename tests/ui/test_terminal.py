@@ -47,7 +47,7 @@ sys.exit(Drawing().run())
 
 
 @pytest.mark.parametrize("driver", ["robust_driver", "Textual's own"])
-def test_a_terminal_that_hangs_up_holds_nobody(driver: str) -> None:
+def test_app_exits_after_terminal_hangup(driver: str) -> None:
     master, slave = pty.openpty()
     process = subprocess.Popen(
         ["setsid", "--ctty", sys.executable, "-c", PROGRAM, driver.split("'")[0]],
@@ -71,7 +71,7 @@ def test_a_terminal_that_hangs_up_holds_nobody(driver: str) -> None:
         process.wait(patience(10))
 
 
-def test_a_crash_leaves_no_values_on_the_terminal(
+def test_crash_prints_no_local_variables(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     """The error propagates to the entry point, which writes a crash report without local variables."""

@@ -34,7 +34,7 @@ def open_terminal() -> Iterator[Opener]:
 @pytest.mark.parametrize(
     ("scene", "size"), [("healthy", (80, 24)), ("leader_killed", (120, 36)), ("healthy", (200, 50))]
 )
-def test_no_change_no_bytes_and_one_cell_at_most_200(
+def test_idle_writes_nothing_and_one_cell_at_most_200_bytes(
     open_terminal: Opener, scene: str, size: tuple[int, int]
 ) -> None:
     terminal = open_terminal(scene, size)
@@ -45,7 +45,7 @@ def test_no_change_no_bytes_and_one_cell_at_most_200(
         assert len(written) <= 200, written
 
 
-def test_an_open_panel_rests_and_quitting_puts_the_terminal_back(open_terminal: Opener) -> None:
+def test_open_panel_writes_nothing_and_quit_restores_terminal(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.drawn("?")
     assert terminal.order("same 5") == b""
@@ -55,14 +55,14 @@ def test_an_open_panel_rests_and_quitting_puts_the_terminal_back(open_terminal: 
     assert b"\x1b[?1049l" in terminal.output
 
 
-def test_a_signal_ends_it_and_puts_the_terminal_back(open_terminal: Opener) -> None:
+def test_sigterm_exits_and_restores_terminal(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.process.send_signal(signal.SIGTERM)
     assert terminal.wait() == 0
     assert b"\x1b[?1049l" in terminal.output
 
 
-def test_it_ends_when_the_terminal_vanishes(open_terminal: Opener) -> None:
+def test_console_exits_when_terminal_hangs_up(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.hang_up()
     terminal.wait()
@@ -76,9 +76,7 @@ def block(terminal: Terminal) -> None:
 
 
 @pytest.mark.parametrize("by_signal", [True, False])
-def test_a_terminal_that_takes_no_output_keeps_nobody_from_ending(
-    open_terminal: Opener, by_signal: bool
-) -> None:
+def test_blocked_terminal_does_not_prevent_exit(open_terminal: Opener, by_signal: bool) -> None:
     terminal = open_terminal(size=(200, 50))
     block(terminal)
     if by_signal:
@@ -90,7 +88,7 @@ def test_a_terminal_that_takes_no_output_keeps_nobody_from_ending(
     assert b"\x1b[?1049l" in terminal.output[-200:]
 
 
-def test_what_a_terminal_did_not_take_is_drawn_once_it_does(open_terminal: Opener) -> None:
+def test_dropped_output_is_redrawn_when_terminal_catches_up(open_terminal: Opener) -> None:
     terminal = open_terminal(size=(200, 50))
     block(terminal)
     terminal.send("bump 1")

@@ -30,19 +30,19 @@ from tests.ui.scripted import IDS, ScriptedSession, healthy
         ("q", "Quit"),
     ],
 )
-def test_a_command_is_found_by_what_people_call_it(typed: str, title: str) -> None:
+def test_palette_finds_commands_by_synonym(typed: str, title: str) -> None:
     bound = {action.id: action.key for action in ACTIONS}
     found = list(commands(ACTIONS, bound, {key.id: key.keys for key in KEYS}, lambda _: None))
     assert search(found, typed)[0].title == title
 
 
-def test_a_members_name_goes_with_a_command() -> None:
+def test_palette_input_is_split_into_command_and_member() -> None:
     rows = {"n1": "a", "n2": "b"}
     assert split_target("kill n2", rows) == ("kill", "b")
     assert split_target("n2", rows) == ("n2", "")
 
 
-def test_a_filter_keeps_headings_and_what_belongs_to_a_line() -> None:
+def test_filter_keeps_headings_and_indented_children() -> None:
     lines = ["Nodes", "  stop n1", "  start n2", "    is running", "Views", "  log"]
     entries = [Entry(((Span(line),),)) for line in lines]
     found = [text_of(entry.lines[0]) for entry in matching(entries, "START")]
@@ -50,13 +50,13 @@ def test_a_filter_keeps_headings_and_what_belongs_to_a_line() -> None:
     assert len(matching(entries, "views")) == 2 and len(matching(entries, " ")) == 6
 
 
-def test_long_words_are_broken_not_cut() -> None:
+def test_long_words_are_wrapped_not_truncated() -> None:
     lines = folded((Span("  "), Span("curl http://" + "x" * 40)), 20)
     assert "".join(text_of(line)[2:] for line in lines) == "curl http://" + "x" * 40
     assert all(len(text_of(line)) <= 20 for line in lines)
 
 
-async def test_a_command_runs_on_the_member_that_is_named() -> None:
+async def test_palette_command_runs_on_the_named_member() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("colon", *"kill n3", "enter")
@@ -83,7 +83,7 @@ async def test_every_pane_is_filtered_and_zoomed() -> None:
         await shows(app, pilot, "n1 follows", "follower n3", "c health")
 
 
-async def test_a_screenshot_is_saved_and_a_notice_covers_nothing(
+async def test_screenshot_is_saved_and_its_notification_hides_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
@@ -121,7 +121,7 @@ async def test_columns_are_chosen_sorted_and_remembered(
         assert app.main.columns == ("name", "id")
 
 
-async def test_the_keys_of_actions_work_where_a_member_is_shown() -> None:
+async def test_action_keys_work_in_member_details() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("2", "j", "enter")

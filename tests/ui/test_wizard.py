@@ -64,14 +64,14 @@ def text(app: WizardApp) -> str:
     return screen_text(app)  # type: ignore[arg-type]
 
 
-def test_every_help_stands_in_one_line_of_the_smallest_terminal() -> None:
+def test_every_help_text_fits_on_one_line_at_80_columns() -> None:
     helps = [about.help for about in (*FIELDS, *COLUMNS.values())]
     assert [text for text in helps if len(text) > 80 - 2] == []
 
 
 @pytest.mark.parametrize("size", SIZES[:1])
 @pytest.mark.slow
-async def test_three_hosts_by_the_keyboard(size: tuple[int, int]) -> None:
+async def test_three_hosts_are_configured_by_keyboard(size: tuple[int, int]) -> None:
     async with wizard(size) as (app, pilot, _script):
         await pilot.press(*"new", "pagedown")
         await until(pilot, lambda: "address" in text(app) and "2380" in text(app))
@@ -105,7 +105,7 @@ async def test_three_hosts_by_the_keyboard(size: tuple[int, int]) -> None:
     }
 
 
-async def test_a_key_typed_fast_finds_the_field_that_a_choice_has_brought() -> None:
+async def test_fast_typing_reaches_the_field_revealed_by_a_choice() -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
         # A duplicate profile name does not block the preflight checks.
         await pilot.press(*"prod", "pagedown")
@@ -119,14 +119,14 @@ async def test_a_key_typed_fast_finds_the_field_that_a_choice_has_brought() -> N
         assert app.focused is app.query_one("#value-provided-ca")
 
 
-async def test_hosts_and_kubernetes_have_a_setting_of_the_same_name() -> None:
+async def test_setting_shared_by_hosts_and_kubernetes_is_revalidated() -> None:
     async with wizard(draft=Draft({"run_as_user": "kv"})) as (app, pilot, _script):
         await pilot.press("tab", "right", "pagedown")
         await until(pilot, lambda: re.search(r"Run as user ID +kv", text(app)))
         await until(pilot, lambda: "Run as user ID: expected an integer" in text(app))
 
 
-async def test_keys_that_come_at_once_are_taken_in_their_order() -> None:
+async def test_keys_sent_at_once_are_handled_in_order() -> None:
     async with wizard() as (app, pilot, _script):
         await pilot.press("pagedown")
         cell = app.query_one("#cell-0-host", Cell)
@@ -136,7 +136,7 @@ async def test_keys_that_come_at_once_are_taken_in_their_order() -> None:
         assert cell.value == "dace"
 
 
-async def test_kubernetes_and_a_name_that_is_taken() -> None:
+async def test_kubernetes_draft_shows_name_preflight_and_field_errors() -> None:
     async with wizard() as (app, pilot, script):
         await pilot.press(*"prod")
         await until(pilot, lambda: "already has a profile with this name" in text(app))

@@ -51,7 +51,7 @@ def api(tmp_path: Path) -> Iterator[Api]:
         yield found
 
 
-def test_a_change_whose_answer_was_lost_may_have_happened(api: Api) -> None:
+def test_write_with_lost_response_has_unknown_outcome(api: Api) -> None:
     path = "/apis/apps/v1/namespaces/etcd/statefulsets/etcd"
     changes: list[Callable[[], object]] = [
         lambda: api.patch(path, {}), lambda: api.delete(path), lambda: api.post(path, {}),
@@ -84,7 +84,7 @@ class Slow(BaseHTTPRequestHandler):
         """Suppress request logging."""
 
 
-def test_a_step_of_a_plan_waits_longer_for_an_answer(tmp_path: Path) -> None:
+def test_plan_step_uses_a_longer_timeout(tmp_path: Path) -> None:
     Slow.told = threading.Event()
     with served_by(Slow, tmp_path) as api:
         with pytest.raises(ProviderError, match="no answer in time"):
@@ -94,7 +94,7 @@ def test_a_step_of_a_plan_waits_longer_for_an_answer(tmp_path: Path) -> None:
             assert api.get("/x", timeout=0.1) == {}
 
 
-def test_a_change_that_never_left_did_not_happen(api: Api) -> None:
+def test_write_that_was_never_sent_is_a_plain_failure(api: Api) -> None:
     api.host = "http://127.0.0.1:1"
     with pytest.raises(ProviderError) as caught:
         api.delete("/api/v1/namespaces/etcd/pods/etcd-0")
@@ -133,7 +133,7 @@ def busy(tmp_path: Path) -> Iterator[Api]:
         yield found
 
 
-def test_a_busy_server_is_asked_again_when_it_says(busy: Api) -> None:
+def test_request_is_retried_after_retry_after(busy: Api) -> None:
     Busy.answers += [(429, "1"), (429, "0")]
     began = time.monotonic()
     assert busy.patch("/x", {}) == {}
@@ -144,7 +144,7 @@ def test_a_busy_server_is_asked_again_when_it_says(busy: Api) -> None:
 
 
 @pytest.mark.parametrize(("status", "wait"), [(503, "0"), (500, "0"), (504, "0"), (429, ""), (429, "3600")])
-def test_a_change_is_not_sent_again_where_it_may_have_happened_or_nobody_asked_for_it(
+def test_write_is_not_retried_if_it_may_have_applied_or_retry_after_is_unusable(
     busy: Api, status: int, wait: str
 ) -> None:
     Busy.answers.append((status, wait))
@@ -153,14 +153,14 @@ def test_a_change_is_not_sent_again_where_it_may_have_happened_or_nobody_asked_f
     assert Busy.asked == ["POST"]
 
 
-def test_a_server_that_stays_busy_is_given_up_after_as_many_attempts_as_by_kubectl(busy: Api) -> None:
+def test_retries_stop_after_as_many_attempts_as_kubectl_makes(busy: Api) -> None:
     Busy.answers += [(429, "0")] * 20
     with pytest.raises(ProviderError, match="API server"):
         busy.get("/x")
     assert len(Busy.asked) == 11
 
 
-def test_a_websocket_waits_for_a_busy_server(busy: Api) -> None:
+def test_websocket_is_retried_when_server_is_busy(busy: Api) -> None:
     Busy.answers += [(429, "0"), (404, "")]
     with pytest.raises(ProviderError):
         open_websocket(busy.access, "/x", ())

@@ -222,7 +222,7 @@ USERS: dict[str, dict[str, Any]] = {
 }  # fmt: skip
 
 
-def test_servers_and_plugins_are_told_what_kubectl_tells_them(tmp_path: Path, kubectl: Kubectl) -> None:
+def test_servers_and_plugins_receive_the_same_as_from_kubectl(tmp_path: Path, kubectl: Kubectl) -> None:
     pki = make_pki(tmp_path / "pki")
     (tmp_path / "token").write_bytes(b"of.the.file\r\n")
     plugin = tmp_path / "log-in"

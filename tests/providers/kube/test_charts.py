@@ -275,7 +275,7 @@ CHARTS = {
 
 
 @pytest.mark.parametrize("name", CHARTS)
-def test_common_charts_are_read_as_they_are(name: str) -> None:
+def test_common_charts_are_parsed_correctly(name: str) -> None:
     made, client_url, peer_url, lost = CHARTS[name]
     made["spec"]["template"]["metadata"]["annotations"] = {"serviceName": made["spec"]["serviceName"]}
     etcd = read_set(made)
@@ -348,7 +348,7 @@ def test_scripts_in_config_maps_are_read(made: Json, leaves: bool, changes: bool
 
 
 @pytest.mark.parametrize("name", ["$HOSTNAME", "${HOSTNAME}", "$(hostname)", "$(hostname -s)", "`hostname`"])
-def test_a_script_may_ask_for_the_name_of_the_pod(name: str) -> None:
+def test_hostname_in_a_script_is_recognized_as_the_pod_name(name: str) -> None:
     script = (
         f"exec etcd --name={name} --data-dir=/etcd/{name} --initial-advertise-peer-urls=http://{name}.db:2380"
     )
@@ -357,7 +357,7 @@ def test_a_script_may_ask_for_the_name_of_the_pod(name: str) -> None:
     assert (etcd.data_dir, peer_url_of(made, {}, etcd)) == ("/etcd/{pod}", "http://{pod}.db:2380")
 
 
-def test_a_value_that_a_script_computes_is_replaced_as_a_whole() -> None:
+def test_value_computed_by_a_script_is_replaced_entirely() -> None:
     script = "ETCD_INITIAL_CLUSTER_STATE=$(cat /state) exec /usr/bin/etcd"
     made = chart("db", "db", {"command": ["/bin/sh", "-c", script], "ports": ports(2379, 2380)})
     change = change_settings(made, {}, {"initial-cluster-state": "existing"})
@@ -367,7 +367,7 @@ def test_a_value_that_a_script_computes_is_replaced_as_a_whole() -> None:
 # -- containers that are not etcd members ------------------------------------------------------
 
 
-def test_another_program_with_the_same_ports_is_not_etcd() -> None:
+def test_other_software_on_etcd_ports_is_not_etcd() -> None:
     """TiDB's placement driver embeds etcd, but is scaled by its own scripts."""
     container = {"name": "pd", "image": "pingcap/pd:v8.5.0", "command": ["/bin/sh", "/start.sh"]}
     made = chart("shop-pd", "shop-pd-peer", {**container, "ports": ports(2380, 2379)}, path="/var/lib/pd")
@@ -380,7 +380,7 @@ def test_another_program_with_the_same_ports_is_not_etcd() -> None:
     assert not provider.can_fetch("3.6.4")
 
 
-def test_the_member_is_told_from_what_helps_it() -> None:
+def test_etcd_container_is_distinguished_from_sidecars() -> None:
     image = {"image": "quay.io/coreos/etcd:v3.5.9"}
     backup = {
         "name": "backup",
@@ -394,7 +394,7 @@ def test_the_member_is_told_from_what_helps_it() -> None:
     assert read_set(made).container == "etcd"
 
 
-def test_a_member_that_advertises_an_address_has_a_pod() -> None:
+def test_member_that_advertises_an_ip_address_is_matched_to_its_pod() -> None:
     """This happens with host networking. Without the match, the pod would be reported as having no member."""
     made = CHARTS["cilium"].made
     pod = {

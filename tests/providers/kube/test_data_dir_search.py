@@ -15,7 +15,7 @@ NOWHERE = "http://127.0.0.1:0"
 
 @pytest.mark.parametrize("version", [DEBIAN, *BUILT.values()])
 @pytest.mark.parametrize("own_wal", [False, True])
-def test_etcd_tells_where_its_data_is(tmp_path: Path, version: str, own_wal: bool) -> None:
+def test_data_dir_is_found_in_log_and_open_files(tmp_path: Path, version: str, own_wal: bool) -> None:
     program, data = FOLDER / version / "etcd", tmp_path / "etcd-1.d"
     if not program.is_file():
         pytest.skip(f"there is no etcd {version}")
@@ -39,7 +39,7 @@ def test_etcd_tells_where_its_data_is(tmp_path: Path, version: str, own_wal: boo
     assert of_open_files(listing) == Dirs(str(data), own_wal), listing
 
 
-def test_two_etcds_or_a_relative_path_tell_nothing() -> None:
+def test_data_dir_is_unknown_for_two_etcds_or_a_relative_path() -> None:
     listing = "l 1 root root 64 Dec 24 10:00 5 -> /{}/member/snap/db\n"
     assert of_open_files(listing.format("a") + listing.format("b")) is None
     assert of_open_files("l 1 root root 64 Dec 24 10:00 5 -> /dev/null\n") is None

@@ -268,7 +268,7 @@ def said(plan: Plan | str, snapshot: ClusterSnapshot) -> str:
 
 
 @pytest.mark.parametrize("stopped", [0, 1, SIZE])
-def test_no_plan_on_any_pair_of_deviations_does_harm(
+def test_no_plan_is_harmful_for_any_pair_of_deviations(
     offline: Any, stopped: int, request: pytest.FixtureRequest
 ) -> None:
     """Also checks that only the documented cases are refused. ``pytest --matrix`` runs all pairs."""

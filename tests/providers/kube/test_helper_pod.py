@@ -50,7 +50,7 @@ def test_the_data_directory_is_found_in_scripts_and_files() -> None:
     assert place(data).mounts == ({"name": "data", "mountPath": "/var/lib/etcd", "subPath": "etcd-1/x"},)
 
 
-def test_data_that_cannot_be_restored_is_told() -> None:
+def test_unrestorable_data_location_is_reported() -> None:
     data = the_set("config-files")
     for text, why in (
         ("name: etcd-1\n", "found no absolute data-dir in its settings or in a running pod"),
@@ -65,7 +65,7 @@ def test_data_that_cannot_be_restored_is_told() -> None:
             place(data, text)
 
 
-def test_nothing_of_etcds_takes_the_helper_for_its_own() -> None:
+def test_helper_pod_is_not_selected_or_adopted_by_the_statefulset() -> None:
     data = the_set("config-files")
     pod = helper_pod(data, "etcd-1", place(data), "busybox:1")
     labels = pod["metadata"]["labels"]
@@ -83,7 +83,7 @@ def test_nothing_of_etcds_takes_the_helper_for_its_own() -> None:
     assert pvc_of(data, "data", "etcd-1")["metadata"]["labels"] == {"app": "etcd"}
 
 
-def test_a_helper_that_cannot_come_up_says_why() -> None:
+def test_helper_pod_failure_reason_is_reported() -> None:
     data = the_set("config-files")
     pod = helper_pod(data, "etcd-1", place(data), "")
 
@@ -119,7 +119,7 @@ def held(data: Path) -> str:
 
 
 @pytest.mark.parametrize("fence", ["fence", ""])
-def test_data_goes_to_its_shelf_and_back_once_however_often_it_is_told(tmp_path: Path, fence: str) -> None:
+def test_archive_and_unarchive_scripts_are_idempotent(tmp_path: Path, fence: str) -> None:
     data, archive_id = tmp_path / "data", tmp_path / "data.shelf-x"
     a_member(data, "old")
     assert sh(data_dir._READ_NOTE, archive_id)[0] == data_dir.NOTHING
@@ -137,7 +137,7 @@ def test_data_goes_to_its_shelf_and_back_once_however_often_it_is_told(tmp_path:
     assert not archive_id.exists()
 
 
-def test_other_data_is_never_written_over(tmp_path: Path) -> None:
+def test_existing_data_is_never_overwritten(tmp_path: Path) -> None:
     data, archive_id, part = tmp_path / "data", tmp_path / "shelf", tmp_path / "part"
     a_member(data, "new")
     a_member(archive_id, "old")
@@ -149,7 +149,7 @@ def test_other_data_is_never_written_over(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("before", ["absent", "empty", "fenced"])
-def test_restored_data_is_moved_in_and_known_again_by_its_token(tmp_path: Path, before: str) -> None:
+def test_restored_data_is_moved_in_and_recognized_by_its_token(tmp_path: Path, before: str) -> None:
     data, part = tmp_path / "data", tmp_path / "data.part"
     if before != "absent":
         data.mkdir()

@@ -85,7 +85,7 @@ def server(root: Path) -> Iterator[Server]:
         yield state
 
 
-def test_one_renewal_serves_all_requests_that_were_refused(tmp_path: Path) -> None:
+def test_concurrent_refused_requests_share_one_token_renewal(tmp_path: Path) -> None:
     """A plugin may open a browser, and some tokens can be used only once."""
     runs = tmp_path / "runs"
     script = tmp_path / "plugin"
@@ -107,7 +107,7 @@ echo '{{"status": {{"token": "'$token'"}}}}'
     assert runs.read_text().split() == ["run", "run"]
 
 
-def test_a_token_is_for_its_own_server(tmp_path: Path) -> None:
+def test_token_is_never_sent_to_another_server(tmp_path: Path) -> None:
     """Covers both a redirect and a kubeconfig that has changed in the meantime."""
     with server(tmp_path / "a") as asked, server(tmp_path / "b") as other:
         file = asked.kubeconfig(tmp_path / "config", {"token": "good"})
@@ -125,7 +125,7 @@ def test_a_token_is_for_its_own_server(tmp_path: Path) -> None:
         assert "Bearer secret-of-the-other" not in asked.tokens
 
 
-def test_a_silent_answer_is_let_go_at_once(tmp_path: Path) -> None:
+def test_idle_stream_is_closed_as_soon_as_it_is_unwanted(tmp_path: Path) -> None:
     """For example the log of a quiet pod, after its panel is closed."""
     unwanted = threading.Event()
     with server(tmp_path / "pki") as asked:
@@ -143,7 +143,7 @@ def test_a_silent_answer_is_let_go_at_once(tmp_path: Path) -> None:
         asked.body = b"{}"
 
 
-def test_a_renewed_ca_is_read_again(tmp_path: Path) -> None:
+def test_renewed_ca_is_reloaded(tmp_path: Path) -> None:
     with server(tmp_path / "pki") as asked:
         right, asked.ca = asked.ca, make_pki(tmp_path / "old").ca
         file = asked.kubeconfig(tmp_path / "config", {"token": "good"})
@@ -153,7 +153,7 @@ def test_a_renewed_ca_is_read_again(tmp_path: Path) -> None:
         assert api.get("/version") == {}
 
 
-def test_an_answer_without_end_is_given_up(tmp_path: Path) -> None:
+def test_endless_response_is_aborted(tmp_path: Path) -> None:
     """Covers both a fast response and one that arrives byte by byte."""
     with server(tmp_path / "pki") as asked:
         api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
@@ -185,7 +185,7 @@ class EndsAtOnce:
 
 
 @pytest.mark.parametrize("event", [b"", b'{"type": "ERROR", "object": {"code": 410}}'])
-def test_a_watch_that_ends_at_once_is_reopened_with_a_pause(event: bytes) -> None:
+def test_watch_that_closes_immediately_is_reopened_after_a_delay(event: bytes) -> None:
     api = EndsAtOnce(event)
     watch = PodWatch(cast(Api, api), "/api/v1/pods", "app=etcd", lambda _name: None)
     watch.start()
