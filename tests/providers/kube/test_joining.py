@@ -1,4 +1,4 @@
-"""Finding and changing the settings with which pods join that have no files of their own."""
+"""Finding and changing the initial-cluster settings of pods that have no per-pod config files."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ WANTED = {"initial-cluster": NEW, "initial-cluster-state": "existing"}
 
 
 def template(**container: Any) -> dict[str, Any]:
-    """A set whose etcd is started so."""
+    """Return a StatefulSet whose etcd container has these fields."""
     made = manifest("config-files")
     own = made["spec"]["template"]["spec"]["containers"][0]
     own.pop("command")
@@ -54,12 +54,12 @@ def test_flags_are_changed_where_they_are(field: str, given: list[str], changed:
     assert value_of(template(**{field: given}), {}, "initial-cluster") == OLD
     change = change_settings(template(**{field: given}), {}, WANTED)
     assert change.container == {field: changed} and not change.files
-    # Once more, nothing is left to do.
+    # Applying the same settings again changes nothing.
     assert change_settings(template(**{field: changed}), {}, WANTED).container == {}
 
 
 def test_variables_are_changed_or_added() -> None:
-    """A variable of the container comes before those of `envFrom`."""
+    """The container's own `env` takes precedence over `envFrom`."""
     given = [{"name": "ETCD_INITIAL_CLUSTER", "value": OLD}]
     change = change_settings(template(env=given, command=["/usr/local/bin/etcd"]), {}, WANTED)
     names = {each["name"]: each["value"] for each in change.container["env"]}
@@ -104,7 +104,7 @@ def test_what_cannot_join_is_refused(made: dict[str, Any], why: str) -> None:
 
 
 def test_pods_of_bitnamis_image_are_scaled_as_those_that_register_themselves() -> None:
-    """A removed member of theirs would add itself again: the pod goes first."""
+    """A removed Bitnami member would add itself again, so its pod must be removed first."""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(template(image="docker.io/bitnami/etcd:3.6")), {})
     assert provider.manages_members() and provider.registers_itself("etcd-2")
@@ -118,7 +118,7 @@ def test_pods_of_bitnamis_image_are_scaled_as_those_that_register_themselves() -
     [
         (["--initial-cluster", OLD, "--initial-cluster-state=existing", "--a=1"], False),
         (["--initial-cluster", OLD, "--initial-cluster-state=existing", "--a=2"], True),
-        # Something else of the template has changed.
+        # The join settings are the same, so some other part of the template has changed.
         (["--initial-cluster", OLD, "--initial-cluster-state=new", "--a=1"], True),
     ],
 )

@@ -1,4 +1,4 @@
-"""Kubeconfigs as kubectl reads them: real files, real plug-ins, every mistake in one line."""
+"""Kubeconfig loading, with real files and real exec plugins. Every error must be a single line."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from tests.support.pki import make_pki
 
 
 def kubeconfig(file: Path, name: str, user: dict[str, Any] | None = None, **context: str) -> Path:
-    """A file with one context of that name, current by default."""
+    """Write a kubeconfig with one context of this name, which is the current context by default."""
     current = context.pop("current", name)
     file.write_text(
         yaml.safe_dump(
@@ -173,7 +173,7 @@ def test_exec_plugin_gives_a_token_and_another_one_when_it_has_expired(tmp_path:
 
 
 def test_exec_plugin_is_asked_once_while_its_token_is_valid(tmp_path: Path) -> None:
-    """Also in the last minutes, in which a renewal would give the same token."""
+    """This includes the last minutes before expiry, when a renewal would return the same token."""
     expires = datetime.fromtimestamp(time.time() + 60, UTC).isoformat()
     body = (
         f'echo x >> "$0.calls"\necho \'{{"status": {{"token": "t", "expirationTimestamp": "{expires}"}}}}\''
@@ -258,12 +258,12 @@ def test_exec_plugin_that_is_missing_says_how_to_get_it(tmp_path: Path) -> None:
     assert "exec plugin /nowhere/login: No such file or directory (brew install login)" in text
 
 
-# -- files that are none -----------------------------------------------------------------------
+# -- paths that are not usable files -----------------------------------------------------------
 
 
 @pytest.fixture(params=["/dev/zero", "folder", "pipe", "huge"])
 def no_file(request: pytest.FixtureRequest, tmp_path: Path) -> str:
-    """Something that a program may read for ever."""
+    """A path that cannot be read to the end: a device, a directory, a FIFO or a huge file."""
     path = tmp_path / request.param
     if request.param == "folder":
         path.mkdir()
@@ -403,9 +403,10 @@ def id_token(expires: float, name: str) -> str:
 
 @contextlib.contextmanager
 def issuer(root: Path) -> Iterator[tuple[str, Path, list[str]]]:
-    """An OpenID issuer on loopback that takes each refresh token once; its URL, CA and what it was given.
+    """Run a fake OpenID issuer on loopback. Yield its URL, its CA and the refresh tokens it received.
 
-    It signs nothing: whether a token is good is for the API server to say, and none is asked here.
+    Each refresh token is accepted once. ID tokens are unsigned, so this does not prove that an API server
+    accepts them.
     """
     pki, given, good = make_pki(root), [], ["refresh-1"]
 
@@ -435,7 +436,7 @@ def issuer(root: Path) -> Iterator[tuple[str, Path, list[str]]]:
             self.wfile.write(json.dumps(body).encode())
 
         def log_message(self, *args: object) -> None:
-            """Nothing on the terminal."""
+            """Suppress request logging."""
 
     with serving(Handler, pki) as url:
         yield url, pki.ca, given
@@ -465,7 +466,7 @@ def test_oidc_token_that_has_expired_is_renewed_and_the_next_refresh_token_kept(
         hostile = {**config, "idp-issuer-url": f"{url}/deep"}
         file = kubeconfig(tmp_path / "h", "h", {"auth-provider": {"name": "oidc", "config": hostile}})
         assert "could not be renewed: JSON is nested too deeply" in refusal(tmp_path, file)
-        # Without a CA in the kubeconfig the system's count, for every request.
+        # Without a CA in the kubeconfig, the system's CAs are used for every request.
         public = {**config, "refresh-token": "refresh-2", "idp-certificate-authority": ""}
         del public["client-secret"]
         file = kubeconfig(tmp_path / "p", "p", {"auth-provider": {"name": "oidc", "config": public}})

@@ -1,4 +1,4 @@
-"""Kubeconfigs as tools and people leave them: kubectl and etcdtui ask the same server the same way."""
+"""With kubeconfigs from common tools and editors, etcdtui sends the same requests as kubectl."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def lines(text: str) -> str:
 
 @pytest.fixture(scope="module")
 def place(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with the files that the kubeconfigs name."""
+    """A directory with the files that the kubeconfigs refer to."""
     root = tmp_path_factory.mktemp("place")
     make_pki(root / "pki")
     (root / "log-in").write_text(PLUGIN)
@@ -54,7 +54,7 @@ def place(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def content(place: Path, server: str) -> Json:
-    """What the cases change: one context with a CA and a token."""
+    """Return the base kubeconfig that the cases modify: one context with a CA and a token."""
     ca = data((place / "pki/ca.pem").read_text())
     return {
         "apiVersion": "v1",
@@ -98,7 +98,7 @@ def extensions(made: Json) -> None:
 
 
 def leftovers(made: Json) -> None:
-    """Stanzas of clusters that are gone, before the one in use."""
+    """Add entries for deleted clusters before the entry that is in use."""
     gone = {"certificate-authority": "/gone/ca.pem", "server": ""}
     made["clusters"].insert(0, {"name": "old", "cluster": gone})
     login = {"client-certificate": "/gone/a", "client-key": "/gone/b", "auth-provider": {"name": "gcp"}}
@@ -128,7 +128,7 @@ EDITS: dict[str, Callable[[Json], None]] = {
     "wrapped-ca": ca(lines),
     "one-broken-certificate": ca(lambda text: data(BROKEN + base64.b64decode(text).decode())),
     "no-check": cluster(certificate_authority_data="", insecure_skip_tls_verify=True),
-    # What kubectl refuses, and why nobody should guess what was meant.
+    # kubectl rejects the following cases, so etcdtui must not guess their meaning either.
     "no-check-with-ca": cluster(insecure_skip_tls_verify=True),
     "two-users-of-one-name": twice,
     "no-such-user": dangling,
@@ -153,7 +153,7 @@ def test_requests_are_those_of_kubectl(place: Path, tmp_path: Path) -> None:
             file = place / f"{name}.yaml"
             file.write_text(yaml.safe_dump(made))
             done = kubectl(str(file), "get", "--raw", "/livez")
-            # Some kubectl ask for the version first, and older ones leave out the path of the address.
+            # Some kubectl versions request /version first, and older ones omit the server URL's path.
             path = re.sub("/+", "/", f"{urlsplit(made['clusters'][0]['cluster']['server']).path}/livez")
             theirs = [{**each, "path": path} for each in seen if each["path"].endswith("/livez")]
             seen.clear()
@@ -189,7 +189,7 @@ def test_text_is_read_as_by_kubectl(place: Path, tmp_path: Path, edit: Callable[
 
 
 def test_a_plugin_that_waits_for_a_login_is_quoted(place: Path, tmp_path: Path, monkeypatch: Any) -> None:
-    """Such as kubelogin with a device code: kubectl shows what it prints."""
+    """For example, kubelogin prints a device code and waits. kubectl also shows that output."""
     monkeypatch.setattr("etcdtui.providers.kube.connection.exec_plugin.TIMEOUT", 1.0)
     script = tmp_path / "log-in"
     script.write_text("#!/bin/sh\necho 'open https://login.example, code ABC' >&2\nexec sleep 60\n")
@@ -238,6 +238,6 @@ def test_the_proxy_of_the_environment_is_that_of_kubectl(server: str, environ: A
     ],
 )
 def test_no_proxy_is_read_as_by_kubectl(server: str, entry: str, direct: bool) -> None:
-    """As kubectl 1.36 did when it was tried; a test would have it look up those names."""
+    """The expected values were observed with kubectl 1.36. Running kubectl here would trigger DNS lookups."""
     environ = {"HTTPS_PROXY": "http://a:1", "NO_PROXY": entry}
     assert (proxy_of(f"https://{server}", environ) == "") is direct

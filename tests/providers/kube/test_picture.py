@@ -1,4 +1,4 @@
-"""The picture of StatefulSets as others make them, against the rules of Kubernetes' controller."""
+"""Interpretation of third-party StatefulSets, checked against the rules of the Kubernetes controller."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_the_wanted_pods_are_those_of_the_controller() -> None:
         nodes = StatefulSetState(found, {}).node_names
         assert list(nodes[:replicas]) == wanted and nodes[replicas:] == found.stopped
         assert [found.count_with(name) for name in nodes] == list(range(1, len(nodes) + 1))
-        # Scaled up by one, this is the pod that comes.
+        # Scaling up by one creates this pod.
         more = read_set(manifest("config-files", **{**changes, "replicas": replicas + 1}))
         assert more.wanted[-1] == found.pod(found.end)
 
@@ -52,14 +52,14 @@ def provider() -> KubeProvider:
 
 
 def seen(provider: KubeProvider, etcd: EtcdSet, **more: Any) -> StatefulSetState:
-    """What the provider has read; every pod is ready."""
+    """Set the provider's state to this StatefulSet, with every pod ready."""
     pods = {name: pod(name, conditions=READY) for name in etcd.wanted}
     provider._state = StatefulSetState(etcd, pods, **more)
     return provider._state
 
 
 def test_pods_are_counted_from_the_first_ordinal(provider: KubeProvider) -> None:
-    """Before, stopping etcd-2 of etcd-1 to etcd-3 ended etcd-3."""
+    """Regression test: with pods etcd-1 to etcd-3, stopping etcd-2 used to stop etcd-3."""
     seen(provider, read_set(manifest("config-files", ordinals={"start": 1})))
     assert "the highest ordinal first, and that is etcd-3" in provider.stop_blocked_reason("etcd-2")
     assert provider.stop_blocked_reason("etcd-3") == ""
@@ -67,7 +67,7 @@ def test_pods_are_counted_from_the_first_ordinal(provider: KubeProvider) -> None
 
 
 def on_volume(kind: str, **volume: Any) -> dict[str, Any]:
-    """A set whose data is on a volume of this kind."""
+    """Return a StatefulSet whose data is on a volume of this kind."""
     made = manifest("config-files")
     made["spec"].pop("volumeClaimTemplates")
     made["spec"]["template"]["spec"]["volumes"].append({"name": "data", kind: volume})
@@ -110,11 +110,11 @@ def test_data_that_goes_with_its_pod_is_told(
 def test_a_member_is_not_replaced_by_a_pod_that_finds_the_old_data(
     provider: KubeProvider, made: dict[str, Any]
 ) -> None:
-    """Its member would be gone, and the new one would never start."""
+    """The old member would be removed, and the new member would never start."""
     etcd = seen(provider, read_set(made), config=FILES).etcd
     with pytest.raises(NotOffered, match="a new pod may get the old data again"):
         provider.scaling._require_replaceable(etcd, "etcd-1")
-    # According to its log there is none.
+    # The pod's log shows that its data is gone, so replacing it is allowed.
     provider.failures["etcd-1"] = ("run", "member 1 has already been bootstrapped")
     provider.scaling._require_replaceable(etcd, "etcd-1")
 
@@ -269,7 +269,7 @@ def test_what_an_autoscaler_would_take_back_is_refused(provider: KubeProvider) -
 
 
 def test_a_pod_that_somebody_else_scales_away_stays_in_sight(provider: KubeProvider) -> None:
-    """So that a plan stops waiting for it, and says why."""
+    """This lets a plan stop waiting for the pod and report the reason."""
     managed = [fields("etcdtui", "2026-01-01"), fields("argocd-controller", "2026-01-02")]
     etcd = read_set(manifest("config-files", metadata={"managedFields": managed}))
     provider.remember(["etcd-2", "etcd-3"])
@@ -279,7 +279,7 @@ def test_a_pod_that_somebody_else_scales_away_stays_in_sight(provider: KubeProvi
 
 
 def test_members_of_another_set_are_found_by_the_settings_of_the_pods() -> None:
-    """So that they are known also while nobody gives a member list."""
+    """This makes them known even while no member returns a member list."""
     text = "etcd-0=http://etcd-0.etcd.shop.svc:2380,b-0=https://b-0.b.shop.svc.cluster.local:2380"
     made = manifest("config-files")
     by_file = StatefulSetState(read_set(made), {}, config={"etcd-0.yaml": f"initial-cluster: {text}\n"})
@@ -291,7 +291,7 @@ def test_members_of_another_set_are_found_by_the_settings_of_the_pods() -> None:
 
 
 def test_members_of_another_set_are_found_when_each_file_names_its_own_member_alone() -> None:
-    """As after a restore."""
+    """The config files look like this after a restore."""
     others = "b-0=http://b-0.b.elsewhere.svc:2380"
     for more, found in ((others, ["b-0.b.elsewhere.svc"]), ("etcd-1=http://etcd-1.etcd.shop.svc:2380", [])):
         own = "etcd-0=http://etcd-0.etcd.shop.svc:2380"
@@ -303,7 +303,7 @@ def test_members_of_another_set_are_found_when_each_file_names_its_own_member_al
 
 
 def test_budgets_of_several_sets_count_together() -> None:
-    """Each with one disruption, they let a drain take two of three voters."""
+    """Two budgets that each allow one disruption let a drain evict two of three voters."""
 
     def part(name: str, replicas: int, *budgets: str) -> StatefulSetState:
         made = manifest("config-files", replicas=replicas, metadata={"name": name})

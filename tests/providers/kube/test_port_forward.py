@@ -1,4 +1,4 @@
-"""What an endpoint behind a port-forward says of a call that was not answered; no Kubernetes."""
+"""Errors of an endpoint behind a port-forward when a request gets no response. Runs without Kubernetes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ from tests.support.patience import patience
 
 
 class Silent:
-    """An endpoint whose every call meets something and fails. It proves nothing of gRPC's own errors."""
+    """A fake endpoint that runs a callback and then fails on every request.
+
+    Does not prove real gRPC errors.
+    """
 
     target = Target("http://etcd-0:2379", "etcd-0:2379")
 
@@ -47,7 +50,7 @@ def test_a_way_that_broke_during_a_call_is_no_dead_member_though_the_next_one_st
         endpoint = tunneled(Silent(broken), forward, None, lambda: "")
         with pytest.raises(ProviderError, match="the port-forward broke: reset"):
             endpoint.status(1.0)
-        # What broke before the call says nothing of it once the way stands again.
+        # Once the port-forward has recovered, an earlier failure must not be blamed for a new error.
         forward._note("", lost=False)
         later = tunneled(Silent(lambda: None), forward, None, lambda: "")
         with pytest.raises(Unreachable):
@@ -59,7 +62,7 @@ def test_a_way_that_broke_during_a_call_is_no_dead_member_though_the_next_one_st
 def test_a_connection_made_beforehand_ends_when_nobody_uses_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Not a byte is sent on it, and etcd does not stop before such a one has ended."""
+    """etcd cannot shut down while a connection that has sent no data is still open."""
     ended = threading.Event()
 
     class Websocket:

@@ -1,4 +1,4 @@
-"""Proxies of every kind that a kubeconfig can name, for requests and for websockets, beside kubectl."""
+"""HTTP, HTTPS and SOCKS proxies in a kubeconfig, for requests and websockets, compared with kubectl."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def kubectl(tmp_path_factory: pytest.TempPathFactory) -> Kubectl:
 
 @contextlib.contextmanager
 def proxied_with_tls(pki: TlsFiles) -> Iterator[Proxy]:
-    """An HTTP proxy that itself speaks TLS."""
+    """Run an HTTP proxy that accepts TLS connections."""
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.load_cert_chain(pki.server_cert, pki.server_key)
     with proxied("http") as proxy:
@@ -68,6 +68,6 @@ def test_a_proxy_is_used_as_kubectl_does(tmp_path: Path, kubectl: Kubectl, kind:
         assert Api(access).get("/version") == {}
         with pytest.raises(ProviderError):
             open_websocket(access, "/version", ())
-        # Some releases of kubectl ask for the server's version first.
+        # Some kubectl versions request the server version first.
         assert len(proxy.asked) == len(seen) >= 3
         assert set(proxy.asked) == {url.removeprefix("https://")}

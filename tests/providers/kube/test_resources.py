@@ -1,4 +1,7 @@
-"""Reading StatefulSets, pods and the drift between them: the lab's manifests, states as servers tell them."""
+"""Parsing of StatefulSets and pods, and drift findings.
+
+Uses the lab's manifests and API server status objects.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ from tests.support.kube import MANIFESTS
 
 @functools.cache
 def parsed(folder: str) -> dict[str, Any]:
-    """The StatefulSet of a folder of manifests: parsing takes longer than most tests that use it."""
+    """Return the StatefulSet in a manifest directory. Cached, because parsing is slower than most tests."""
     texts = "\n---\n".join(file.read_text() for file in sorted((MANIFESTS / folder).glob("*.yaml")))
     found: dict[str, Any] = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
     return found
@@ -56,7 +59,7 @@ def test_self_managing_set_is_recognised_with_the_ordinal_its_scripts_begin_at()
 
 
 def test_a_pod_whose_hook_removes_its_member_is_neither_restarted_nor_stopped() -> None:
-    """Without a size from which on it does so, as in Bitnami's charts, every one does."""
+    """If the scripts define no initial size, as in Bitnami's charts, this applies to every pod."""
     found = manifest("self-managed")
     assert read_set(found).moves_from == 3
     container = found["spec"]["template"]["spec"]["containers"][0]
@@ -80,7 +83,7 @@ def test_a_pod_whose_hook_removes_its_member_is_neither_restarted_nor_stopped() 
 
 
 def test_claims_that_cannot_be_listed_are_not_taken_for_deleted() -> None:
-    """No API server: what the reader has read is set before."""
+    """Uses a fake reader with a preset state instead of an API server."""
     provider = KubeProvider(KubeProfile(name="test"))
     unread = StatefulSetState(read_set(manifest("config-files", replicas=1)), {})
     provider._state, provider._reader = unread, _Read(unread)  # type: ignore[assignment]
@@ -91,7 +94,7 @@ def test_claims_that_cannot_be_listed_are_not_taken_for_deleted() -> None:
 
 
 class _Read:
-    """A link that has read this."""
+    """A fake reader that returns a fixed state."""
 
     def __init__(self, picture: StatefulSetState) -> None:
         self._state = picture
@@ -257,7 +260,7 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
 
 
 def test_a_voter_on_a_volume_that_is_newer_than_it_is_told_at_once() -> None:
-    """Two of three with new claims are a majority without any data."""
+    """Two of three voters with new PVCs would form a majority that has no data."""
     pods, members = [pod(f"etcd-{i}") for i in range(3)], [member(i) for i in range(3)]
     days = ("2026-01-01", "2026-03-01", "2026-01-01")
     pvcs = {
@@ -270,7 +273,7 @@ def test_a_voter_on_a_volume_that_is_newer_than_it_is_told_at_once() -> None:
     then = datetime(2026, 3, 1, 0, 3, tzinfo=UTC).timestamp()
     (only,) = drift(found, shot, now=then)
     assert "PVC datadir-etcd-1 was created 3m" in only.message and only.remedy == "replace-member"
-    # Long after, whatever ails it has another cause.
+    # Much later, the recreated PVC is no longer blamed for the failure.
     assert "agree" in drift(found, shot, now=then + 1e6)[0].message
 
 
@@ -496,7 +499,7 @@ def test_the_documented_roles_hold_the_rights_that_are_used_and_no_others() -> N
 
 
 class _Objects:
-    """A link whose API server holds these objects."""
+    """A fake reader whose API server returns these objects."""
 
     name, set_path, core = "etcd", "set", "core"
 
@@ -505,7 +508,7 @@ class _Objects:
 
 
 def test_settings_are_read_from_the_template_and_the_pod_s_file() -> None:
-    """What the next release refuses is found there before an upgrade."""
+    """This is how settings that the next version rejects are found before an upgrade."""
     found = manifest("config-files")
     container = found["spec"]["template"]["spec"]["containers"][0]
     container["command"].append("--experimental-memory-mlock")

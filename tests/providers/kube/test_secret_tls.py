@@ -1,4 +1,4 @@
-"""Certificates in Secrets, by the keys that tools and charts give them."""
+"""Finding certificates in Secrets under the key names that various tools and charts use."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.support.pki import make_pki
 
 @pytest.fixture(scope="module")
 def parts(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
-    """In Base64: the PKI of etcd, and one of something else."""
+    """Base64-encoded PEM files of two PKIs: one for etcd and an unrelated one."""
     root = tmp_path_factory.mktemp("pki")
     found: dict[str, str] = {}
     for name in ("etcd", "other"):
@@ -34,7 +34,7 @@ def parts(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
         "ca.crt=ca cert.pem=client key.pem=client-key",
         "etcd-ca=ca etcd-client=client etcd-client-key=client-key",
         "trust.pem=ca jane.pem=client jane-key.pem=client-key",
-        # As vcluster's, which has the certificates of a whole control plane.
+        # Like vcluster's Secret, which contains the certificates of a whole control plane.
         "etcd-ca.crt=ca etcd-healthcheck-client.crt=client etcd-healthcheck-client.key=client-key "
         "ca.crt=other/ca front-proxy-client.crt=other/client front-proxy-client.key=other/client-key "
         "etcd-peer.crt=server etcd-peer.key=server-key",

@@ -1,4 +1,4 @@
-"""What the tests of The local provider share: quick clusters, waiting, and a look for left-over processes."""
+"""Helpers for the local provider's tests: fast clusters, polling, and detection of leftover processes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
 
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 20) -> None:
-    """Look every 20 ms until it holds."""
+    """Poll every 20 ms until the condition is true."""
     deadline = time.monotonic() + patience(timeout)
     while not condition():
         if time.monotonic() > deadline:
@@ -33,7 +33,7 @@ def wait_until(condition: Callable[[], bool], what: str, timeout: float = 20) ->
 
 def healthy(url: str) -> bool:
     with (
-        # It may end in the middle of its answer.
+        # etcd may exit in the middle of its response.
         contextlib.suppress(OSError, ValueError, HTTPException),
         urllib.request.urlopen(f"{url}/health", timeout=1) as answer,
     ):
@@ -58,9 +58,10 @@ def etcdctl(provider: LocalProvider, *args: str) -> str:
 
 
 def left_over(directory: Path) -> list[int]:
-    """Pids of etcd's programs, however they came about, whose command line names the directory's nodes.
+    """Return the PIDs of etcd processes whose command line mentions a node in this directory.
 
-    Others may name them too: for the tests of SSH this machine is a host, and they look at every etcd on it.
+    Other processes may mention the nodes too, because the SSH tests use this machine as a host and probe
+    every etcd on it.
     """
     found = []
     for process in psutil.process_iter():
@@ -76,7 +77,7 @@ def left_over(directory: Path) -> list[int]:
 def demo(
     directory: Path, nodes: int | None = 3, version: str = CURRENT, launch: bool = True
 ) -> Iterator[LocalProvider]:
-    """A demo with quick elections that is gone afterwards, adopted nodes too."""
+    """Run a demo cluster with fast elections, and shut down all its nodes afterwards, including adopted ones."""
     provider = open_demo(directory, nodes=nodes, binary=etcd(version), options=QUICK, launch=launch)
     try:
         yield provider
