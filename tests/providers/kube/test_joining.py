@@ -50,7 +50,7 @@ def template(**container: Any) -> dict[str, Any]:
     ],
 )
 @pytest.mark.parametrize("field", ["command", "args"])
-def test_flags_are_changed_where_they_are(field: str, given: list[str], changed: list[str]) -> None:
+def test_flags_are_changed_in_place(field: str, given: list[str], changed: list[str]) -> None:
     assert value_of(template(**{field: given}), {}, "initial-cluster") == OLD
     change = change_settings(template(**{field: given}), {}, WANTED)
     assert change.container == {field: changed} and not change.files
@@ -98,12 +98,12 @@ def test_a_shared_file_is_changed_in_place(text: str, changed: str) -> None:
         (manifest("self-managed"), "add and remove members automatically"),
     ],
 )
-def test_what_cannot_join_is_refused(made: dict[str, Any], why: str) -> None:
+def test_unsupported_join_setups_are_refused(made: dict[str, Any], why: str) -> None:
     with pytest.raises(NotOffered, match=why):
         change_settings(made, {}, WANTED)
 
 
-def test_pods_of_bitnamis_image_are_scaled_as_those_that_register_themselves() -> None:
+def test_bitnami_pods_are_treated_as_self_registering() -> None:
     """A removed Bitnami member would add itself again, so its pod must be removed first."""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(template(image="docker.io/bitnami/etcd:3.6")), {})
@@ -122,7 +122,7 @@ def test_pods_of_bitnamis_image_are_scaled_as_those_that_register_themselves() -
         (["--initial-cluster", OLD, "--initial-cluster-state=new", "--a=1"], True),
     ],
 )
-def test_a_pod_that_has_just_joined_need_not_be_restarted(flags: list[str], outdated: bool) -> None:
+def test_pod_that_differs_only_in_join_settings_is_not_outdated(flags: list[str], outdated: bool) -> None:
     made = template(command=["etcd", "--initial-cluster", OLD, "--initial-cluster-state=new", "--a=1"])
     made["status"] = {"updateRevision": "new"}
     own = {**made["spec"]["template"]["spec"]["containers"][0], "command": ["etcd", *flags]}

@@ -75,7 +75,7 @@ def plugin(tmp_path: Path, body: str) -> dict[str, Any]:
     }
 
 
-def test_several_files_are_merged_and_the_first_current_context_counts(tmp_path: Path) -> None:
+def test_files_are_merged_and_the_first_current_context_wins(tmp_path: Path) -> None:
     first = kubeconfig(tmp_path / "one", "one", namespace="etcd")
     second = kubeconfig(tmp_path / "two", "two")
     files = os.pathsep.join(map(str, (first, tmp_path / "absent", second)))
@@ -86,7 +86,7 @@ def test_several_files_are_merged_and_the_first_current_context_counts(tmp_path:
     assert (other.configuration.host, other.namespace) == ("https://two.example:6443", "")
 
 
-def test_mistakes_name_the_file_and_the_way_out(tmp_path: Path) -> None:
+def test_errors_name_the_file_and_the_fix(tmp_path: Path) -> None:
     file = kubeconfig(tmp_path / "config", "prod", current="")
     assert (
         refusal(tmp_path, file) == f"kubeconfig {file}: no current context (set --context; available: prod)"
@@ -99,7 +99,7 @@ def test_mistakes_name_the_file_and_the_way_out(tmp_path: Path) -> None:
     assert str(tmp_path / "list") in refusal(tmp_path, tmp_path / "list")
 
 
-def test_a_key_does_not_end_with_another_console_that_has_the_same(tmp_path: Path) -> None:
+def test_each_console_writes_its_own_copy_of_the_client_key(tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki")
     cert, key = pki.client_cert.read_text(), pki.client_key.read_text()
     user = {"client-certificate-data": _base64(cert), "client-key-data": _base64(key)}
@@ -136,13 +136,13 @@ def with_proxy(tmp_path: Path, proxy: str) -> Path:
 
 
 @pytest.mark.parametrize("proxy", ["ftp://jane:secret@edge:3128", "jane:secret@edge", "http://", "http://[x"])
-def test_proxy_that_cannot_be_used_is_named_without_its_password(tmp_path: Path, proxy: str) -> None:
+def test_unsupported_proxy_error_omits_the_password(tmp_path: Path, proxy: str) -> None:
     text = refusal(tmp_path, with_proxy(tmp_path, proxy))
     assert "cannot be used (name one as http://HOST:PORT, " in text
     assert "secret" not in text and ("edge" in text) == ("edge" in proxy)
 
 
-def test_no_proxy_counts_for_a_proxy_of_the_environment_alone(
+def test_no_proxy_applies_only_to_a_proxy_from_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("HTTPS_PROXY", "http://edge:3128")
@@ -155,12 +155,12 @@ def test_no_proxy_counts_for_a_proxy_of_the_environment_alone(
     assert named.proxy_headers == {"proxy-authorization": f"Basic {_base64('jane:p@ss')}"}
 
 
-def test_names_are_resolved_at_a_socks_proxy_as_kubectl_does(tmp_path: Path) -> None:
+def test_socks_proxy_resolves_hostnames_like_kubectl(tmp_path: Path) -> None:
     found = opened(tmp_path, with_proxy(tmp_path, "socks5://127.0.0.1:1080"))
     assert found.configuration.proxy == "socks5h://127.0.0.1:1080"
 
 
-def test_exec_plugin_gives_a_token_and_another_one_when_it_has_expired(tmp_path: Path) -> None:
+def test_exec_plugin_is_rerun_when_its_token_has_expired(tmp_path: Path) -> None:
     body = (
         'echo x >> "$0.calls"\n'
         'n=$(wc -l < "$0.calls")\n'
@@ -172,7 +172,7 @@ def test_exec_plugin_gives_a_token_and_another_one_when_it_has_expired(tmp_path:
     assert len(tokens) == 2 and all(token.startswith("Bearer me-") for token in tokens)
 
 
-def test_exec_plugin_is_asked_once_while_its_token_is_valid(tmp_path: Path) -> None:
+def test_exec_plugin_runs_once_while_its_token_is_valid(tmp_path: Path) -> None:
     """This includes the last minutes before expiry, when a renewal would return the same token."""
     expires = datetime.fromtimestamp(time.time() + 60, UTC).isoformat()
     body = (
@@ -184,7 +184,7 @@ def test_exec_plugin_is_asked_once_while_its_token_is_valid(tmp_path: Path) -> N
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"]
 
 
-def test_exec_plugin_that_fails_is_not_asked_for_every_request(tmp_path: Path) -> None:
+def test_failing_exec_plugin_is_not_rerun_for_every_request(tmp_path: Path) -> None:
     body = (
         'echo x >> "$0.calls"\n[ -e "$0.fail" ] && exit 1\n'
         'echo \'{"status": {"token": "t", "expirationTimestamp": "2020-01-01T00:00:00Z"}}\''
@@ -197,7 +197,7 @@ def test_exec_plugin_that_fails_is_not_asked_for_every_request(tmp_path: Path) -
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"] * 2
 
 
-def test_a_token_file_is_read_again_and_the_last_token_kept(
+def test_token_file_is_reread_and_last_token_is_kept_if_it_disappears(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(login, "REREAD", 0)
@@ -210,7 +210,7 @@ def test_a_token_file_is_read_again_and_the_last_token_kept(
     assert found.shown().headers == [("authorization", "Bearer two")]
 
 
-def test_exec_plugin_that_gives_a_certificate_has_it_written_for_us_alone(tmp_path: Path) -> None:
+def test_exec_plugin_key_is_written_with_mode_0600(tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki")
     given = {
         "clientCertificateData": pki.client_cert.read_text(),
@@ -235,7 +235,7 @@ def test_exec_plugin_that_gives_a_certificate_has_it_written_for_us_alone(tmp_pa
         ("echo '{\"status\": {}}'", "gave neither a token nor a certificate"),
     ],
 )
-def test_exec_plugin_that_fails_is_named_with_what_it_said(tmp_path: Path, body: str, said: str) -> None:
+def test_exec_plugin_error_includes_its_output(tmp_path: Path, body: str, said: str) -> None:
     file = kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body))
     assert said in refusal(tmp_path, file)
 
@@ -252,7 +252,7 @@ def test_exec_plugin_may_leave_a_child_that_keeps_its_output_open(tmp_path: Path
         release.write_text("")
 
 
-def test_exec_plugin_that_is_missing_says_how_to_get_it(tmp_path: Path) -> None:
+def test_missing_exec_plugin_error_shows_the_install_hint(tmp_path: Path) -> None:
     user = {"exec": {"command": "/nowhere/login", "installHint": "brew install login"}}
     text = refusal(tmp_path, kubeconfig(tmp_path / "c", "c", user))
     assert "exec plugin /nowhere/login: No such file or directory (brew install login)" in text
@@ -276,7 +276,9 @@ def no_file(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 
 @pytest.mark.parametrize("key", ["client-certificate", "tokenFile"])
-def test_what_is_no_file_is_refused_at_once_with_its_key(tmp_path: Path, no_file: str, key: str) -> None:
+def test_unusable_path_is_rejected_quickly_and_names_the_setting(
+    tmp_path: Path, no_file: str, key: str
+) -> None:
     began = time.monotonic()
     file = kubeconfig(tmp_path / "c", "c", {key: no_file})
     assert refusal(tmp_path, file).startswith(f"kubeconfig {file}: user c: {key}: {no_file}: ")
@@ -289,7 +291,7 @@ def test_what_is_no_file_is_refused_at_once_with_its_key(tmp_path: Path, no_file
     assert time.monotonic() - began < patience(10)
 
 
-def test_the_empty_device_is_an_empty_kubeconfig(tmp_path: Path) -> None:
+def test_dev_null_is_an_empty_kubeconfig(tmp_path: Path) -> None:
     files = f"{os.devnull}:{kubeconfig(tmp_path / 'c', 'c')}"
     assert opened(tmp_path, files).context == "c"
 
@@ -309,7 +311,7 @@ def test_the_empty_device_is_an_empty_kubeconfig(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_wrong_content_is_named_with_its_place(tmp_path: Path, text: str, said: str) -> None:
+def test_invalid_content_error_names_the_entry(tmp_path: Path, text: str, said: str) -> None:
     file = tmp_path / "config"
     file.write_text(text)
     assert refusal(tmp_path, file, "c").startswith(f"kubeconfig {file}: {said}")
@@ -332,7 +334,9 @@ def test_wrong_content_is_named_with_its_place(tmp_path: Path, text: str, said: 
         ({"auth-provider": {"name": "gcp"}}, "auth-provider: gcp is not supported"),
     ],
 )
-def test_a_user_that_cannot_log_in_is_named(tmp_path: Path, user: dict[str, Any], said: str) -> None:
+def test_invalid_user_settings_error_names_the_user_and_key(
+    tmp_path: Path, user: dict[str, Any], said: str
+) -> None:
     file = kubeconfig(tmp_path / "c", "c", user)
     assert refusal(tmp_path, file).startswith(f"kubeconfig {file}: user c: {said}")
 
@@ -340,14 +344,14 @@ def test_a_user_that_cannot_log_in_is_named(tmp_path: Path, user: dict[str, Any]
 @pytest.mark.parametrize(
     "word", ["2020-13-45", "=", "0x_", "12:30", "0b_", "<<", "1e3", "Off", "089", "!x a"]
 )
-def test_a_word_is_text_whatever_it_looks_like(tmp_path: Path, word: str) -> None:
+def test_scalar_that_resembles_another_yaml_type_stays_a_string(tmp_path: Path, word: str) -> None:
     file = kubeconfig(tmp_path / "c", "c", namespace="WORD")
     file.write_text(file.read_text().replace("WORD", word))
     assert opened(tmp_path, file).namespace == word.removeprefix("!x ")
 
 
 @pytest.mark.parametrize("name", ["a..b", ".x", "ü" * 70, "a" * 300])
-def test_a_server_name_that_no_host_can_have_is_one_line(tmp_path: Path, name: str) -> None:
+def test_invalid_server_name_raises_provider_error(tmp_path: Path, name: str) -> None:
     file = kubeconfig(tmp_path / "c", "c")
     config = yaml.safe_load(file.read_text())
     for server in (
@@ -362,7 +366,7 @@ def test_a_server_name_that_no_host_can_have_is_one_line(tmp_path: Path, name: s
                 ask()
 
 
-def test_numbers_are_names_as_they_were_written(tmp_path: Path) -> None:
+def test_numeric_names_keep_their_original_spelling(tmp_path: Path) -> None:
     file = tmp_path / "config"
     file.write_text(
         "clusters: [{name: 1.10, cluster: {server: 'https://a'}}, {name: 1.1, cluster: {server: 'https://b'}}]\n"
@@ -442,7 +446,7 @@ def issuer(root: Path) -> Iterator[tuple[str, Path, list[str]]]:
         yield url, pki.ca, given
 
 
-def test_oidc_token_that_has_expired_is_renewed_and_the_next_refresh_token_kept(
+def test_expired_oidc_token_is_renewed_and_new_refresh_token_is_saved(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with issuer(tmp_path / "pki") as (url, ca, given):

@@ -144,7 +144,7 @@ REFUSED = {
 }
 
 
-def test_requests_are_those_of_kubectl(place: Path, tmp_path: Path) -> None:
+def test_requests_match_kubectl(place: Path, tmp_path: Path) -> None:
     kubectl = Kubectl(tmp_path)
     pki = make_pki(place / "pki")
     with api_server(pki) as (url, seen):
@@ -180,7 +180,9 @@ def test_requests_are_those_of_kubectl(place: Path, tmp_path: Path) -> None:
     ],
     ids=["crlf", "mark", "utf-16", "tabs", "document", "anchor"],
 )
-def test_text_is_read_as_by_kubectl(place: Path, tmp_path: Path, edit: Callable[[str], bytes]) -> None:
+def test_encodings_and_yaml_styles_are_read_like_kubectl(
+    place: Path, tmp_path: Path, edit: Callable[[str], bytes]
+) -> None:
     file = place / "edited.yaml"
     file.write_bytes(edit(yaml.safe_dump(content(place, "https://127.0.0.1:1"))))
     judged = Kubectl(tmp_path)(str(file), "config", "view", "-o", "jsonpath={.clusters[0].cluster.server}")
@@ -188,7 +190,9 @@ def test_text_is_read_as_by_kubectl(place: Path, tmp_path: Path, edit: Callable[
     assert (judged.returncode, judged.stdout) == (0, access.configuration.host), judged.stderr
 
 
-def test_a_plugin_that_waits_for_a_login_is_quoted(place: Path, tmp_path: Path, monkeypatch: Any) -> None:
+def test_plugin_timeout_error_includes_its_login_prompt(
+    place: Path, tmp_path: Path, monkeypatch: Any
+) -> None:
     """For example, kubelogin prints a device code and waits. kubectl also shows that output."""
     monkeypatch.setattr("etcdtui.providers.kube.connection.exec_plugin.TIMEOUT", 1.0)
     script = tmp_path / "log-in"
@@ -210,7 +214,7 @@ def test_a_plugin_that_waits_for_a_login_is_quoted(place: Path, tmp_path: Path, 
         ("https://127.0.0.2:6443", {"HTTPS_PROXY": "http://a:1"}, ""),
     ],
 )
-def test_the_proxy_of_the_environment_is_that_of_kubectl(server: str, environ: Any, proxy: str) -> None:
+def test_proxy_variables_are_interpreted_like_kubectl(server: str, environ: Any, proxy: str) -> None:
     assert proxy_of(server, environ) == proxy
 
 
@@ -237,7 +241,7 @@ def test_the_proxy_of_the_environment_is_that_of_kubectl(server: str, environ: A
         ("[fd00::1]:6443", "[fd00::1]", False),
     ],
 )
-def test_no_proxy_is_read_as_by_kubectl(server: str, entry: str, direct: bool) -> None:
+def test_no_proxy_is_interpreted_like_kubectl(server: str, entry: str, direct: bool) -> None:
     """The expected values were observed with kubectl 1.36. Running kubectl here would trigger DNS lookups."""
     environ = {"HTTPS_PROXY": "http://a:1", "NO_PROXY": entry}
     assert (proxy_of(f"https://{server}", environ) == "") is direct

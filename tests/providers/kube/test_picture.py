@@ -29,7 +29,7 @@ def controller_wants(spec: dict[str, Any]) -> list[int]:
     return list(range(start, start + spec["replicas"]))
 
 
-def test_the_wanted_pods_are_those_of_the_controller() -> None:
+def test_desired_pods_match_the_controller() -> None:
     chance = random.Random(7)
     for _ in range(200):
         start, replicas = chance.choice((0, 0, 1, 3, 10)), chance.randrange(0, 8)
@@ -90,7 +90,7 @@ FILES = {f"etcd-{n}.yaml": "data-dir: /var/lib/etcd/data\n" for n in range(3)}
     ],
 )
 @pytest.mark.parametrize("config", [FILES, {}], ids=["read", "unread"])
-def test_data_that_goes_with_its_pod_is_told(
+def test_non_persistent_data_volume_is_reported(
     provider: KubeProvider, made: dict[str, Any], lost: str, config: dict[str, str]
 ) -> None:
     state = seen(provider, read_set(made), config=config, budgets=({"metadata": {"name": "b"}},))
@@ -107,7 +107,7 @@ def test_data_that_goes_with_its_pod_is_told(
 @pytest.mark.parametrize(
     "made", [on_volume("hostPath", path="/x"), on_volume("persistentVolumeClaim", claimName="a")]
 )
-def test_a_member_is_not_replaced_by_a_pod_that_finds_the_old_data(
+def test_replace_is_refused_if_the_new_pod_could_reuse_old_data(
     provider: KubeProvider, made: dict[str, Any]
 ) -> None:
     """The old member would be removed, and the new member would never start."""
@@ -119,7 +119,7 @@ def test_a_member_is_not_replaced_by_a_pod_that_finds_the_old_data(
     provider.scaling._require_replaceable(etcd, "etcd-1")
 
 
-def test_no_pod_ends_that_would_not_be_created_again(provider: KubeProvider) -> None:
+def test_ordered_ready_pod_waits_for_unready_lower_ordinals(provider: KubeProvider) -> None:
     made = manifest("config-files", podManagementPolicy="OrderedReady")
     state = seen(provider, read_set(made))
     assert state.waits_for("etcd-2") == ()
@@ -129,7 +129,7 @@ def test_no_pod_ends_that_would_not_be_created_again(provider: KubeProvider) -> 
     assert StatefulSetState(read_set(made), state.pods).waits_for("etcd-2") == ()
 
 
-def test_nothing_is_ended_in_a_namespace_that_is_being_deleted(provider: KubeProvider) -> None:
+def test_pod_actions_are_refused_in_a_terminating_namespace(provider: KubeProvider) -> None:
     state = seen(provider, read_set(manifest("config-files")), ending="namespace shop is being deleted")
     for describe in (provider.describe_restart, provider.describe_kill, provider.describe_start):
         with pytest.raises(ProviderError, match=r"^namespace shop is being deleted: "):
@@ -138,14 +138,14 @@ def test_nothing_is_ended_in_a_namespace_that_is_being_deleted(provider: KubePro
     assert only.remedy == "snapshot-save" and "namespace shop is being deleted" in only.message
 
 
-def test_claims_that_go_with_their_pods_are_refused_before_the_first_step(provider: KubeProvider) -> None:
+def test_stop_is_refused_if_scaling_down_deletes_pvcs(provider: KubeProvider) -> None:
     policy = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     seen(provider, read_set(manifest("config-files", persistentVolumeClaimRetentionPolicy=policy)))
     with pytest.raises(NodeError, match="set its whenScaled to Retain"):
         provider.describe_stop("etcd-2")
 
 
-def test_files_that_cannot_be_changed_are_noticed_before_the_first_step(provider: KubeProvider) -> None:
+def test_immutable_config_map_is_refused_before_the_first_step(provider: KubeProvider) -> None:
     seen(provider, read_set(manifest("config-files")), immutable=True)
     new = NewNode("etcd-3", "http://a:2380", "http://a:2379")
     for describe in (lambda: provider.describe_prepare(new), provider.describe_dry_run):
@@ -153,7 +153,7 @@ def test_files_that_cannot_be_changed_are_noticed_before_the_first_step(provider
             describe()
 
 
-def test_pods_of_another_owner_or_namespace_are_not_its_own() -> None:
+def test_pods_of_another_owner_or_namespace_are_excluded() -> None:
     etcd = read_set(manifest("config-files", metadata={"uid": "u1"}))
     mine, other = ({"controller": True, "uid": uid} for uid in ("u1", "u2"))
     found = [pod("etcd-0"), pod("etcd-0"), pod("etcd-0"), pod("etcd-00"), pod("etcd-0-0")]
@@ -166,7 +166,7 @@ def test_pods_of_another_owner_or_namespace_are_not_its_own() -> None:
     assert {etcd.pod_at(host) for host in others} == {""}
 
 
-def test_a_partition_keeps_pods_at_the_older_template() -> None:
+def test_partition_keeps_pods_on_the_old_template() -> None:
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     made = manifest("config-files", updateStrategy=strategy)
     made["status"] = {"updateRevision": "new"}
@@ -189,13 +189,13 @@ def test_a_partition_keeps_pods_at_the_older_template() -> None:
         ({"maxUnavailable": "50%"}, 8, 0),
     ],
 )
-def test_a_budget_for_other_pods_too_keeps_fewer_of_ours(
+def test_budget_that_also_covers_other_pods_protects_fewer_etcd_pods(
     spec: dict[str, Any], expected: int, kept: int
 ) -> None:
     assert kept_by({"spec": spec, "status": {"expectedPods": expected}}, 3, 3) == kept
 
 
-def test_selectors_are_asked_for_as_kubernetes_reads_them() -> None:
+def test_selector_is_formatted_in_kubernetes_syntax() -> None:
     rules = [
         {"key": "tier", "operator": "In", "values": ["a", "b"]},
         {"key": "x", "operator": "Exists"},
@@ -242,7 +242,7 @@ def fields(manager: str, when: str) -> dict[str, Any]:
         ({}, "", ""),
     ],
 )
-def test_who_may_set_changes_back_is_named_with_their_way(
+def test_other_managers_are_named_with_advice(
     provider: KubeProvider, meta: dict[str, Any], owner: str, way: str
 ) -> None:
     seen(provider, read_set(manifest("config-files", metadata=meta)))
@@ -251,7 +251,7 @@ def test_who_may_set_changes_back_is_named_with_their_way(
     assert provider.resize_remark(5) == told
 
 
-def test_what_an_autoscaler_would_take_back_is_refused(provider: KubeProvider) -> None:
+def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider) -> None:
     target = {"kind": "StatefulSet", "name": "etcd"}
     found: dict[str, Any] = {
         "metadata": {"name": "hpa", "namespace": "shop"},
@@ -268,7 +268,7 @@ def test_what_an_autoscaler_would_take_back_is_refused(provider: KubeProvider) -
     assert any("ignores etcd membership" in f.message for f in drift(state, ClusterSnapshot("t")))
 
 
-def test_a_pod_that_somebody_else_scales_away_stays_in_sight(provider: KubeProvider) -> None:
+def test_pod_scaled_away_by_another_client_stays_listed(provider: KubeProvider) -> None:
     """This lets a plan stop waiting for the pod and report the reason."""
     managed = [fields("etcdtui", "2026-01-01"), fields("argocd-controller", "2026-01-02")]
     etcd = read_set(manifest("config-files", metadata={"managedFields": managed}))
@@ -278,7 +278,7 @@ def test_a_pod_that_somebody_else_scales_away_stays_in_sight(provider: KubeProvi
     assert away.detail == "the replicas were set to 3 by argocd-controller"
 
 
-def test_members_of_another_set_are_found_by_the_settings_of_the_pods() -> None:
+def test_peers_in_another_statefulset_are_found_from_pod_settings() -> None:
     """This makes them known even while no member returns a member list."""
     text = "etcd-0=http://etcd-0.etcd.shop.svc:2380,b-0=https://b-0.b.shop.svc.cluster.local:2380"
     made = manifest("config-files")
@@ -290,7 +290,7 @@ def test_members_of_another_set_are_found_by_the_settings_of_the_pods() -> None:
     assert not [f for f in drift(by_file, healthy) if "remove the member" in f.message]
 
 
-def test_members_of_another_set_are_found_when_each_file_names_its_own_member_alone() -> None:
+def test_peers_are_remembered_when_each_config_lists_only_its_own_member() -> None:
     """The config files look like this after a restore."""
     others = "b-0=http://b-0.b.elsewhere.svc:2380"
     for more, found in ((others, ["b-0.b.elsewhere.svc"]), ("etcd-1=http://etcd-1.etcd.shop.svc:2380", [])):
@@ -302,7 +302,7 @@ def test_members_of_another_set_are_found_when_each_file_names_its_own_member_al
         assert state.peers == ("etcd-0.etcd.shop.svc", *found)
 
 
-def test_budgets_of_several_sets_count_together() -> None:
+def test_budgets_of_several_statefulsets_are_evaluated_together() -> None:
     """Two budgets that each allow one disruption let a drain evict two of three voters."""
 
     def part(name: str, replicas: int, *budgets: str) -> StatefulSetState:
@@ -320,7 +320,7 @@ def test_budgets_of_several_sets_count_together() -> None:
         assert "voters in all StatefulSets, and quorum is 2" in text
 
 
-def test_the_only_pod_of_a_set_joins_again_by_its_own_file(provider: KubeProvider) -> None:
+def test_single_pod_statefulset_rejoins_using_its_own_config_file(provider: KubeProvider) -> None:
     text = "name: etcd-0\ninitial-cluster: etcd-0=http://etcd-0:2380\ninitial-cluster-state: new\n"
     state = seen(provider, read_set(manifest("config-files", replicas=1)), config={"etcd-0.yaml": text})
     members = {"etcd-0": "http://etcd-0:2380", "b-0": "http://b-0:2380"}

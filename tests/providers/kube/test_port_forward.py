@@ -36,9 +36,7 @@ class Silent:
 
 
 @pytest.mark.parametrize("mended", [False, True])
-def test_a_way_that_broke_during_a_call_is_no_dead_member_though_the_next_one_stands(
-    tmp_path: Path, mended: bool
-) -> None:
+def test_broken_port_forward_is_not_reported_as_a_dead_member(tmp_path: Path, mended: bool) -> None:
     forward = PortForward(None, "/api/v1/namespaces/x/pods/etcd-0", 2379, tmp_path / "0.sock")  # type: ignore[arg-type]
 
     def broken() -> None:
@@ -59,9 +57,7 @@ def test_a_way_that_broke_during_a_call_is_no_dead_member_though_the_next_one_st
         forward.close()
 
 
-def test_a_connection_made_beforehand_ends_when_nobody_uses_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_unused_prepared_connection_is_closed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """etcd cannot shut down while a connection that has sent no data is still open."""
     ended = threading.Event()
 

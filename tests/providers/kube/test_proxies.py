@@ -45,7 +45,7 @@ def proxied_with_tls(pki: TlsFiles) -> Iterator[Proxy]:
 
 
 @pytest.mark.parametrize("kind", ["http", "https", "socks5"])
-def test_a_proxy_is_used_as_kubectl_does(tmp_path: Path, kubectl: Kubectl, kind: str) -> None:
+def test_proxy_is_used_like_kubectl(tmp_path: Path, kubectl: Kubectl, kind: str) -> None:
     pki = make_pki(tmp_path / "pki")
     file = tmp_path / "config"
     way = proxied_with_tls(pki) if kind == "https" else proxied(kind)

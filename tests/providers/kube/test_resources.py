@@ -49,7 +49,7 @@ def manifest(folder: str, **changes: Any) -> dict[str, Any]:
     return dict(found)
 
 
-def test_self_managing_set_is_recognised_with_the_ordinal_its_scripts_begin_at() -> None:
+def test_self_managed_statefulset_is_detected_with_its_initial_size() -> None:
     found = read_set(manifest("self-managed"))
     assert (found.scripted, found.initial_size, found.container) == (True, 3, "etcd")
     assert (found.client_port, found.peer_port, found.service) == (2379, 2380, "etcd")
@@ -58,7 +58,7 @@ def test_self_managing_set_is_recognised_with_the_ordinal_its_scripts_begin_at()
     assert found.config_map == ""
 
 
-def test_a_pod_whose_hook_removes_its_member_is_neither_restarted_nor_stopped() -> None:
+def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stopped() -> None:
     """If the scripts define no initial size, as in Bitnami's charts, this applies to every pod."""
     found = manifest("self-managed")
     assert read_set(found).moves_from == 3
@@ -82,7 +82,7 @@ def test_a_pod_whose_hook_removes_its_member_is_neither_restarted_nor_stopped() 
     provider.close()
 
 
-def test_claims_that_cannot_be_listed_are_not_taken_for_deleted() -> None:
+def test_unlistable_pvcs_are_not_assumed_to_be_deleted() -> None:
     """Uses a fake reader with a preset state instead of an API server."""
     provider = KubeProvider(KubeProfile(name="test"))
     unread = StatefulSetState(read_set(manifest("config-files", replicas=1)), {})
@@ -112,12 +112,12 @@ class _Read:
         return self._state
 
 
-def test_set_with_a_file_for_every_pod_is_recognised() -> None:
+def test_per_pod_config_files_are_detected() -> None:
     found = read_set(manifest("config-files"))
     assert (found.config_map, found.config_file, found.scripted) == ("etcd-config", "{pod}.yaml", False)
 
 
-def test_peer_urls_are_those_of_scripts_and_files() -> None:
+def test_peer_urls_come_from_scripts_and_config_files() -> None:
     scripted = StatefulSetState(read_set(manifest("self-managed")), {}).nodes(tls=False)
     assert scripted[1].peer_urls == ("http://etcd-1.etcd.shop.svc.cluster.local:2380",)
     files = {"etcd-1.yaml": "name: etcd-1\ninitial-advertise-peer-urls: https://etcd-1.etcd:2380\n"}
@@ -126,7 +126,7 @@ def test_peer_urls_are_those_of_scripts_and_files() -> None:
     assert [url.partition(":")[0] for url in plain[0].peer_urls] == ["http", "https"]
 
 
-def test_a_set_whose_claims_go_with_its_replicas_is_not_stopped() -> None:
+def test_stop_is_refused_if_when_scaled_policy_is_delete() -> None:
     policy = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     dropping = read_set(manifest("config-files", persistentVolumeClaimRetentionPolicy=policy))
     with pytest.raises(NodeError, match=r"deletes the PVCs of pods that are stopped.*whenScaled to Retain"):
@@ -219,7 +219,9 @@ READY = [{"type": "Ready", "status": "True"}]
         ),
     ],
 )
-def test_pod_states_in_words(made: dict[str, Any], state: RunState, words: str) -> None:
+def test_pod_status_is_mapped_to_run_state_and_summary(
+    made: dict[str, Any], state: RunState, words: str
+) -> None:
     found = pod_state(made, "etcd")
     assert (found.run_state, found.summary) == (state, words)
 
@@ -259,7 +261,7 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     assert any("keeps 2 of 5 pods, quorum is 3" in text for text in drifts(picture(5, pods, pvcs), members))
 
 
-def test_a_voter_on_a_volume_that_is_newer_than_it_is_told_at_once() -> None:
+def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
     """Two of three voters with new PVCs would form a majority that has no data."""
     pods, members = [pod(f"etcd-{i}") for i in range(3)], [member(i) for i in range(3)]
     days = ("2026-01-01", "2026-03-01", "2026-01-01")
@@ -289,7 +291,7 @@ def test_a_voter_on_a_volume_that_is_newer_than_it_is_told_at_once() -> None:
         ),
     ],
 )
-def test_a_claim_that_is_not_as_its_pod_needs_it_is_told(pvc: dict[str, Any] | None, said: str) -> None:
+def test_missing_lost_pending_or_terminating_pvc_is_reported(pvc: dict[str, Any] | None, said: str) -> None:
     pods, names = [pod(f"etcd-{i}") for i in range(3)], ("datadir-etcd-0", "datadir-etcd-2")
     found = picture(3, pods, list(names))
     pvcs = {**(found.pvcs or {}), **({"datadir-etcd-1": pvc} if pvc is not None else {})}
@@ -324,7 +326,7 @@ def test_a_claim_that_is_not_as_its_pod_needs_it_is_told(pvc: dict[str, Any] | N
         ),
     ],
 )
-def test_what_keeps_a_pod_from_starting_has_its_remedy(made: dict[str, str], why: str, said: str) -> None:
+def test_pod_start_failure_finding_has_a_remedy(made: dict[str, str], why: str, said: str) -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     restarts = 3 if why else 0
     broken = pod("etcd-2", container={"restartCount": restarts, "state": {"waiting": made}})
@@ -335,7 +337,7 @@ def test_what_keeps_a_pod_from_starting_has_its_remedy(made: dict[str, str], why
     assert finding.message.startswith("etcd-2 ") and said in finding.message + remedy, finding
 
 
-def test_a_pod_without_a_place_and_one_that_does_not_end_are_told() -> None:
+def test_unschedulable_and_stuck_terminating_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     homeless = pod("etcd-1", phase="Pending", containerStatuses=[], conditions=[UNSCHEDULED])
     found = picture(3, [pod("etcd-0"), homeless, pod("etcd-2", deleted=True)], pvcs)
@@ -347,7 +349,7 @@ def test_a_pod_without_a_place_and_one_that_does_not_end_are_told() -> None:
     assert hung.message.startswith("etcd-2 should have terminated 10m00s ago") and hung.remedy == "kill-node"
 
 
-def test_a_pod_in_a_columns_few_words() -> None:
+def test_pod_status_has_a_short_form_for_the_table() -> None:
     crashing = {"restartCount": 3, "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
     crashing |= {"lastState": {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}}
     pods = [
@@ -367,7 +369,7 @@ def test_a_pod_in_a_columns_few_words() -> None:
     assert found.note() == "shop/etcd 0/5 ready, 0 updated, PDB allows 0"
 
 
-def test_events_are_those_of_the_set_and_what_belongs_to_it() -> None:
+def test_events_are_limited_to_the_statefulset_and_its_objects() -> None:
     found = picture(3, [pod()], [])
     ours = [
         ("Pod", "etcd-0"),
@@ -386,7 +388,7 @@ def test_events_are_those_of_the_set_and_what_belongs_to_it() -> None:
     assert [found.owns(*one) for one in (*ours, *others)] == [True] * len(ours) + [False] * len(others)
 
 
-def test_why_a_pod_was_not_made_counts_until_it_was() -> None:
+def test_failed_create_reason_is_cleared_once_the_pod_is_created() -> None:
     found, chronicle = picture(3, [pod()], []), KubernetesEvents()
 
     def told(uid: str, reason: str, message: str, minute: int, name: str = "etcd") -> str:
@@ -405,7 +407,7 @@ def test_why_a_pod_was_not_made_counts_until_it_was() -> None:
     )
 
 
-def test_a_pod_that_is_not_made_and_pods_of_an_older_template_are_told() -> None:
+def test_missing_and_outdated_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     found, shot = picture(3, [pod("etcd-0"), pod("etcd-1")], pvcs), ClusterSnapshot("t", members_known=True)
     shot = replace(shot, members=tuple(members))
@@ -432,7 +434,7 @@ def test_a_pod_that_is_not_made_and_pods_of_an_older_template_are_told() -> None
         ({"maxUnavailable": "100%"}, "keeps 0 of 3 pods, quorum is 2"),
     ],
 )
-def test_a_budget_that_would_let_a_drain_take_the_quorum_is_told(spec: dict[str, Any], kept: str) -> None:
+def test_budget_that_lets_a_drain_break_quorum_is_reported(spec: dict[str, Any], kept: str) -> None:
     found = picture(3, [pod(f"etcd-{i}") for i in range(3)], [f"datadir-etcd-{i}" for i in range(3)])
     found = replace(found, budgets=({"metadata": {"name": "etcd-pdb"}, "spec": spec},))
     told = [text for text in drifts(found, [member(i) for i in range(3)]) if "keeps" in text]
@@ -447,7 +449,7 @@ def test_a_budget_that_would_let_a_drain_take_the_quorum_is_told(spec: dict[str,
         ("Service", "argocd", "to take it over: etcdtui render prod --only service/etcd | kubectl apply"),
     ],
 )
-def test_a_conflict_names_object_field_manager_and_the_way_out(kind: str, manager: str, way: str) -> None:
+def test_conflict_error_names_object_field_manager_and_fix(kind: str, manager: str, way: str) -> None:
     causes = ((".spec.replicas", f'conflict with "{manager}" using apps/v1'),)
     error = ApiError("Apply failed with 1 conflict", "", 409, causes)
     told = refusal_of({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
@@ -455,7 +457,7 @@ def test_a_conflict_names_object_field_manager_and_the_way_out(kind: str, manage
     assert way in told.hint and ("force" in told.hint) is (kind == "Service")
 
 
-def test_a_budget_is_the_sets_where_its_selector_takes_the_pods() -> None:
+def test_budget_selector_is_matched_against_pod_labels() -> None:
     labels = {"app": "etcd", "tier": "data"}
 
     def takes(**selector: Any) -> bool:
@@ -479,7 +481,7 @@ def test_a_budget_is_the_sets_where_its_selector_takes_the_pods() -> None:
     )
 
 
-def test_the_documented_roles_hold_the_rights_that_are_used_and_no_others() -> None:
+def test_documented_roles_match_the_permissions_used() -> None:
     def said(rules: list[dict[str, Any]]) -> set[tuple[str, str, str]]:
         return {
             (verb, group, resource)
@@ -507,7 +509,7 @@ class _Objects:
         self.api, self.get = self, objects.__getitem__
 
 
-def test_settings_are_read_from_the_template_and_the_pod_s_file() -> None:
+def test_settings_are_read_from_the_template_and_the_pod_config_file() -> None:
     """This is how settings that the next version rejects are found before an upgrade."""
     found = manifest("config-files")
     container = found["spec"]["template"]["spec"]["containers"][0]

@@ -40,7 +40,7 @@ def parts(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
         "etcd-peer.crt=server etcd-peer.key=server-key",
     ],
 )
-def test_certificates_are_found_by_what_they_are(parts: dict[str, str], keys: str) -> None:
+def test_certificates_are_identified_by_content(parts: dict[str, str], keys: str) -> None:
     pairs = (pair.split("=") for pair in keys.split())
     tls = tls_in_secret({key: parts[p if "/" in p else f"etcd/{p}"] for key, p in pairs}, "Secret a/b")
     ca, cert, key = (base64.b64decode(parts[f"etcd/{part}"]) for part in ("ca", "client", "client-key"))
@@ -48,7 +48,7 @@ def test_certificates_are_found_by_what_they_are(parts: dict[str, str], keys: st
     assert (tls.cert, tls.key) == (cert, key)
 
 
-def test_a_secret_without_certificates_says_what_it_has(parts: dict[str, str]) -> None:
+def test_error_for_secret_without_certificates_lists_its_keys(parts: dict[str, str]) -> None:
     with pytest.raises(ProviderError, match="Secret a/b holds password, user"):
         tls_in_secret({"user": "eA==", "password": "eA=="}, "Secret a/b")
     with pytest.raises(ProviderError, match="a client certificate but no key"):
