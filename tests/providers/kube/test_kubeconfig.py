@@ -369,7 +369,8 @@ def test_invalid_server_name_raises_provider_error(tmp_path: Path, name: str) ->
 def test_numeric_names_keep_their_original_spelling(tmp_path: Path) -> None:
     file = tmp_path / "config"
     file.write_text(
-        "clusters: [{name: 1.10, cluster: {server: 'https://a'}}, {name: 1.1, cluster: {server: 'https://b'}}]\n"
+        "clusters: [{name: 1.10, cluster: {server: 'https://a'}}, "
+        "{name: 1.1, cluster: {server: 'https://b'}}]\n"
         "contexts: [{context: {}}, {name: 0x10, context: {cluster: 1.10, user: 007, namespace: 12}}]\n"
         "users: [{name: 007, user: {token: 12345678901234567890}}]\ncurrent-context: 0x10\n"
     )

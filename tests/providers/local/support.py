@@ -77,7 +77,9 @@ def left_over(directory: Path) -> list[int]:
 def demo(
     directory: Path, nodes: int | None = 3, version: str = CURRENT, launch: bool = True
 ) -> Iterator[LocalProvider]:
-    """Run a demo cluster with fast elections, and shut down all its nodes afterwards, including adopted ones."""
+    """Run a demo cluster with fast elections, and shut down all its nodes afterwards,
+    including adopted ones.
+    """
     provider = open_demo(directory, nodes=nodes, binary=etcd(version), options=QUICK, launch=launch)
     try:
         yield provider
