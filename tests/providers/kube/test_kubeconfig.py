@@ -138,7 +138,7 @@ def with_proxy(tmp_path: Path, proxy: str) -> Path:
 @pytest.mark.parametrize("proxy", ["ftp://jane:secret@edge:3128", "jane:secret@edge", "http://", "http://[x"])
 def test_unsupported_proxy_error_omits_the_password(tmp_path: Path, proxy: str) -> None:
     text = refusal(tmp_path, with_proxy(tmp_path, proxy))
-    assert "cannot be used (name one as http://HOST:PORT, " in text
+    assert "cannot be used (use http://HOST:PORT, " in text
     assert "secret" not in text and ("edge" in text) == ("edge" in proxy)
 
 
@@ -192,7 +192,7 @@ def test_failing_exec_plugin_is_not_rerun_for_every_request(tmp_path: Path) -> N
     found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
     (tmp_path / "plugin.fail").touch()
     for _ in range(3):
-        with pytest.raises(ProviderError, match="ended with 1"):
+        with pytest.raises(ProviderError, match="exited with code 1"):
             found.shown()
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"] * 2
 
@@ -230,7 +230,7 @@ def test_exec_plugin_key_is_written_with_mode_0600(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("body", "said"),
     [
-        ("echo 'please log in' >&2; exit 3", "ended with 3: please log in"),
+        ("echo 'please log in' >&2; exit 3", "exited with code 3: please log in"),
         ("echo hello", "printed no ExecCredential"),
         ("echo '{\"status\": {}}'", "gave neither a token nor a certificate"),
     ],

@@ -78,7 +78,7 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
         raise ProviderError(f"{label} timed out after {TIMEOUT:.0f} s{stderr}", _LOGIN_HINT) from None
     if result.returncode:
         interactive = spec.text("interactiveMode") == "Always"
-        text = f"{label} ended with {result.returncode}{_stderr_suffix(result.stderr)}"
+        text = f"{label} exited with code {result.returncode}{_stderr_suffix(result.stderr)}"
         raise ProviderError(text, _LOGIN_HINT if interactive else "")
     return _credential(result.stdout, label)
 

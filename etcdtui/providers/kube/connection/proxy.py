@@ -40,7 +40,7 @@ def set_proxy(configuration: Any, url: str) -> None:
     if parts.scheme not in ("http", "https", *SOCKS) or not host:
         raise ProviderError(
             f"proxy {shown}: cannot be used",
-            "name one as http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT",
+            "use http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT",
         )
     rest = configuration.proxy.partition(":")[2]
     if parts.scheme in SOCKS:
