@@ -19,14 +19,14 @@ from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import by_name, choose_several, read_config
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.files import located
-from etcdtui.ops.backups.snapshots import directory_for, snapshot_status
+from etcdtui.ops.backups.files import locate
+from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
@@ -57,7 +57,7 @@ def save(args: argparse.Namespace) -> int:
     if as_etcdctl:
         print(f"Snapshot saved at {args.file}")
         if (version := minor_version(saved.version)) >= (3, 6):
-            # Older servers do not report it to etcdctl.
+            # Older servers do not report their version to etcdctl.
             print(f"Server version {version[0]}.{version[1]}.0")
     elif args.output == "json":
         print_outcome("done", saved.text, snapshot=saved.snapshot, **saved.figures)
@@ -67,22 +67,22 @@ def save(args: argparse.Namespace) -> int:
 
 
 def _is_file(word: str, config: Config) -> bool:
-    """Return whether a word in the place of a profile is a path."""
+    """Return whether the profile argument is really a file path."""
     patterns = (profile.name for profile in config.profiles.values() if fnmatchcase(profile.name, word))
     return re.search(r"[./]", word) is not None and next(patterns, None) is None
 
 
 class _Saved(NamedTuple):
-    """A snapshot that was saved."""
+    """The result of saving one cluster."""
 
     snapshot: ClusterSnapshot
     version: str
-    """Of the member's etcd."""
+    """The member's etcd version."""
     text: str
     deleted: str
-    """Which older ones were deleted, in words."""
+    """The message about deleted older snapshots; empty if there are none."""
     figures: dict[str, Any]
-    """For JSON."""
+    """The fields of the JSON output."""
 
 
 def _save(
@@ -92,81 +92,31 @@ def _save(
     timeout: float,
     progress: Callable[[int], Callable[[int], None]],
 ) -> _Saved:
-    snapshot = _with_quorum(session, timeout, allow_stale=args.allow_stale)
-    row = save_snapshot.source(snapshot)
-    if kept := _kept(args, config, session.profile):
-        return _save_there(args, kept, session, snapshot, row, progress)
-    directory = args.directory or directory_for(session.profile)
-    path = (
-        Path(args.file).expanduser().absolute()
-        if args.file
-        else save_snapshot.path_for(snapshot, row, directory)
-    )
-    reader = session.reader(row.endpoint)
-    found, origin = save_snapshot.save(
-        reader,
-        path,
-        row,
-        session.profile,
-        progress(save_snapshot.status_of(row).db_size),
-        count=quorum_status(snapshot).has_quorum,
-        overwrite=bool(args.file),
-    )
-    behind = save_snapshot.revisions_behind(snapshot, row, found.revision)
-    text = f"{save_snapshot.sentence(path, found, origin)}, {save_snapshot.behind_sentence(behind)}"
-    figures = save_snapshot.figures(str(path), found, origin, behind)
-    deleted = save_snapshot.pruned(reader, path, origin, args.keep, args.days)
-    return _Saved(snapshot, origin.version, text, deleted, figures)
-
-
-def _kept(args: argparse.Namespace, config: Config, profile: str) -> SnapshotStore | None:
-    """Return where the snapshots are kept; None for a file or a directory without encryption.
-
-    What the profile says of them holds unless the arguments say something else.
-    """
+    """Save one cluster. Flags override the profile's ``snapshots`` settings."""
+    profile = session.profile
     settings = config.profiles[profile].snapshots if profile in config.profiles else Snapshots()
-    args.recipient = args.recipient or settings.recipient
-    args.keep = args.keep or settings.keep
-    to = args.to or ("" if args.directory or args.file else settings.to)
-    if not to and not args.recipient:
-        return None
-    if args.file:
+    recipient = args.recipient or settings.recipient
+    if args.file and recipient:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
-
-    return SnapshotStore.at(to or args.directory or str(directory_for(profile)))
-
-
-def _save_there(
-    args: argparse.Namespace,
-    kept: SnapshotStore,
-    session: Session,
-    snapshot: ClusterSnapshot,
-    row: EndpointRow,
-    progress: Callable[[int], Callable[[int], None]],
-) -> _Saved:
-    """Save a snapshot where others of the cluster are kept."""
-    reader = session.reader(row.endpoint)
-    name, found, origin = kept.save(
-        reader,
+    snapshot = _wait_for_quorum(session, timeout, allow_stale=args.allow_stale)
+    row = save_snapshot.source(snapshot)
+    file = Path(args.file).expanduser().absolute() if args.file else None
+    location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
+    api = session.reader(row.endpoint)
+    saved = save_snapshot.save(
+        api,
         snapshot,
         row,
+        SnapshotStore.at(location),
         progress(save_snapshot.status_of(row).db_size),
-        cluster=session.profile,
-        count=quorum_status(snapshot).has_quorum,
-        recipient=args.recipient,
+        cluster=profile,
+        name=file.name if file else "",
+        recipient=recipient,
     )
-    behind, place = save_snapshot.revisions_behind(snapshot, row, found.revision), f"{kept.place}{name}"
-    sentence = save_snapshot.sentence(place, found, origin)
-    text = f"{sentence}, {save_snapshot.behind_sentence(behind)}"
-    now = save_snapshot.now_of(reader) if args.days else 0.0
-    gone = kept.prune(name, origin.cluster_id, args.keep, args.days, now)
-    return _Saved(
-        snapshot,
-        origin.version,
-        text,
-        save_snapshot.pruned_sentence(gone, args.keep),
-        save_snapshot.figures(place, found, origin, behind),
-    )
+    behind = save_snapshot.revisions_behind(snapshot, row, saved.status.revision)
+    deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
+    text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
+    return _Saved(snapshot, saved.origin.version, text, deleted, saved.to_json(behind))
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: float) -> Reply:
@@ -177,10 +127,10 @@ def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: 
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
 
-def _with_quorum(session: Session, timeout: float, *, allow_stale: bool) -> ClusterSnapshot:
-    """Return a snapshot of the cluster with quorum; wait for an election to end.
+def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> ClusterSnapshot:
+    """Return the cluster's state once it has quorum, waiting for an election if necessary.
 
-    Raises GuardRefused: there is no quorum, and stale data is not allowed.
+    Raises GuardRefused if there is no quorum and stale data is not allowed.
     """
     deadline = time.monotonic() + GUARD_WAIT
     while True:
@@ -210,67 +160,75 @@ def _progress_printer(expected: int) -> Callable[[int], None]:
 
 def list_snapshots(args: argparse.Namespace) -> int:
     """Run `etcdtui snapshot list`."""
-    kept = SnapshotStore.at(_place(args))
-    saved, damaged = kept.listed()
+    store = SnapshotStore.at(_location(args))
+    saved, damaged = store.listing()
     if args.output == "json":
         names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
         print_json([
-            {"file": f"{kept.place}{each.path.name}", "encrypted": bool(each.origin.stored)}
-            | {name: getattr(each.origin, name) for name in names}
-            for each in saved
+            {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
+            | {name: getattr(item.origin, name) for name in names}
+            for item in saved
         ])  # fmt: skip
         return 0
     if saved:
         rows = (
             (
-                sanitize(each.path.name),
-                time.strftime("%Y-%m-%d %H:%M", time.localtime(each.origin.time)),
-                str(each.origin.revision or ""),
-                si_bytes(each.origin.size),
-                sanitize(each.origin.cluster, 40),
-                sanitize(each.origin.member, 40),
+                sanitize(item.path.name),
+                time.strftime("%Y-%m-%d %H:%M", time.localtime(item.origin.time)),
+                str(item.origin.revision or ""),
+                si_bytes(item.origin.size),
+                sanitize(item.origin.cluster, 40),
+                sanitize(item.origin.member, 40),
             )
-            for each in saved
+            for item in saved
         )
         print(table(("snapshot", "saved at", "revision", "size", "cluster", "member"), rows))
-    print(f"{kept.place}: {plural(len(saved), 'snapshot')}")
+    print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
     print("".join(f"{line}\n" for line in damaged), end="")
     return 0
 
 
-def _place(args: argparse.Namespace) -> str:
-    """Return the place that was named, else that of a profile."""
+def _location(args: argparse.Namespace) -> str:
+    """Return the given directory or address, or else the profile's snapshot location."""
     word, config = args.place or "", read_config(args)
     if is_address(word) or "/" in word or word in (".", ".."):
         return word
     profile = by_name(word, config) if (word := word or config.default) else None
     if profile is None:
-        raise UsageError("no profile or place named", "etcdtui snapshot list PROFILE")
+        raise UsageError("no profile, directory or address given", "etcdtui snapshot list PROFILE")
     return profile.snapshots.to or str(directory_for(profile.name))
 
 
 def verify(args: argparse.Namespace) -> int:
     """Run `etcdtui snapshot verify`."""
-    identity = Path(args.identity) if args.identity else None
-    kept, name = located(args.file)
+    store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
-        print(f"{kept.place}{sanitize(name)}: {kept.verify(name, identity).sentence()}")
-        return 0
-    path = Path(args.file).expanduser()
-    print(f"{path}: {snapshot_status(path).sentence()}")
+        location = store.location(name)
+        status, record = (
+            store.verify(name, Path(args.identity) if args.identity else None),
+            store.record(name),
+        )
+    else:
+        path = Path(args.file).expanduser()
+        location, status, record = str(path), snapshot_status(path), origin_of(path)
+    print(f"{location}: {status.sentence()}")
+    revision = status.revision
+    if record is not None and revision and (record.revision or 0) > revision:
+        text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
+        print(f"etcdtui: note: the snapshot is valid, but {text}", file=sys.stderr)
     return 0
 
 
 def delete(args: argparse.Namespace) -> int:
     """Run `etcdtui snapshot delete`."""
-    found = [located(word) for word in args.files]
-    for kept, name in found:
-        if kept.record(name) is None:
-            hint = "only what etcdtui has saved can be deleted so"
-            raise UsageError(f"{kept.place}{sanitize(name)}: no snapshot with a record", hint)
-    for kept, name in found:
+    targets = [locate(word) for word in args.files]
+    for store, name in targets:
+        if store.record(name) is None:
+            hint = "this command deletes only snapshots that etcdtui has saved"
+            raise UsageError(f"{store.location(name)}: no snapshot with a record", hint)
+    for store, name in targets:
         if not args.yes:
-            confirm(f"Delete {kept.place}{sanitize(name)}", "--yes", "nothing was deleted")
-        kept.delete(name)
-        print(f"{kept.place}{sanitize(name)}: deleted")
+            confirm(f"Delete {store.location(name)}", "--yes", "nothing was deleted")
+        store.delete(name)
+        print(f"{store.location(name)}: deleted")
     return 0

@@ -1,4 +1,4 @@
-"""The snapshots that a profile asks for: when the last one was saved, and the next one at its time."""
+"""Saves the scheduled snapshots of a profile, and tracks the age of the last snapshot."""
 
 from __future__ import annotations
 
@@ -26,52 +26,52 @@ if TYPE_CHECKING:
     from etcdtui.ops.backups.claims import Claim
     from etcdtui.ops.backups.store import SnapshotStore
 
-_LOOK = 600.0
-"""Seconds between two looks at what others have saved."""
-_PAUSE = 1.0
-"""Seconds until a cluster that is not known yet is looked at again."""
-_AGAIN = 300.0
-"""Seconds until a snapshot that failed is tried again."""
-_FORMAT = 1
-"""Of the file that says how the last one went."""
+_LIST_INTERVAL = 600.0
+"""Seconds between two listings of the store, which show what other machines have saved."""
+_STARTUP_INTERVAL = 1.0
+"""Seconds between two checks until the store is open."""
+_CHECK_INTERVAL = 30.0
+_RETRY_INTERVAL = 300.0
+"""Seconds until a failed snapshot is retried."""
+_STATE_FORMAT = 1
 
 
 def state_file(profile: str) -> Path:
-    """Return the path of what is known of a profile's last snapshot."""
+    """Return the file in which the recorder stores the time of the last snapshot and the last error."""
     return paths.of_profile("snapshots", profile, ".json")
 
 
 def last_state(profile: str, every: float) -> BackupState | None:
-    """Return what this machine knows of the last snapshot; None if that is nothing."""
+    """Return the content of `state_file`; None if it is missing or invalid."""
     try:
         data = read_json(state_file(profile).read_bytes())
-        saved_at, trouble = data["saved_at"], str(data["trouble"])
-        if data["format"] != _FORMAT or not isinstance(saved_at, float | int | None):
+        saved_at, error = data["saved_at"], str(data["trouble"])
+        if data["format"] != _STATE_FORMAT or not isinstance(saved_at, float | int | None):
             return None
         if saved_at is not None and saved_at > time.time() + 60:
-            # Written while the clock was ahead.
+            # The clock was ahead when the file was written.
             saved_at = None
-        return BackupState(every, saved_at, sanitize(trouble, 300))
+        return BackupState(every, saved_at, sanitize(error, 300))
     except (OSError, ValueError, KeyError, TypeError):
         return None
 
 
-class _Ended(EtcdtuiError):
-    """The recorder ends while a snapshot is saved."""
+class _Stopped(EtcdtuiError):
+    """The recorder was stopped during a save."""
 
 
 class SavedCluster(Protocol):
-    """What the snapshots need of a session."""
+    """The part of a session that `Backups` uses."""
 
     @property
     def profile(self) -> str:
         """Name of the profile."""
 
     def snapshot(self) -> ClusterSnapshot:
-        """Return the latest snapshot, of whatever age."""
+        """Return the latest polled state, of any age."""
 
     def fresh(self, timeout: float) -> ClusterSnapshot:
-        """Return a snapshot whose readings all started after this call."""
+        """Return a state whose polls all started after this call."""
 
     def reader(self, url: str) -> EtcdReader:
         """Return read access to an endpoint."""
@@ -80,145 +80,171 @@ class SavedCluster(Protocol):
         """Add an event to the timeline."""
 
     def know_backups(self, state: BackupState) -> None:
-        """Have the next snapshots of the cluster say when its data was last saved."""
+        """Include the backup state in the following polled states."""
 
 
 class Backups:
-    """Looks after the snapshots of one cluster, in a thread of its own.
+    """Saves or watches the scheduled snapshots of one cluster, in its own thread.
 
     Args:
-        tell: where they are saved, called with one line for each; None where they are only looked at.
+        log: the recorder's output, called with one line per event. None in a console, which never saves.
     """
 
     def __init__(
-        self, session: SavedCluster, settings: Snapshots, tell: Callable[[str], None] | None = None
+        self, session: SavedCluster, settings: Snapshots, log: Callable[[str], None] | None = None
     ) -> None:
-        self._session, self._settings, self._tell = session, settings, tell
-        self._ended = threading.Event()
-        self._seen: dict[str, float] = {}
-        """When a snapshot was first seen here, monotonic; its own time is that of another clock."""
-        self._last = -math.inf
-        """When the last one was saved, monotonic, as far as this machine can tell."""
-        self._kept: SnapshotStore | None = None
+        self._session, self._settings, self._log = session, settings, log
+        self._stop = threading.Event()
+        self._store: SnapshotStore | None = None
         self._claim: Claim | None = None
-        self._trouble = ""
-        self._looked = self._failed = -math.inf
+        self._error = self._waiting_for = ""
+        # These times are monotonic.
+        self._first_seen: dict[str, float] = {}
+        self._saved_at = self._listed_at = self._failed_at = -math.inf
         self._thread = spawn(self._run, "snapshots")
 
     def close(self) -> None:
-        """End; a snapshot that is being saved is given up."""
-        self._ended.set()
+        """Stop the thread. A save in progress is discarded."""
+        self._stop.set()
         self._thread.join(5)
 
     def _run(self) -> None:
-        while not self._ended.wait(_PAUSE if self._kept is None else min(30.0, self._settings.every / 20)):
-            snapshot = self._session.snapshot()
-            if snapshot.cluster_id is None or not snapshot.answers:
-                continue
+        while not self._stop.wait(self._interval()):
             try:
-                self._turn(f"{snapshot.cluster_id:x}")
-            except _Ended:
+                snapshot = self._session.snapshot()
+                if snapshot.cluster_id is not None and snapshot.answers:
+                    self._check(f"{snapshot.cluster_id:x}")
+            except _Stopped:
                 return
             except EtcdtuiError as error:
-                self._note(str(error))
+                self._record_failure(str(error))
+            except BaseException as error:  # noqa: BLE001  # a Rust panic in obstore is not an Exception
+                # If this thread exited, the recorder would keep running without saving anything.
+                self._record_failure(f"unexpected error: {type(error).__name__}: {sanitize(str(error), 200)}")
 
-    def _turn(self, cluster_id: str) -> None:
+    def _interval(self) -> float:
+        if self._store is None:
+            return _STARTUP_INTERVAL
+        longest = self._claim.ttl / 4 if self._claim is not None and self._waiting_for else _CHECK_INTERVAL
+        return min(longest, self._settings.every / 20)
+
+    def _is_overdue(self) -> bool:
+        return time.monotonic() - self._saved_at >= self._settings.every
+
+    def _check(self, cluster_id: str) -> None:
+        """List the store if necessary, and save a snapshot if one is due. Raises EtcdtuiError."""
         now = time.monotonic()
-        due = self._tell is not None and now - self._failed >= min(_AGAIN, self._settings.every)
-        due = due and now - self._last >= self._settings.every
-        if due or now - self._looked >= _LOOK:
-            self._look(cluster_id)
-            if due and now - self._last >= self._settings.every:
-                self._save(cluster_id)
+        may_save = self._log is not None and now - self._failed_at >= min(
+            _RETRY_INTERVAL, self._settings.every
+        )
+        if (may_save and self._is_overdue()) or now - self._listed_at >= _LIST_INTERVAL:
+            store = self._list(cluster_id)
+            if not self._is_overdue():
+                # Another recorder has saved one, or the storage works again.
+                self._error = self._waiting_for = ""
+            elif may_save:
+                self._save_if_claimed(store, cluster_id)
             self._publish()
-        elif self._tell is None:
+        elif self._log is None:
             self._publish()
 
-    def _look(self, cluster_id: str) -> None:
-        """Find out what has been saved of the cluster, by whomever. Raises EtcdtuiError."""
-        from etcdtui.ops.backups.claims import Claim
+    def _list(self, cluster_id: str) -> SnapshotStore:
+        """Update the time of the last snapshot, whoever saved it; return the store. Raises EtcdtuiError."""
         from etcdtui.ops.backups.snapshots import directory_for
         from etcdtui.ops.backups.store import SnapshotStore
 
-        self._looked = time.monotonic()
-        if self._kept is None:
-            self._kept = SnapshotStore.at(self._settings.to or str(directory_for(self._session.profile)))
+        self._listed_at = time.monotonic()
+        if self._store is None:
+            self._store = SnapshotStore.at(self._settings.to or directory_for(self._session.profile))
+        latest = -math.inf
+        # A recorder must keep saving in a directory that also has snapshots of other users.
+        for saved in self._store.listing(skip_denied=self._log is not None and self._store.is_local).saved:
+            if saved.origin.cluster_id == cluster_id:
+                now, age = time.monotonic(), time.time() - saved.origin.time
+                first_seen = self._first_seen.setdefault(saved.path.name, now)
+                # A time in the future comes from a different clock, so use the time when it was first listed.
+                latest = max(latest, now - age if age >= 0 else first_seen)
+        self._saved_at = latest
+        return self._store
+
+    def _save_if_claimed(self, store: SnapshotStore, cluster_id: str) -> None:
+        """Save a snapshot, unless another recorder is saving one. Raises EtcdtuiError."""
+        from etcdtui.ops.backups.claims import Claim
+
         name = f"{cluster_id}.saving"
         if self._claim is None or self._claim.name != name:
-            self._claim = Claim(self._kept.place, name)
-        last = -math.inf
-        for each in self._kept.listed().saved:
-            if each.origin.cluster_id == cluster_id:
-                now, age = time.monotonic(), time.time() - each.origin.time
-                first = self._seen.setdefault(each.path.name, now)
-                # One from the future was saved by another clock, or this one was set back since.
-                last = max(last, now - age if age >= 0 else first)
-        self._last = last
+            self._claim = Claim(store.storage, name)
+        with self._claim.held() as acquired:
+            if not acquired:
+                holder = self._claim.holder or "another host"
+                if holder != self._waiting_for:
+                    takeover = f"taking over if its heartbeat stops for {self._claim.ttl:g} s"
+                    self._report(
+                        Severity.OK, f"waiting for the snapshot of the recorder on {holder}; {takeover}"
+                    )
+                self._waiting_for = holder
+                return
+            self._waiting_for = ""
+            # Another recorder may have finished since the last listing.
+            self._list(cluster_id)
+            if self._is_overdue():
+                self._save(store)
+                self._list(cluster_id)
 
-    def _save(self, cluster_id: str) -> None:
-        """Save one, unless another recorder does. Raises EtcdtuiError."""
+    def _save(self, store: SnapshotStore) -> None:
         from etcdtui.ops.backups import save_snapshot
 
-        assert self._kept is not None and self._claim is not None  # noqa: S101  # after a look
-        with self._claim.held() as ours:
-            if not ours:
-                return
-            # Another one may have finished in between.
-            self._look(cluster_id)
-            if time.monotonic() - self._last < self._settings.every:
-                return
-            snapshot = self._session.fresh(10)
-            if not (quorum := quorum_status(snapshot)).has_quorum:
-                raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
-            row = save_snapshot.source(snapshot)
-            name, found, origin = self._kept.save(
-                self._session.reader(row.endpoint), snapshot, row, self._go_on,
-                cluster=self._session.profile, recipient=self._settings.recipient,
-            )  # fmt: skip
-            self._trouble = ""
-            text = save_snapshot.sentence(f"{self._kept.place}{name}", found, origin)
-            self._told(Severity.OK, f"snapshot saved: {text}")
-            try:
-                self._kept.prune(name, cluster_id, self._settings.keep, 0, 0)
-            except EtcdtuiError as error:
-                self._told(Severity.WARNING, f"older snapshots were not deleted: {error}")
-            self._look(cluster_id)
+        snapshot = self._session.fresh(10)
+        if not (quorum := quorum_status(snapshot)).has_quorum:
+            raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
+        row = save_snapshot.source(snapshot)
+        saved = save_snapshot.save(
+            self._session.reader(row.endpoint), snapshot, row, store, self._raise_if_stopped,
+            cluster=self._session.profile, recipient=self._settings.recipient,
+        )  # fmt: skip
+        self._error, self._saved_at = "", time.monotonic()
+        self._report(Severity.OK, f"snapshot saved: {saved.sentence()}")
+        try:
+            store.prune(saved.name, saved.origin.cluster_id, self._settings.keep, 0, 0)
+        except EtcdtuiError as error:
+            self._report(Severity.WARNING, f"older snapshots were not deleted: {error}")
 
-    def _go_on(self, _size: int) -> None:
-        """Give up if the recorder ends."""
-        if self._ended.is_set():
-            raise _Ended("the recorder ends")
+    def _raise_if_stopped(self, _size: int) -> None:
+        if self._stop.is_set():
+            raise _Stopped("the recorder is stopping")
 
-    def _note(self, trouble: str) -> None:
-        """Remember what failed. A console that only looks may just lack the permissions."""
-        self._kept, self._failed = None, time.monotonic()
-        if self._tell is None:
+    def _record_failure(self, error: str) -> None:
+        """Report a new error. A console stays silent, because it may just lack the storage credentials."""
+        self._store, self._claim, self._failed_at = None, None, time.monotonic()
+        if self._log is None:
             return
-        if trouble != self._trouble:
-            self._told(Severity.WARNING, f"no snapshot was saved: {trouble}")
-        self._trouble = trouble
+        if error != self._error:
+            self._report(Severity.WARNING, f"no snapshot was saved: {error}")
+        self._error = error
         self._publish()
 
-    def _told(self, severity: Severity, text: str) -> None:
+    def _report(self, severity: Severity, text: str) -> None:
         self._session.note(severity, text)
-        if self._tell is not None:
-            self._tell(sanitize(text))
+        if self._log is not None:
+            # A closed or full output must not stop the backups.
+            with contextlib.suppress(OSError):
+                self._log(sanitize(text))
 
     def _publish(self) -> None:
-        """Have snapshots of the cluster, and other consoles of this machine, know of the last one."""
-        age, profile = time.monotonic() - self._last, self._session.profile
+        """Pass the backup state to the session, and through `state_file` to other local consoles."""
+        age, profile = time.monotonic() - self._saved_at, self._session.profile
         saved_at = time.time() - age if math.isfinite(age) else None
-        # Another recorder of this machine may have saved one since.
-        known = last_state(profile, self._settings.every)
-        if known is not None and known.saved_at is not None:
-            saved_at = max(known.saved_at, saved_at or 0.0)
-        if self._tell is None:
-            # How the last one went, only the recorder knows.
-            self._trouble = known.trouble if known is not None else ""
+        # Another recorder on this machine may have saved a newer snapshot.
+        stored = last_state(profile, self._settings.every)
+        if stored is not None and stored.saved_at is not None:
+            saved_at = max(stored.saved_at, saved_at or 0.0)
+        if self._log is None:
+            # Only the recorder knows whether the last attempt failed.
+            self._error = stored.trouble if stored is not None else ""
         else:
             file = state_file(profile)
-            state = {"format": _FORMAT, "saved_at": saved_at, "trouble": self._trouble}
+            state = {"format": _STATE_FORMAT, "saved_at": saved_at, "trouble": self._error}
             with contextlib.suppress(OSError):
                 file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
                 paths.replace_file(file, json.dumps(state))
-        self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._trouble, 300)))
+        self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._error, 300)))

@@ -1,6 +1,6 @@
-"""A real server for object storage on this machine: MinIO, which speaks S3.
+"""A real S3 server on loopback: MinIO.
 
-Its tests run where it is there already. To get it::
+Without it, some tests use tests/support/fake_s3.py and the others are skipped. To install it::
 
     micromamba create -p ~/.cache/etcdtui/object-storage -c conda-forge minio-server
 """
@@ -28,30 +28,35 @@ NOWHERE = {
     "GCE_METADATA_HOST": "127.0.0.1:1",
     "GCE_METADATA_IP": "127.0.0.1:1",
 }
-"""Has a test that names an address reach no cloud, and ask no metadata service for credentials."""
+"""Set for all tests, so that none reaches a cloud or asks a metadata service for credentials."""
 SECRET = "not-so-secret"
 BUCKET = "backups"
 
 
-def minio() -> Path:
-    """Return the server's program; skip the test where there is none."""
+def find_minio() -> Path | None:
+    """Return the MinIO binary; None if it is not installed."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    own = cache / "etcdtui/object-storage/bin/minio"
-    found = own if own.is_file() else shutil.which("minio")
-    if found is None:
+    cached = cache / "etcdtui/object-storage/bin/minio"
+    binary = cached if cached.is_file() else shutil.which("minio")
+    return Path(binary) if binary else None
+
+
+def minio() -> Path:
+    """Return the MinIO binary; skip the test if it is not installed."""
+    if (binary := find_minio()) is None:
         pytest.skip("minio is missing: tests/support/object_storage.py says how to get it")
-    return Path(found)
+    return binary
 
 
 class ObjectStorage:
     """The server, with one empty bucket.
 
     Attributes:
-        environ: what clients need.
+        environ: the variables that a client needs.
     """
 
     def __init__(self, folder: Path) -> None:
-        self._program, self.folder = minio(), folder
+        self._binary, self.folder = minio(), folder
         (self.port,) = free_ports(1)
         (folder / BUCKET).mkdir(parents=True)
         self.environ = {
@@ -67,7 +72,7 @@ class ObjectStorage:
         off = dict.fromkeys(("MINIO_BROWSER", "MINIO_UPDATE", "MINIO_CALLHOME_ENABLE"), "off")
         own = {"MINIO_ROOT_USER": "tester", "MINIO_ROOT_PASSWORD": SECRET, "HOME": str(self.folder.parent)}
         self.process = subprocess.Popen(
-            [self._program, "server", "--quiet", "--anonymous", "--address", f"127.0.0.1:{self.port}",
+            [self._binary, "server", "--quiet", "--anonymous", "--address", f"127.0.0.1:{self.port}",
              str(self.folder)],
             env={**off, **own}, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
         )  # fmt: skip
@@ -81,6 +86,6 @@ class ObjectStorage:
                 time.sleep(0.02)
 
     def kill(self) -> None:
-        """End it as a loss of power does."""
+        """Kill the server with SIGKILL."""
         self.process.kill()
         self.process.wait()

@@ -1,58 +1,88 @@
-"""The action that saves a snapshot: to a directory of this machine, or where the profile keeps them."""
+"""The action that saves a snapshot to a directory or to object storage."""
 
 from __future__ import annotations
-
-from dataclasses import replace
 
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.address import is_address, parse
-from etcdtui.ops.backups.executors import SAVE
-from etcdtui.ops.backups.save_snapshot import behind_sentence, revisions_behind, status_of
+from etcdtui.ops.backups.executors import SAVE_TO_STORE
+from etcdtui.ops.backups.save_snapshot import describe_lag, revisions_behind, status_of
 from etcdtui.ops.backups.snapshots import directory_for
-from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
 
 
 def plan_save(request: Request) -> Plan:
     """Plan to save a snapshot, which changes nothing in the cluster. Raises UsageError."""
     snapshot, options, recipient = request.snapshot, request.options, request.kept.recipient
-    place = str(options.get("directory") or "")
-    if not recipient and not is_address(place):
-        return save_snapshot.plan_snapshot_save(request)
-    place = str(parse(place)) if is_address(place) else place
+    location = str(options.get("directory") or directory_for(snapshot.name))
+    location = str(parse(location)) if is_address(location) else location
     row = save_snapshot.source(snapshot)
     keep, days = int(options.get("keep") or 0), int(options.get("days") or 0)
-    step = Step(
-        verb=SAVE,
-        args={"member": row.member_id, "place": place, "recipient": recipient, "keep": keep, "days": days,
-              "cluster": snapshot.name},
-        title=f"save a snapshot of {sanitize(row.name)}",
-        call=f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {place}",
-    )  # fmt: skip
+    if recipient or is_address(location):
+        step = Step(
+            verb=SAVE_TO_STORE,
+            args={"member": row.member_id, "place": location, "recipient": recipient, "keep": keep,
+                  "days": days, "cluster": snapshot.name},
+            title=f"save a snapshot of {sanitize(row.name)}",
+            call=f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {location}",
+        )  # fmt: skip
+        access = (
+            "encrypted: reading it requires the secret key"
+            if recipient
+            else "not encrypted: anyone who can read the storage can read all keys and values"
+        )
+    else:
+        path = save_snapshot.path_for(snapshot, row, location)
+        step, location = save_snapshot.save_step(snapshot, row, path, keep, days), str(path.parent)
+        access = "the file contains all keys and values; only its owner can read it"
     consequences = (
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
-        f"{behind_sentence(revisions_behind(snapshot, row))}; nothing in the cluster changes",
-        "encrypted: only who has the secret key can read it"
-        if recipient
-        else "whoever can read the storage can read all keys and values",
-        save_snapshot.retention(place, keep, days),
+        f"{describe_lag(revisions_behind(snapshot, row))}; nothing in the cluster changes",
+        access,
+        _describe_retention(location, keep, days),
     )
     title = f"save a snapshot of {sanitize(snapshot.name)}"
     return make_plan(request, SNAPSHOT_SAVE.id, title, (step,), consequences, (row,))
 
 
-_DIRECTORY, _KEEP, *_OTHERS = save_snapshot.SNAPSHOT_SAVE.fields
-SNAPSHOT_SAVE = replace(
-    save_snapshot.SNAPSHOT_SAVE,
+def _describe_retention(location: str, keep: int, days: int) -> str:
+    if not keep and not days:
+        return "older snapshots are kept"
+    age = f" if older than {days} days" if days else ""
+    return f"deletes this cluster's snapshots in {location} beyond the last {max(keep, 1)}{age}"
+
+
+SNAPSHOT_SAVE = Action(
+    id="snapshot-save",
+    title="Save a snapshot",
+    key="T",
+    help="Save the database of a healthy follower to a file on this machine, and verify it",
+    scope=Scope.CLUSTER,
+    mutating=False,
     plan=plan_save,
     fields=(
-        replace(
-            _DIRECTORY,
+        Field(
+            name="directory",
+            label="Directory",
+            kind=Kind.PATH,
             help="on this machine, or an address such as s3://bucket/prod/",
             default=lambda request: request.kept.to or str(directory_for(request.snapshot.name)),
         ),
-        replace(_KEEP, default=lambda request: request.kept.keep),
-        *_OTHERS,
+        Field(
+            name="keep",
+            label="Keep the last",
+            kind=Kind.INT,
+            help="older snapshots of this cluster in the directory are deleted; 0: none",
+            default=lambda request: request.kept.keep,
+        ),
+        Field(
+            name="days",
+            label="Delete only if older than (days)",
+            kind=Kind.INT,
+            help="0: any age",
+            default=0,
+        ),
     ),
+    group="maintenance",
 )

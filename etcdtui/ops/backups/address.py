@@ -1,4 +1,4 @@
-"""Where snapshots are kept: an address such as ``s3://bucket/prod/``, or a directory."""
+"""Parses object storage addresses such as ``s3://bucket/prod/``."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
 CLOUDS = {"s3": "s3", "s3a": "s3", "gs": "gs", "gcs": "gs", "az": "az", "azure": "az"}
-"""The beginnings of addresses, and the usual one of each cloud."""
+"""The accepted URL schemes, and the canonical scheme for each."""
 EXPECTED = "expected s3://BUCKET/FOLDER/, gs://BUCKET/FOLDER/, az://CONTAINER/FOLDER/ or a directory"
 
 
@@ -27,34 +27,34 @@ class Address(NamedTuple):
 
 
 def is_address(text: str) -> bool:
-    """Return whether a text names object storage, or tries to; anything else is a path."""
+    """Return whether a text has a URL scheme, even an unsupported one. Any other text is a path."""
     return re.match(r"[A-Za-z][A-Za-z0-9+.-]*://", text) is not None
 
 
 def parse(text: str) -> Address:
-    """Return the address of a folder; its last slash may be missing. Raises UsageError."""
+    """Return the address of a folder; the trailing slash is optional. Raises UsageError."""
     scheme, _, rest = text.partition("://")
     bucket, _, folder = rest.partition("/")
     if "@" in bucket or re.search(r"[?#]", rest):
-        # Not repeated: what is in it may be a secret.
-        hint = "they come from where the tools of the cloud take them"
-        raise UsageError("the address of a snapshot has neither credentials nor options", hint)
+        # Do not print the address: it may contain a secret.
+        hint = "set them as for the cloud's own CLI, such as in AWS_ACCESS_KEY_ID"
+        raise UsageError("an object storage address cannot contain credentials or options", hint)
     cloud = CLOUDS.get(scheme.lower())
     if cloud is None or not re.fullmatch(r"[A-Za-z0-9$][A-Za-z0-9._-]*", bucket):
-        raise UsageError(f"{sanitize(text, 100)}: no address of object storage", EXPECTED)
+        raise UsageError(f"{sanitize(text, 100)}: not an object storage address", EXPECTED)
     parts = [part for part in folder.split("/") if part]
     if any(part in (".", "..") or not part.isprintable() for part in parts):
-        raise UsageError(f"{sanitize(text, 100)}: no address of object storage", EXPECTED)
+        raise UsageError(f"{sanitize(text, 100)}: not an object storage address", EXPECTED)
     return Address(cloud, bucket, "".join(f"{part}/" for part in parts))
 
 
 def split(text: str) -> tuple[str, str]:
-    """Return folder and name of a snapshot in object storage. Raises UsageError: it names a folder."""
+    """Return folder and name of a snapshot in object storage. Raises UsageError if it is a folder."""
     folder, _, name = text.rpartition("/")
     if not name or folder.endswith(":/") or text.count("/") < 3:
         raise UsageError(
             f"{sanitize(text, 200)}: this is a folder", "etcdtui snapshot list shows what is in it"
         )
     if name == ".." or not name.isprintable():
-        raise UsageError(f"{sanitize(text, 200)}: no name of a snapshot", "etcdtui snapshot list shows them")
+        raise UsageError(f"{sanitize(text, 200)}: not a snapshot name", "etcdtui snapshot list shows them")
     return f"{folder}/", name

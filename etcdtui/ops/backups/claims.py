@@ -1,85 +1,126 @@
-"""Lets only one of several recorders save a snapshot, on whatever machines they run.
+"""Lets only one of several recorders save a snapshot, even if they run on different machines.
 
-Clocks are not compared: who holds the claim changes it every minute, and one that no longer changes is free.
+The claim is a small object next to the snapshots. Its holder rewrites it as a heartbeat, and a claim that
+stops changing has expired, so no clocks are compared.
+
+The claim only prevents duplicates, and a duplicate is better than no backup. So it works without conditional
+writes and without permission to delete, and a recorder that cannot write the claim at all saves anyway.
 """
 
 from __future__ import annotations
 
 import contextlib
+import json
 import secrets
-import socket
 import threading
 import time
 from collections.abc import Iterator
 
+from etcdtui.model.text import sanitize
+from etcdtui.model.untrusted import read_json
 from etcdtui.ops.backups.snapshots import SnapshotError
-from etcdtui.ops.backups.storage import Storage
+from etcdtui.ops.backups.storage import NotFound, Storage
+from etcdtui.ops.engine.store import Owner, current
 
-BEAT = 60.0
-"""Seconds between two changes of a claim."""
-_DEAD = 4
-"""After so many times this one without a change its holder is dead."""
-_SETTLE = 1.0
-"""Seconds after which another one that wrote at the same moment is seen."""
+HEARTBEAT_INTERVAL = 10.0
+_MISSED_HEARTBEATS = 4
+"""A claim expires after this many."""
+_SETTLE_DELAY = 1.0
+"""Seconds until a concurrent write by another recorder is visible."""
+_RELEASED = b"released"
+"""The content of a free claim that could not be deleted."""
 
 
 class Claim:
-    """An object that stands for the right to save.
+    """The exclusive right to save a snapshot of one cluster to one storage.
 
-    Args:
-        beat: seconds between two changes; the same for all who use it.
+    Attributes:
+        holder: the host that held the claim when it was last refused; untrusted text, sanitized.
+        ttl: seconds without a heartbeat after which a claim expires.
     """
 
-    def __init__(self, place: Storage, name: str, beat: float = BEAT) -> None:
-        self._place, self.name, self._beat = place, name, beat
-        self._seen: tuple[bytes, float] = (b"", 0.0)
-        """What another holder wrote last, and when this was first seen here."""
+    def __init__(self, storage: Storage, name: str, interval: float = HEARTBEAT_INTERVAL) -> None:
+        self._storage, self.name, self._interval = storage, name, interval
+        self.holder, self.ttl = "", _MISSED_HEARTBEATS * interval
+        self._token = secrets.token_hex(8)
+        self._last_content, self._unchanged_since = b"", time.monotonic()
 
     @contextlib.contextmanager
     def held(self) -> Iterator[bool]:
-        """Yield whether nobody else is saving; until the end nobody else will. Raises SnapshotError."""
-        token = f"{socket.gethostname()} {secrets.token_hex(8)} ".encode()
-        if not self._take(token):
+        """Yield whether this recorder may save; if so, hold the claim until the block ends."""
+        try:
+            acquired = self._acquire()
+        except SnapshotError:
+            # If the storage is really unusable, the save reports it.
+            acquired = True
+        if not acquired:
             yield False
             return
-        ended = threading.Event()
+        stop = threading.Event()
 
-        def beat() -> None:
-            count = 0
-            while not ended.wait(self._beat):
-                count += 1
+        def heartbeat() -> None:
+            while not stop.wait(self._interval):
                 with contextlib.suppress(SnapshotError):
-                    self._place.replace(self.name, token + str(count).encode())
+                    self._storage.replace(self.name, self._new_content())
 
-        beating = threading.Thread(target=beat, name="etcdtui-claim", daemon=True)
-        beating.start()
+        thread = threading.Thread(target=heartbeat, name="etcdtui-claim", daemon=True)
+        thread.start()
         try:
             yield True
         finally:
-            ended.set()
-            beating.join(5)
+            stop.set()
+            thread.join(5)
             with contextlib.suppress(SnapshotError):
-                if self._read().startswith(token):
-                    self._place.delete(self.name)
+                self._release()
 
-    def _take(self, token: bytes) -> bool:
-        if not self._place.create(self.name, token):
-            there = self._read()
-            if there != self._seen[0]:
-                self._seen = there, time.monotonic()
-            if time.monotonic() - self._seen[1] < _DEAD * self._beat:
-                return False
-            # Its holder was killed, or lost the storage.
-            self._place.delete(self.name)
-            if not self._place.create(self.name, token):
-                return False
-        # Two may have done so at once, and not all storage can tell them apart.
-        time.sleep(_SETTLE)
-        return self._read() == token
+    def _acquire(self) -> bool:
+        content = self._read()
+        if content is None:
+            try:
+                self._storage.create(self.name, self._new_content())
+            except SnapshotError:
+                # Backblaze B2 and Alibaba OSS answer 501 to a conditional write.
+                self._storage.replace(self.name, self._new_content())
+        elif self._is_free(content):
+            self._storage.replace(self.name, self._new_content())
+        else:
+            return False
+        # If two recorders wrote at the same time, the last write wins.
+        time.sleep(_SETTLE_DELAY)
+        content = self._read()
+        return content is None or self._is_free(content)
 
-    def _read(self) -> bytes:
+    def _is_free(self, content: bytes) -> bool:
+        """Return whether a claim is released, is our own, has a dead holder or has expired."""
+        if content == _RELEASED or self._token.encode() in content:
+            return True
+        if content != self._last_content:
+            self._last_content, self._unchanged_since = content, time.monotonic()
         try:
-            return self._place.read(self.name, 0, 1000)
-        except SnapshotError:
-            # Given back in this moment.
-            return b""
+            owner = Owner.from_json(read_json(content)["owner"])
+        except (ValueError, KeyError, TypeError, AttributeError):
+            # Earlier versions wrote plain text that starts with the host name.
+            self.holder = sanitize(content.decode(errors="replace").partition(" ")[0], 60)
+        else:
+            self.holder = sanitize(owner.host, 60)
+            if owner.is_here and not owner.alive:
+                return True
+        return time.monotonic() - self._unchanged_since >= self.ttl
+
+    def _release(self) -> None:
+        if self._token.encode() in (self._read() or b""):
+            try:
+                self._storage.delete(self.name)
+            except SnapshotError:
+                self._storage.replace(self.name, _RELEASED)
+
+    def _new_content(self) -> bytes:
+        """Return a content that differs with every call."""
+        claim = {"token": self._token, "owner": current().to_json(), "heartbeat": secrets.token_hex(4)}
+        return json.dumps(claim).encode()
+
+    def _read(self) -> bytes | None:
+        try:
+            return self._storage.read(self.name, 0, 1000)
+        except NotFound:
+            return None

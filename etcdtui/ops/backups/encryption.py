@@ -1,4 +1,4 @@
-"""Encrypts snapshots for a public key, in the format of age (https://age-encryption.org), by pyrage."""
+"""Encrypts snapshots for a public key, in the format of age (https://age-encryption.org), with pyrage."""
 
 from __future__ import annotations
 
@@ -15,8 +15,7 @@ from etcdtui.paths import installing
 from etcdtui.providers.tls import clean_pem
 from etcdtui.user_files import decode_text, read_user_file
 
-ENDING = ".age"
-"""Of the names of encrypted snapshots."""
+SUFFIX = ".age"
 MAGIC = b"age-encryption.org/"
 _EXPECTED = "expected a public key of age (age1...) or SSH (ssh-ed25519 ..., ssh-rsa ...)"
 
@@ -28,23 +27,23 @@ def _pyrage() -> Any:
         raise UsageError("encryption needs the package pyrage", installing("pyrage")) from None
 
 
-def recipient(text: str) -> object:
-    """Return a public key. Raises UsageError: it is none."""
+def parse_recipient(text: str) -> object:
+    """Parse a public key. Raises UsageError."""
     pyrage = _pyrage()
     kind = pyrage.ssh if text.startswith("ssh-") else pyrage.x25519
     if text.startswith("AGE-SECRET-KEY-"):
-        raise UsageError("recipient: this is a secret key", "its public key is in the file of age-keygen")
+        raise UsageError("recipient: this is a secret key", "use the public key, which age-keygen -y prints")
     try:
         return kind.Recipient.from_str(text.strip())
     except pyrage.RecipientError:
-        raise UsageError(f"recipient: {sanitize(text, 60)!r} is no public key", _EXPECTED) from None
+        raise UsageError(f"recipient: {sanitize(text, 60)!r} is not a public key", _EXPECTED) from None
 
 
 def identities(file: Path | None, encrypted: str) -> list[object]:
-    """Return the secret keys in a file of ``age-keygen``, or the one of SSH. Raises UsageError.
+    """Return the secret keys in an ``age-keygen`` file or an SSH key file. Raises UsageError.
 
     Args:
-        encrypted: what they are for, if no file was named.
+        encrypted: the name of the snapshot, for the error if no file is given.
     """
     if file is None:
         raise UsageError(f"{encrypted}: encrypted", "name the file with its secret key: --identity FILE")
@@ -54,47 +53,47 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
         if b"PRIVATE KEY" in data:
             return [pyrage.ssh.Identity.from_buffer(clean_pem(data))]
         lines = (line.strip() for line in decode_text(data).splitlines())
-        found = [pyrage.x25519.Identity.from_str(line) for line in lines if line and not line.startswith("#")]
+        keys = [pyrage.x25519.Identity.from_str(line) for line in lines if line and not line.startswith("#")]
     except OSError as error:
         raise UsageError(f"{file}: {error.strerror}") from None
     except pyrage.IdentityError:
-        found = []
-    if not found:
-        hint = "expected one that age-keygen wrote, or an SSH key without a passphrase"
+        keys = []
+    if not keys:
+        hint = "expected a file that age-keygen wrote, or an SSH key without a passphrase"
         raise UsageError(f"{file}: no secret key", hint)
-    return found
+    return keys
 
 
 def encrypt(blocks: Iterable[bytes], write: Write, key: object) -> None:
-    """Encrypt what comes, and write it."""
-    _pump("encrypt_io", "", blocks, write, [key])
+    """Encrypt a stream."""
+    _run_pyrage("encrypt_io", "", blocks, write, [key])
 
 
 def decrypt(name: str, blocks: Iterable[bytes], write: Write, keys: list[object]) -> None:
-    """Decrypt what comes, and write it. Raises SnapshotError: it is for another key, or damaged.
+    """Decrypt a stream. Raises SnapshotError if it is damaged or encrypted for another key.
 
     Args:
-        name: of what is decrypted, for messages.
+        name: of the snapshot, for messages.
     """
-    _pump("decrypt_io", name, blocks, write, keys)
+    _run_pyrage("decrypt_io", name, blocks, write, keys)
 
 
-def _pump(function: str, name: str, blocks: Iterable[bytes], write: Write, keys: list[object]) -> None:
-    pyrage, ends = _pyrage(), _Ends(iter(blocks), write)
+def _run_pyrage(function: str, name: str, blocks: Iterable[bytes], write: Write, keys: list[object]) -> None:
+    pyrage, adapter = _pyrage(), _FileAdapter(iter(blocks), write)
     try:
-        getattr(pyrage, function)(ends, ends, keys)
+        getattr(pyrage, function)(adapter, adapter, keys)
     except (OSError, ValueError, pyrage.DecryptError, pyrage.EncryptError) as error:
-        # What was raised at one of the ends, such as Ctrl+C, is not for it to change.
-        if ends.error is not None:
-            raise ends.error from None
+        # pyrage wraps exceptions from our reader and writer, such as Ctrl+C. Raise the original.
+        if adapter.error is not None:
+            raise adapter.error from None
         if "No matching keys" in str(error):
             text = f"{name}: encrypted for another key"
             raise SnapshotError(text, "name the right one: --identity FILE") from None
         raise SnapshotError(f"{name}: damaged or incomplete: {sanitize(str(error), 100)}") from None
 
 
-class _Ends:
-    """Both ends of what pyrage works on: it reads and writes files."""
+class _FileAdapter:
+    """Presents an iterator and a write function as the file objects that pyrage expects."""
 
     def __init__(self, blocks: Iterator[bytes], write: Write) -> None:
         self.error: BaseException | None = None
@@ -102,7 +101,7 @@ class _Ends:
         self._block, self._at = b"", 0
 
     def read(self, size: int) -> bytes:
-        """Return some bytes; none at the end."""
+        """Return up to `size` bytes; empty at the end."""
         try:
             while self._at >= len(self._block):
                 if (block := next(self._blocks, None)) is None:
@@ -116,7 +115,7 @@ class _Ends:
         return data
 
     def write(self, data: bytes) -> int:
-        """Take the result."""
+        """Pass on pyrage's output."""
         try:
             self._write(data)
         except BaseException as error:
@@ -125,4 +124,4 @@ class _Ends:
         return len(data)
 
     def flush(self) -> None:
-        """Do nothing: the other end does that."""
+        """Do nothing: the destination flushes itself."""

@@ -1,11 +1,16 @@
-"""Gives a snapshot as a file of this machine, wherever it is kept."""
+"""Provides any snapshot as a plain local file: downloads and decrypts it into the cache if necessary.
+
+A cached copy contains all secrets of its cluster. It exists only while a process uses it or an unfinished
+plan needs it. A process shows its use by a shared lock on the cache directory.
+"""
 
 from __future__ import annotations
 
+import atexit
 import contextlib
+import fcntl
 import json
 import os
-import time
 from collections.abc import Iterator
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -13,54 +18,56 @@ from pathlib import Path
 from etcdtui import paths
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
-from etcdtui.ops.backups.storage import Directory
+from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.ops.engine.store import PlanStore
 
-_KEPT = 86_400.0
-"""Seconds after which a copy that was made here is deleted: it holds all secrets of its cluster."""
+_DELETE_COPY = "backup.forget"
+_locks: dict[Path, int] = {}
+"""For each copy that this process uses, the locked descriptor of the cache directory."""
 
 
-def located(place: str) -> tuple[SnapshotStore, str]:
-    """Return where a snapshot is kept, and its name there. Raises UsageError."""
-    if is_address(place):
-        folder, name = split(place)
+def _cache() -> Path:
+    return paths.cache_dir() / "snapshots"
+
+
+def locate(location: str) -> tuple[SnapshotStore, str]:
+    """Return the store of a snapshot and its name in that store. Raises UsageError."""
+    if is_address(location):
+        folder, name = split(location)
         return SnapshotStore.at(folder), name
-    path = Path(place).expanduser().absolute()
-    return SnapshotStore(Directory(path.parent)), path.name
+    path = Path(location).expanduser().absolute()
+    return SnapshotStore.at(path.parent), path.name
 
 
-def local_file(place: str, identity: Path | None = None) -> Path:
-    """Return the path of a snapshot: the file that was named, else a verified copy in the user's cache.
-
-    The copy stays for a day, so that an interrupted restore can go on.
+def local_file(location: str, identity: Path | None = None) -> Path:
+    """Return the path of a plain local snapshot, or else of a verified copy in the cache.
 
     Args:
-        place: an address such as ``s3://bucket/prod/NAME.db``, or a path.
-        identity: file with the secret key of an encrypted one.
+        location: an address such as ``s3://bucket/prod/NAME.db``, or a path.
+        identity: the file with the secret key of an encrypted snapshot.
 
     Raises:
-        SnapshotError: it is not there, or damaged.
-        UsageError: it is encrypted for another key, or no credentials were found.
+        SnapshotError: the snapshot is missing or damaged.
+        UsageError: the secret key or the storage credentials are missing.
     """
-    if not is_address(place) and not _is_encrypted(path := Path(place).expanduser().absolute()):
+    if not is_address(location) and not _is_encrypted(path := Path(location).expanduser().absolute()):
         return path
-    kept, name = located(place)
-    directory = paths.cache_dir() / "snapshots"
-    copy, origin = directory / name.removesuffix(encryption.ENDING), kept.record(name)
-    known = snapshots.origin_of(copy)
-    if known is not None and origin is not None and known.sha256 == origin.sha256:
-        os.utime(copy)
+    store, name = locate(location)
+    copy, origin = _cache() / name.removesuffix(encryption.SUFFIX), store.record(name)
+    _lock(copy)
+    cached = snapshots.origin_of(copy)
+    if cached is not None and origin is not None and cached.sha256 == origin.sha256:
         return copy
-    _delete_old(directory)
-    sizes = kept.place.sizes()
+    sizes = store.storage.sizes()
     if name not in sizes:
-        raise snapshots.SnapshotError(
-            f"{place}: there is no such snapshot", f"etcdtui snapshot list {kept.place}"
+        raise SnapshotError(
+            f"{location}: there is no such snapshot", f"etcdtui snapshot list {store.storage}"
         )
-    with snapshots.replacing(copy, sizes[name]) as write:
-        kept.receive(name, write, identity)
+    with snapshots.atomic_writer(copy, sizes[name]) as write:
+        store.download(name, write, identity)
     if origin is not None:
         record = json.dumps(asdict(replace(origin, stored=0)), indent=2)
         with contextlib.suppress(OSError):
@@ -68,31 +75,14 @@ def local_file(place: str, identity: Path | None = None) -> Path:
     return copy
 
 
-def forget_steps(path: Path) -> tuple[Step, ...]:
-    """Return the step that deletes a copy that `local_file` has made; none for a file of the operator."""
-    if path.parent != paths.cache_dir() / "snapshots":
-        return ()
-    title = f"delete the copy of {path.name} on this machine"
-    return (Step(verb="backup.forget", args={"name": path.name}, title=title, call=f"rm {path}"),)
-
-
-@executor("backup.forget")
-def _forget(args: Args, _context: Context) -> str:
-    """Delete the copy of a snapshot. Args: ``name`` of its file."""
-    path = paths.cache_dir() / "snapshots" / Path(args["name"]).name
-    _delete(path)
-    return f"{path}: deleted"
-
-
 @contextlib.contextmanager
-def readable(place: str, identity: Path | None = None) -> Iterator[Path]:
-    """Yield the path of a snapshot as `local_file` does, and delete the copy afterwards."""
-    path = local_file(place, identity)
+def readable(location: str, identity: Path | None = None) -> Iterator[Path]:
+    """Yield the result of `local_file`, and delete a cached copy afterwards."""
+    path = local_file(location, identity)
     try:
         yield path
     finally:
-        if path.parent == paths.cache_dir() / "snapshots":
-            _delete(path)
+        _release(path, paths.plans_dir())
 
 
 def _is_encrypted(path: Path) -> bool:
@@ -100,18 +90,81 @@ def _is_encrypted(path: Path) -> bool:
         with path.open("rb") as stream:
             return stream.read(len(encryption.MAGIC)) == encryption.MAGIC
     except OSError:
-        # Whoever reads it says what is wrong.
+        # The caller reports the error when it reads the file.
         return False
 
 
-def _delete_old(directory: Path) -> None:
-    for path in directory.glob("*"):
-        with contextlib.suppress(OSError):
-            if path.suffix != ".json" and time.time() - path.stat().st_mtime > _KEPT:
-                _delete(path)
+# -- lifetime of cached copies ------------------------------------------------------------------
 
 
-def _delete(path: Path) -> None:
-    for each in (path, snapshots.origin_file(path)):
+def _lock(copy: Path) -> None:
+    """Protect a copy from `delete_unused_copies` until it is released, at the latest at exit."""
+    if copy in _locks:
+        return
+    # If the directory is unusable, writing the copy reports it. Some file systems have no locks.
+    with contextlib.suppress(OSError):
+        copy.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        _locks[copy] = os.open(copy.parent, os.O_RDONLY)
+        atexit.register(_release, copy, paths.plans_dir())
+        fcntl.flock(_locks[copy], fcntl.LOCK_SH)
+
+
+def _release(copy: Path, plans: Path) -> None:
+    if (descriptor := _locks.pop(copy, None)) is not None:
+        os.close(descriptor)
+        _delete_unused(copy.parent, PlanStore(plans))
+
+
+def release_copies(plan: Plan, plans: PlanStore) -> None:
+    """Delete the copy of a plan that has ended, unless the plan can still be resumed."""
+    for name in _copy_names(plan):
+        _release(_cache() / name, plans.directory)
+
+
+def delete_unused_copies(plans: PlanStore) -> None:
+    """Delete the cached copies that no process uses and no unfinished plan needs."""
+    _delete_unused(_cache(), PlanStore(plans.directory))
+
+
+def _delete_unused(cache: Path, plans: PlanStore) -> None:
+    with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
+        if not any(cache.iterdir()):
+            return
+        descriptor = os.open(cache, os.O_RDONLY)
+        stack.callback(os.close, descriptor)
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return
+        except OSError:
+            # This file system has no locks, so only this process is known.
+            if _locks:
+                return
+        needed = {name for entry in plans.entries() for name in _copy_names(entry.plan)}
+        # A plan that cannot be read may need a copy too.
+        if not plans.problems:
+            for path in cache.iterdir():
+                if path.name not in needed and path.name.removesuffix(".json") not in needed:
+                    path.unlink(missing_ok=True)
+
+
+def _copy_names(plan: Plan) -> list[str]:
+    return [Path(str(step.args.get("name"))).name for step in plan.steps if step.verb == _DELETE_COPY]
+
+
+def forget_steps(path: Path) -> tuple[Step, ...]:
+    """Return the step that deletes a cached copy; no step for the operator's own file."""
+    if path.parent != _cache():
+        return ()
+    title = f"delete the copy of {path.name} on this machine"
+    return (Step(verb=_DELETE_COPY, args={"name": path.name}, title=title, call=f"rm {path}"),)
+
+
+@executor(_DELETE_COPY)
+def _delete_copy(args: Args, _context: Context) -> str:
+    """Delete a cached copy. Args: ``name`` of its file."""
+    copy = _cache() / Path(args["name"]).name
+    for path in (copy, snapshots.origin_file(copy)):
         with contextlib.suppress(OSError):
-            each.unlink()
+            path.unlink()
+    return f"{copy}: deleted"

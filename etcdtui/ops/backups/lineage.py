@@ -1,4 +1,4 @@
-"""Tells whether a snapshot is of the cluster that it is restored to, and which writes that costs."""
+"""Determines whether a snapshot belongs to the target cluster of a restore, and which writes will be lost."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ from etcdtui.providers.data_dir import StoredData
 
 
 class Lineage(Enum):
-    """How the cluster of a snapshot is related to another."""
+    """The relation between a snapshot's cluster and the target cluster."""
 
     SAME = auto()
     REBUILT = auto()
-    """The same addresses with new members, as after a restore: revisions may have begun anew."""
+    """Same peer URLs but new member IDs, as after a restore. Revisions may not be comparable."""
     OTHER = auto()
     UNKNOWN = auto()
 
 
 @dataclass(frozen=True, slots=True)
 class _Identity:
-    """What tells clusters apart. A restore changes the IDs, and a new member has another address."""
+    """The identifiers of a cluster. None is stable: a restore changes IDs, a new member changes URLs."""
 
     clusters: frozenset[str]
     members: frozenset[int]
@@ -35,34 +35,34 @@ class _Identity:
 
 
 def lineage(
-    found: SnapshotStatus, origin: Origin | None, snapshot: ClusterSnapshot, held: Mapping[str, StoredData]
+    status: SnapshotStatus, origin: Origin | None, snapshot: ClusterSnapshot, held: Mapping[str, StoredData]
 ) -> Lineage:
-    """Return how the cluster of a snapshot is related to the one that it is restored to.
+    """Return the relation between a snapshot's cluster and the target cluster.
 
     Args:
         held: the data of the nodes that are stopped, by name.
     """
-    saved, here = _of_snapshot(found, origin), _of_cluster(snapshot, held)
+    saved, here = _of_snapshot(status, origin), _of_cluster(snapshot, held)
     if saved.clusters & here.clusters or saved.members & here.members:
         return Lineage.SAME
     if saved.peer_urls & here.peer_urls:
         return Lineage.REBUILT
-    told = (saved.clusters and here.clusters) or (saved.peer_urls and here.peer_urls)
-    return Lineage.OTHER if told else Lineage.UNKNOWN
+    is_comparable = (saved.clusters and here.clusters) or (saved.peer_urls and here.peer_urls)
+    return Lineage.OTHER if is_comparable else Lineage.UNKNOWN
 
 
-def _of_snapshot(found: SnapshotStatus, origin: Origin | None) -> _Identity:
-    peers = found.database.peers if found.database is not None else ()
+def _of_snapshot(status: SnapshotStatus, origin: Origin | None) -> _Identity:
+    peers = status.database.peers if status.database is not None else ()
     clusters = {origin.cluster_id} if origin is not None and origin.cluster_id else set[str]()
     return _Identity(frozenset(clusters), frozenset(dict(peers)), _urls(*(urls for _, urls in peers)))
 
 
 def _of_cluster(snapshot: ClusterSnapshot, held: Mapping[str, StoredData]) -> _Identity:
-    full = [data for data in held.values() if not data.empty]
-    clusters = {data.cluster_id for data in full} | {snapshot.cluster_id or 0}
-    peers = [peer for data in full for peer in data.peers]
+    with_data = [data for data in held.values() if not data.empty]
+    clusters = {data.cluster_id for data in with_data} | {snapshot.cluster_id or 0}
+    peers = [peer for data in with_data for peer in data.peers]
     return _Identity(
-        frozenset(f"{each:x}" for each in clusters if each),
+        frozenset(f"{cluster:x}" for cluster in clusters if cluster),
         frozenset({member.id for member in snapshot.members} | {member for member, _ in peers}),
         _urls(
             *(member.peer_urls for member in snapshot.members),
@@ -76,22 +76,22 @@ def _urls(*groups: tuple[str, ...]) -> frozenset[str]:
     return frozenset(url.rstrip("/").lower() for urls in groups for url in urls)
 
 
-def foreign_checks(found: SnapshotStatus, origin: Origin | None, related: Lineage) -> tuple[Check, ...]:
-    """Return the guard that asks for the cluster's name if the snapshot is of another; else none."""
+def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Lineage) -> tuple[Check, ...]:
+    """Return a guard that requires an override for a snapshot of another cluster; otherwise no guard."""
     if related is not Lineage.OTHER:
         return ()
-    return (Check("snapshot-of-cluster", {"reason": _foreign(found, origin)}),)
+    return (Check("snapshot-of-cluster", {"reason": _foreign(status, origin)}),)
 
 
 @guard("snapshot-of-cluster")
 def _snapshot_of_cluster(args: Args, _snapshot: ClusterSnapshot) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``reason``, found when the plan was made."""
+    """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(False, args["reason"], True)
 
 
-def _foreign(found: SnapshotStatus, origin: Origin | None) -> str:
+def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
     whose = f" {origin.cluster_id} ({sanitize(origin.cluster)})" if origin is not None else ""
-    urls = sorted(_of_snapshot(found, origin).peer_urls)
+    urls = sorted(_of_snapshot(status, origin).peer_urls)
     places = f", whose members were at {sanitize(', '.join(urls), 200)}" if urls else ""
     return f"the snapshot is of another cluster{whose}{places}"
 
@@ -99,15 +99,15 @@ def _foreign(found: SnapshotStatus, origin: Origin | None) -> str:
 def lost_writes(
     snapshot: ClusterSnapshot,
     path: Path,
-    found: SnapshotStatus,
+    status: SnapshotStatus,
     origin: Origin | None,
     held: Mapping[str, StoredData],
 ) -> tuple[str, ...]:
-    """Return which writes a restore will cost, as far as that is known, and what each stopped node holds."""
-    related = lineage(found, origin, snapshot, held)
+    """Return the review lines about the writes that will be lost and the data of each stopped node."""
+    related = lineage(status, origin, snapshot, held)
     if related is Lineage.OTHER:
-        text = f"warning: {_foreign(found, origin)}: all data of this cluster will be replaced"
-    elif found.revision is None:
+        text = f"warning: {_foreign(status, origin)}: all data of this cluster will be replaced"
+    elif status.revision is None:
         text = "writes since the snapshot will be lost; its revision could not be read"
     elif related is Lineage.REBUILT:
         text = (
@@ -115,11 +115,11 @@ def lost_writes(
             "rebuilt since, or all its members were replaced"
         )
     else:
-        text = _behind(found.revision, snapshot, held)
+        text = _behind(status.revision, snapshot, held)
     if related is Lineage.UNKNOWN:
         text += "; whether the snapshot is of this cluster is unknown"
     listed = (f"{sanitize(node)}: {data.sentence()}" for node, data in held.items())
-    return (text, *listed, f"{path}: {found.sentence()}")
+    return (text, *listed, f"{path}: {status.sentence()}")
 
 
 def _behind(revision: int, snapshot: ClusterSnapshot, held: Mapping[str, StoredData]) -> str:

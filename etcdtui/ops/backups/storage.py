@@ -1,19 +1,20 @@
-"""Reads and writes objects: files of a directory, or of a bucket, by obstore.
+"""Reads and writes objects: the files of a directory, or the objects of a bucket through obstore.
 
-Objects are there whole or not at all. Of what is read or written no more than a few parts are in memory.
+An object is written completely or not at all. Only a few parts of it are in memory at a time.
 """
 
 from __future__ import annotations
 
 import contextlib
+import inspect
 import queue
 import re
 import threading
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from datetime import timedelta
 from importlib import import_module
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
@@ -23,52 +24,63 @@ from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import installing
 
 Write = Callable[[bytes], None]
-"""Takes the next part of an object."""
+"""Takes the next chunk of an object."""
+
+
+class NotFound(SnapshotError):
+    """The object does not exist."""
+
+
+class AccessDenied(SnapshotError):
+    """The user or account lacks a permission."""
 
 
 class Storage(Protocol):
-    """The objects in one folder."""
+    """The objects in one folder. All methods raise SnapshotError."""
 
     def __str__(self) -> str:
-        """Return the address, with a slash at the end."""
+        """Return the address, with a trailing slash."""
 
     def sizes(self) -> dict[str, int]:
-        """Return the bytes of each object by its name. Raises SnapshotError, like all others here."""
+        """Return the size in bytes of every object, by name."""
 
     def read(self, name: str, start: int, length: int) -> bytes:
-        """Return a part of an object, less than `length` at its end."""
+        """Return a byte range of an object; fewer bytes at its end."""
 
     def blocks(self, name: str) -> Iterator[bytes]:
-        """Yield an object in parts."""
+        """Yield an object in chunks."""
 
-    def create(self, name: str, data: bytes) -> bool:
-        """Write a small object unless it is there; return whether that was so."""
+    def create(self, name: str, data: bytes) -> None:
+        """Write a small object, unless it exists."""
 
     def replace(self, name: str, data: bytes) -> None:
         """Write a small object."""
 
     def upload(self, name: str, expected: int) -> contextlib.AbstractContextManager[Write]:
-        """Write a large object, which is there once the context has ended without an error."""
+        """Write a large object. It appears only if the context exits without an error."""
 
     def delete(self, name: str) -> None:
-        """Delete an object, if it is there."""
+        """Delete an object, if it exists."""
 
 
-def storage(place: str) -> Storage:
-    """Return what is at an address or in a directory. Raises UsageError."""
-    return Bucket(parse(place)) if is_address(place) else Directory(Path(place).expanduser().absolute())
+def open_storage(location: str) -> Storage:
+    """Return the storage at an address or in a directory. Raises UsageError."""
+    if is_address(location):
+        return Bucket(parse(location))
+    return Directory(Path(location).expanduser().absolute())
 
 
 # -- a directory ------------------------------------------------------------------------------
 
 
 @contextlib.contextmanager
-def _naming(path: Path) -> Iterator[None]:
-    """Have errors of the disk name the file."""
+def _file_errors(subject: Path | str) -> Iterator[None]:
+    """Turn an OSError into a SnapshotError that names the file."""
     try:
         yield
     except OSError as error:
-        raise SnapshotError(f"{path}: {error.strerror}") from None
+        kind = {FileNotFoundError: NotFound, PermissionError: AccessDenied}.get(type(error), SnapshotError)
+        raise kind(f"{subject}: {error.strerror}") from None
 
 
 class Directory:
@@ -78,275 +90,325 @@ class Directory:
         self.path = path
 
     def __str__(self) -> str:
-        return f"{self.path}/"
+        return f"{str(self.path).rstrip('/')}/"
 
     def sizes(self) -> dict[str, int]:
-        with _naming(self.path):
-            if not self.path.exists():
-                return {}
-            found = {}
-            for each in self.path.iterdir():
-                # Others may delete files meanwhile.
-                with contextlib.suppress(FileNotFoundError):
-                    if each.is_file() and not each.name.startswith("."):
-                        found[each.name] = each.stat().st_size
-            return found
+        with _file_errors(self.path):
+            sizes = {}
+            for file in self.path.iterdir() if self.path.exists() else ():
+                try:
+                    if not file.name.startswith(".") and file.is_file():
+                        sizes[file.name] = file.stat().st_size
+                except OSError as error:
+                    # Another process may have deleted the file, and a symlink can point anywhere.
+                    if not isinstance(error, FileNotFoundError) and not file.is_symlink():
+                        raise
+            return sizes
 
     def read(self, name: str, start: int, length: int) -> bytes:
-        with _naming(self.path / name), (self.path / name).open("rb") as stream:
+        with _file_errors(self.path / name), (self.path / name).open("rb") as stream:
             stream.seek(start)
             return stream.read(length)
 
     def blocks(self, name: str) -> Iterator[bytes]:
         return snapshots.blocks(self.path / name)
 
-    def create(self, name: str, data: bytes) -> bool:
-        with _naming(self.path / name):
+    def create(self, name: str, data: bytes) -> None:
+        with _file_errors(self.path / name):
             self.path.mkdir(parents=True, exist_ok=True, mode=0o700)
-            try:
-                with (self.path / name).open("xb") as stream:
-                    stream.write(data)
-            except FileExistsError:
-                return False
-            return True
+            with contextlib.suppress(FileExistsError), (self.path / name).open("xb") as stream:
+                stream.write(data)
 
     def replace(self, name: str, data: bytes) -> None:
         with self.upload(name, len(data)) as write:
             write(data)
 
     def upload(self, name: str, expected: int) -> contextlib.AbstractContextManager[Write]:
-        return snapshots.replacing(self.path / name, expected)
+        return snapshots.atomic_writer(self.path / name, expected)
 
     def delete(self, name: str) -> None:
-        with _naming(self.path / name):
+        with _file_errors(f"{self.path / name}: cannot be deleted"):
             (self.path / name).unlink(missing_ok=True)
 
 
 # -- a bucket ---------------------------------------------------------------------------------
 
-PART = 8 << 20
-"""Bytes of a part; S3 takes up to 10,000 parts."""
-_AT_ONCE = 3
-"""Parts on their way at the same time."""
-_BLOCK = 1 << 20
-"""Bytes that are handed over at once: etcd sends 32 KiB."""
+_PART_BYTES = 8 << 20
+"""Minimum size of an upload part. S3 accepts up to 10,000 parts."""
+_PARALLEL_PARTS = 3
+_BLOCK_BYTES = 1 << 20
+"""etcd sends 32 KiB chunks. They are passed to the upload thread in blocks of this size."""
+
+
+class _RetryPolicy(NamedTuple):
+    """How long obstore tries a request. Durations are in seconds."""
+
+    retries: int
+    first_backoff: float
+    request_timeout: float
+    retry_timeout: float
+    """No retry starts later than this after the first attempt."""
+
+
+_QUICK = _RetryPolicy(2, 0.1, 30, 180)
+"""For small requests, so that a wrong address is reported soon."""
+_TRANSFER = _RetryPolicy(10, 1, 600, 840)
+"""For snapshot data. The retry timeout exceeds the request timeout, so that a part is retried even if it
+fails late on a slow link. A retry reuses the signature, which S3 accepts for 900 s."""
 
 
 class Bucket:
-    """The objects in a folder of object storage. Raises UsageError: no credentials, or obstore is missing."""
+    """The objects in a bucket folder. Raises UsageError if obstore or the credentials are missing."""
 
     def __init__(self, address: Address) -> None:
         self.address = address
         try:
             self._obstore: Any = import_module("obstore")
-            stores: Any = import_module("obstore.store")
+            self._stores: Any = import_module("obstore.store")
         except ImportError:
             hint = installing("obstore google-crc32c")
             raise UsageError(f"{address}: object storage needs the package obstore", hint) from None
-        made = {"s3": stores.S3Store, "gs": stores.GCSStore, "az": stores.AzureStore}[address.cloud]
-        options = credentials.environment(address.cloud)
-
-        def store(retries: int, pause: float, seconds: float) -> Any:
-            backoff = {
-                "init_backoff": timedelta(seconds=pause),
-                "max_backoff": timedelta(seconds=15),
-                "base": 2,
-            }
-            more: Any = {"retry_config": {"max_retries": retries, "backoff": backoff}}
-            more["client_options"] = {**options["client_options"], "timeout": timedelta(seconds=seconds)}
-            with self._explained():
-                return made(address.bucket, prefix=address.folder or None, **{**options, **more})
-
-        # A wrong address is to be told soon. For a long upload, the server may start again, and a part of it
-        # takes long on a slow line.
-        self._store, self._patient = store(2, 0.1, 30), store(10, 1, 600)
+        self._errors = (self._obstore.exceptions.BaseError, OSError, ValueError)
+        self._options = credentials.options_from_environment(address.cloud)
+        self._quick, self._transfer = self._client(_QUICK), self._client(_TRANSFER)
 
     def __str__(self) -> str:
         return str(self.address)
 
+    def _client(self, policy: _RetryPolicy) -> Any:
+        kind = {"s3": "S3Store", "gs": "GCSStore", "az": "AzureStore"}[self.address.cloud]
+        backoff = {
+            "init_backoff": timedelta(seconds=policy.first_backoff),
+            "max_backoff": timedelta(seconds=15),
+            "base": 2,
+        }
+        retry_timeout, timeout = timedelta(seconds=policy.retry_timeout), policy.request_timeout
+        options = self._options | {
+            "prefix": self.address.folder or None,
+            "retry_config": {
+                "max_retries": policy.retries,
+                "backoff": backoff,
+                "retry_timeout": retry_timeout,
+            },
+            "client_options": {**self._options["client_options"], "timeout": timedelta(seconds=timeout)},
+        }
+        with self._storage_errors():
+            return getattr(self._stores, kind)(self.address.bucket, **options)
+
     @contextlib.contextmanager
-    def _explained(self, name: str = "") -> Iterator[None]:
-        """Turn the errors of obstore into ours."""
+    def _storage_errors(self, name: str = "") -> Iterator[None]:
+        """Turn the errors of obstore into SnapshotError."""
         try:
             yield
-        except (self._obstore.exceptions.BaseError, OSError, ValueError) as error:
-            raise self._error(error, name) from None
+        except self._errors as error:
+            raise self._translate(error, name) from None
 
-    def _error(self, error: BaseException, name: str) -> Exception:
-        if isinstance(error, SnapshotError | UsageError):
-            return error
-        # What follows has every setting in it, such as those of timeouts.
-        text = str(error).partition("Debug source")[0]
+    def _translate(self, error: BaseException, name: str) -> SnapshotError:
+        subject, text = f"{self.address}{sanitize(name)}", _error_text(error)
         code = next(iter(re.findall(r"<Code>(\w+)</Code>", text)), "")
-        for pattern, says, hint in _ERRORS:
+        for pattern, kind, message, hint in _KNOWN_ERRORS:
             if re.search(pattern, code or text):
-                what = says.format(bucket=self.address.bucket, code=code).removesuffix(" ()")
-                return SnapshotError(f"{self.address}{name}: {what}", hint)
+                reason = message.format(bucket=self.address.bucket, code=code).removesuffix(" ()")
+                return kind(f"{subject}: {reason}", hint)
         if code:
-            told = "".join(re.findall(r"<Message>([^<]*)</Message>", text)[:1])
-            return SnapshotError(f"{self.address}{name}: {code}: {sanitize(told, 200)}")
-        # Its first line, without signatures and the like, which may be in the query of an address.
+            message = "".join(re.findall(r"<Message>([^<]*)</Message>", text)[:1])
+            hint = _CHECKSUM_HINT if "checksum" in message.lower() else ""
+            return SnapshotError(f"{subject}: {code}: {sanitize(message, 200)}", hint)
+        if status := re.search(r"status code: (\d{3}[\w ]*)", text):
+            return SnapshotError(f"{subject}: the server answered {status[1].strip()}")
+        # The query string of a URL can contain a signature.
         line = re.sub(r"\?\S*", "", text.splitlines()[0] if text else type(error).__name__)
-        return SnapshotError(f"{self.address}{name}: {sanitize(line, 200)}")
+        return SnapshotError(f"{subject}: {sanitize(line, 200)}")
 
     def sizes(self) -> dict[str, int]:
-        with self._explained():
-            # The objects of this folder alone, not of those in it.
-            listed = _waited(self._obstore.list_with_delimiter, self._store)["objects"]
-            start = self.address.folder
-            return {each["path"].removeprefix(start): each["size"] for each in listed}
+        with self._storage_errors():
+            try:
+                objects = _interruptible(self._obstore.list_with_delimiter, self._quick)["objects"]
+            except self._errors as error:
+                if not re.search(_INVALID_KEY, _error_text(error)):
+                    raise
+                # obstore rejects a whole listing that has a key such as prod//x or prod/./x. These keys sort
+                # before "0", and our names start with a hex digit. Only a recursive listing takes an offset.
+                objects = _interruptible(lambda: self._obstore.list(self._quick, offset="0").collect())
+        sizes = {entry["path"].removeprefix(self.address.folder): entry["size"] for entry in objects}
+        return {name: size for name, size in sizes.items() if name and "/" not in name}
 
     def read(self, name: str, start: int, length: int) -> bytes:
-        with self._explained(name):
-            return bytes(_waited(self._obstore.get_range, self._store, name, start=start, length=length))
+        with self._storage_errors(name):
+            try:
+                data = _interruptible(self._obstore.get_range, self._quick, name, start=start, length=length)
+            except self._errors as error:
+                # The answer for an empty object.
+                if re.search(r"<Code>InvalidRange<|status code: 416", _error_text(error)):
+                    return b""
+                raise
+            return bytes(data)
 
     def blocks(self, name: str) -> Iterator[bytes]:
-        with self._explained(name):
-            size = _waited(self._obstore.head, self._store, name)["size"]
-            # Each by a request of its own, as one for all would have to end in time.
-            for at in range(0, size, PART):
-                length = min(PART, size - at)
-                yield bytes(_waited(self._obstore.get_range, self._patient, name, start=at, length=length))
+        with self._storage_errors(name):
+            size = _interruptible(self._obstore.head, self._quick, name)["size"]
+            # One request per block, because a single request for everything would hit the timeout.
+            for start in range(0, size, _PART_BYTES):
+                span = {"start": start, "length": min(_PART_BYTES, size - start)}
+                yield bytes(_interruptible(self._obstore.get_range, self._transfer, name, **span))
 
-    def create(self, name: str, data: bytes) -> bool:
-        with self._explained(name):
-            try:
-                _waited(self._obstore.put, self._store, name, data, mode="create")
-            except (self._obstore.exceptions.AlreadyExistsError, self._obstore.exceptions.PreconditionError):
-                return False
-            return True
+    def create(self, name: str, data: bytes) -> None:
+        exists = (self._obstore.exceptions.AlreadyExistsError, self._obstore.exceptions.PreconditionError)
+        with self._storage_errors(name), contextlib.suppress(*exists):
+            _interruptible(self._obstore.put, self._quick, name, data, mode="create")
 
     def replace(self, name: str, data: bytes) -> None:
-        with self._explained(name):
-            _waited(self._obstore.put, self._patient, name, data)
+        with self._storage_errors(name):
+            _interruptible(self._put, name, data)
+
+    def _put(self, name: str, data: bytes | Generator[bytes], **options: Any) -> None:
+        """Write an object. If the server does not support checksums, continue without them."""
+        try:
+            self._obstore.put(self._transfer, name, data, **options)
+        except self._errors as error:
+            if "checksum_algorithm" not in self._options or not _rejects_checksums(_error_text(error)):
+                raise
+            del self._options["checksum_algorithm"]
+            self._quick, self._transfer = self._client(_QUICK), self._client(_TRANSFER)
+            if not isinstance(data, bytes) and inspect.getgeneratorstate(data) != inspect.GEN_CREATED:
+                # Some of the stream is consumed, so only the next upload can succeed.
+                raise
+            self._obstore.put(self._transfer, name, data, **options)
 
     @contextlib.contextmanager
     def upload(self, name: str, expected: int) -> Iterator[Write]:
-        part = max(PART, expected // 5000)
-
-        def send(blocks: Iterable[bytes]) -> None:
-            self._obstore.put(
-                self._patient, name, blocks, chunk_size=part, max_concurrency=_AT_ONCE, use_multipart=True
-            )
-
-        sending = _Sending(send)
-        try:
-            yield sending.write
-            sending.finish()
-        except BaseException as error:
-            sending.abandon()
-            if isinstance(error, (self._obstore.exceptions.BaseError, OSError, ValueError)):
-                raise self._error(error, name) from None
-            raise
+        options = {"chunk_size": max(_PART_BYTES, expected // 5000), "max_concurrency": _PARALLEL_PARTS}
+        upload = _UploadThread(lambda blocks: self._put(name, blocks, use_multipart=True, **options))
+        with self._storage_errors(name):
+            try:
+                yield upload.write
+                upload.finish()
+            except BaseException:
+                upload.abort()
+                raise
 
     def delete(self, name: str) -> None:
-        with self._explained(name), contextlib.suppress(FileNotFoundError):
-            _waited(self._obstore.delete, self._store, name)
+        with self._storage_errors(name), contextlib.suppress(FileNotFoundError):
+            _interruptible(self._obstore.delete, self._quick, name)
 
 
-_CREDENTIALS = "check the credentials that the tools of this cloud use, such as AWS_PROFILE"
-_ERRORS = (
-    # What is in the answer, what that means, what to do.
-    (r"^(NoSuchBucket|ContainerNotFound)$", "the bucket {bucket} does not exist",
+def _error_text(error: BaseException) -> str:
+    """Return the message of an obstore error without its debug dump, which lists all settings."""
+    return str(error).partition("Debug source")[0]
+
+
+def _rejects_checksums(text: str) -> bool:
+    """Return whether an error for an unconditional write can mean that checksums are not supported."""
+    return re.search(r"(?is)not ?implemented|^(?=.*checksum).*(unsupported|not ?supported)", text) is not None
+
+
+_INVALID_KEY = r"contained empty path segment|Error parsing Path"
+_CHECKSUM_HINT = "Object Lock needs checksums; AWS_REQUEST_CHECKSUM_CALCULATION=when_required turns them off"
+_KNOWN_ERRORS = (
+    # The pattern for the error code or text, the exception, its message, its hint.
+    (r"^(NoSuchBucket|ContainerNotFound)$", SnapshotError, "the bucket {bucket} does not exist",
      "create it, or correct the address"),
-    (r"^(RequestTimeTooSkewed|RequestExpired)$", "the server refuses this machine's time", "set the clock"),
+    (r"^(RequestTimeTooSkewed|RequestExpired)$", SnapshotError,
+     "the server rejects the request time ({code})", "set this machine's clock"),
     (r"^(InvalidAccessKeyId|SignatureDoesNotMatch|InvalidToken|ExpiredToken|AuthenticationFailed)$",
-     "the credentials are refused ({code})", _CREDENTIALS),
+     SnapshotError, "the credentials are refused ({code})",
+     "check the credentials that the cloud's own CLI uses, such as AWS_PROFILE"),
     (r"^(AccessDenied|AllAccessDisabled|Authorization(Permission|Failure|Resource)\w*)$|lacked the necessary",
-     "not permitted ({code})", "the account must list, read, write and delete objects there"),
-    (r"^(PermanentRedirect|AuthorizationHeaderMalformed|IllegalLocationConstraintException)$",
-     "the bucket {bucket} is in another region", "set AWS_REGION"),
-    (r"^(XMinioStorageFull|QuotaExceeded|InsufficientStorage)\w*$", "the storage is full ({code})",
-     "free some space"),
-    (r"^(NoSuchKey|BlobNotFound)$|^Object at location .* not found", "there is no such object",
-     "etcdtui snapshot list shows those that are there"),
-    (r"^IncompleteBody$", "the storage did not take all of it ({code})", "its disk may be full"),
-    (r"^InvalidRange$", "the object is empty or incomplete", "use another one"),
-    (r"HTTP client error: builder error", "there are no usable CA certificates",
+     AccessDenied, "not permitted ({code})",
+     "the account must list, read and write objects there; retention must also delete them"),
+    (r"^((Permanent|Temporary)Redirect|AuthorizationHeaderMalformed|IllegalLocationConstraintException)$"
+     r"|redirect without LOCATION|error following redirect",
+     SnapshotError, "the bucket {bucket} is in another region", "set AWS_REGION to the bucket's region"),
+    (r"^(XMinioStorageFull|QuotaExceeded|InsufficientStorage)\w*$", SnapshotError,
+     "the storage is full ({code})", "free some space"),
+    (r"^(NoSuchKey|BlobNotFound)$|^Object at location .* not found", NotFound, "there is no such object",
+     "etcdtui snapshot list shows the snapshots"),
+    (r"^IncompleteBody$", SnapshotError, "the upload was cut off ({code})", "the server's disk may be full"),
+    (r"HTTP client error: builder error", SnapshotError, "there are no usable CA certificates",
      "install ca-certificates, and check AWS_CA_BUNDLE"),
-    (r"HTTP error: error sending request|Connect", "the server cannot be reached",
-     "check the network, and AWS_ENDPOINT_URL if it is not Amazon's"),
-    (r"(?i)timed? ?out", "the server does not answer in time", "try again"),
+    (r"HTTP error: error sending request|Connect", SnapshotError, "the server cannot be reached",
+     "check the network, and AWS_ENDPOINT_URL if the server is not Amazon's"),
+    (r"(?i)timed out|^\w*Timeout$", SnapshotError, "the request timed out", "try again"),
 )  # fmt: skip
 
 
-def _waited(function: Callable[..., Any], *args: Any, **options: Any) -> Any:
-    """Return what a function returns that runs in a thread: Ctrl+C works while the network hangs."""
-    found: list[tuple[Any, BaseException | None]] = []
+def _interruptible(function: Callable[..., Any], *args: Any, **options: Any) -> Any:
+    """Call a function in a thread, so that Ctrl+C works while obstore waits for the network."""
+    outcome: list[tuple[Any, BaseException | None]] = []
 
     def run() -> None:
         try:
-            found.append((function(*args, **options), None))
+            outcome.append((function(*args, **options), None))
         except BaseException as error:  # noqa: BLE001  # raised again below
-            found.append((None, error))
+            outcome.append((None, error))
 
     thread = threading.Thread(target=run, name="etcdtui-storage", daemon=True)
     thread.start()
     while thread.is_alive():
         thread.join(0.5)
-    value, error = found[0]
+    value, error = outcome[0]
     if error is not None:
         raise error
     return value
 
 
-class _Sending:
-    """Hands an object over to a thread that sends it, for the same reason."""
+class _UploadThread:
+    """Passes written chunks to a thread that uploads them, so that Ctrl+C works during an upload."""
 
-    def __init__(self, send: Callable[[Iterable[bytes]], None]) -> None:
+    def __init__(self, send: Callable[[Generator[bytes]], None]) -> None:
         self._send = send
-        self._blocks: queue.Queue[bytes | None] = queue.Queue(4)
-        self._waiting = bytearray()
-        self._abandoned = False
+        self._queue: queue.Queue[bytes | None] = queue.Queue(4)
+        self._buffer = bytearray()
+        self._aborted = False
         self._error: BaseException | None = None
         self._thread = threading.Thread(target=self._run, name="etcdtui-upload", daemon=True)
         self._thread.start()
 
     def _run(self) -> None:
         try:
-            self._send(self._taken())
-        except BaseException as error:  # noqa: BLE001  # raised again where the object is written
+            self._send(self._blocks())
+        except BaseException as error:  # noqa: BLE001  # raised again in the writing thread
             self._error = error
 
-    def _taken(self) -> Iterator[bytes]:
-        while (block := self._blocks.get()) is not None:
+    def _blocks(self) -> Generator[bytes]:
+        while (block := self._queue.get()) is not None:
             yield block
-        if self._abandoned:
-            raise ValueError("abandoned")
+        if self._aborted:
+            raise ValueError("aborted")
 
-    def write(self, block: bytes) -> None:
-        """Take the next part. Raises what sending has raised."""
-        self._waiting += block
-        if len(self._waiting) >= _BLOCK:
-            self._put(bytes(self._waiting))
-            self._waiting.clear()
+    def write(self, chunk: bytes) -> None:
+        """Add a chunk. Raises the error of the upload, if it has failed."""
+        self._buffer += chunk
+        if len(self._buffer) >= _BLOCK_BYTES:
+            self._enqueue(bytes(self._buffer))
+            self._buffer.clear()
 
-    def _put(self, block: bytes | None) -> None:
+    def _enqueue(self, block: bytes | None) -> None:
         while self._thread.is_alive():
             with contextlib.suppress(queue.Full):
-                self._blocks.put(block, timeout=0.5)
+                self._queue.put(block, timeout=0.5)
                 return
         if self._error is not None:
             raise self._error
 
     def finish(self) -> None:
-        """Wait until all of it is there. Raises what sending has raised."""
-        if self._waiting:
-            self._put(bytes(self._waiting))
-        self._put(None)
+        """Wait until the upload is complete. Raises its error."""
+        if self._buffer:
+            self._enqueue(bytes(self._buffer))
+        self._enqueue(None)
         while self._thread.is_alive():
             self._thread.join(0.5)
         if self._error is not None:
             raise self._error
 
-    def abandon(self) -> None:
-        """End it so that no object is made; wait a moment for the parts to be deleted."""
-        self._abandoned = True
+    def abort(self) -> None:
+        """Stop without creating the object, and wait briefly until the uploaded parts are deleted."""
+        self._aborted = True
         while self._thread.is_alive():
             try:
-                self._blocks.put_nowait(None)
+                self._queue.put_nowait(None)
                 break
             except queue.Full:
                 with contextlib.suppress(queue.Empty):
-                    self._blocks.get_nowait()
+                    self._queue.get_nowait()
         self._thread.join(5)

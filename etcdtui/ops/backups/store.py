@@ -1,204 +1,224 @@
-"""The snapshots in object storage or a directory: save, list, verify, delete.
+"""Saves, lists, verifies and deletes the snapshots in one directory or bucket folder.
 
-A snapshot is an object that etcd could be restored from as it is, unless it is encrypted. Its record, an
-object with ``.json`` behind its name, is written last: what has none was not completed, or etcdtui did not
-save it.
+An unencrypted snapshot is stored as etcd sent it. Its record, ``<name>.json``, is written last. So a snapshot
+without a record is incomplete or was not saved by etcdtui, and it is never listed or deleted.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.storage.stream_hash import Contents, DatabaseHash
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.etcd.storage.stream_hash import DatabaseHash
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.backups import encryption, save_snapshot, snapshots
-from etcdtui.ops.backups.encryption import ENDING
+from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.retention import expired
 from etcdtui.ops.backups.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
-from etcdtui.ops.backups.storage import Storage, Write, storage
+from etcdtui.ops.backups.storage import AccessDenied, Directory, NotFound, Storage, Write, open_storage
 
-RECORD = ".json"
-_AT_ONCE = 16
-"""Records that are read at the same time."""
+_RECORD_SUFFIX = ".json"
+_SNAPSHOT_SUFFIXES = (".db", f".db{encryption.SUFFIX}")
+"""Of generated names. Retention ignores a file that the operator gave another suffix."""
+_MAX_RECORD_BYTES = 1 << 16
+_PARALLEL_READS = 16
 
 
-class Listed(NamedTuple):
-    """What is at an address."""
+class Listing(NamedTuple):
+    """The snapshots in a store."""
 
     saved: tuple[Saved, ...]
-    """The snapshots that are whole, in the order in which they were written. Their paths are names."""
+    """The complete snapshots, oldest first. Their paths are relative to the store."""
     damaged: tuple[str, ...]
-    """One line for each that is not."""
+    """One message for each incomplete snapshot."""
 
 
 @dataclass(frozen=True, slots=True)
 class SnapshotStore:
-    """The snapshots at one place.
+    """The snapshots in one directory or bucket folder. All methods raise SnapshotError."""
 
-    All functions raise SnapshotError.
-    """
-
-    place: Storage
-    _known: dict[str, Origin] = field(default_factory=dict)
-    """Records that were read before: they never change."""
+    storage: Storage
+    _records: dict[str, Origin] = field(default_factory=dict)
+    """Cached by snapshot name, because the recorder lists the store repeatedly."""
 
     @classmethod
-    def at(cls, text: str) -> SnapshotStore:
-        """Return the snapshots at an address or in a directory. Raises UsageError."""
-        return cls(storage(text))
+    def at(cls, location: str | Path) -> SnapshotStore:
+        """Return the store at an address or in a directory. Raises UsageError."""
+        return cls(open_storage(str(location)))
 
-    def listed(self) -> Listed:
-        """Return what etcdtui has saved there."""
-        sizes = self.place.sizes()
-        names = [name for name in sorted(sizes) if f"{name}{RECORD}" in sizes]
-        with ThreadPoolExecutor(_AT_ONCE) as pool:
-            records = list(pool.map(lambda name: self._known.get(name) or self.record(name), names))
-        self._known.clear()
-        found, damaged = [], []
-        for name, origin in zip(names, records, strict=True):
-            if origin is None:
-                continue
-            self._known[name] = origin
-            if sizes[name] == (whole := origin.stored or origin.size):
-                found.append(Saved(Path(name), origin))
-            else:
-                what = f"{si_bytes(sizes[name])} of {si_bytes(whole)} are there"
-                damaged.append(f"{self.place}{sanitize(name)}: incomplete: {what}")
-        return Listed(snapshots.in_order(found), tuple(damaged))
+    def location(self, name: str) -> str:
+        """Return the path or address of a snapshot, for messages."""
+        return f"{self.storage}{sanitize(name)}"
+
+    def listing(self, *, skip_denied: bool = False) -> Listing:
+        """Return the snapshots that etcdtui has saved. A record that cannot be read is an error.
+
+        Args:
+            skip_denied: leave out records that this user may not read, as in a shared directory.
+        """
+        try:
+            sizes = self.storage.sizes()
+        except AccessDenied:
+            if not (skip_denied and self.is_local):
+                raise
+            sizes = {}
+        names = [name for name in sorted(sizes) if f"{name}{_RECORD_SUFFIX}" in sizes]
+        names = [name for name in names if self.is_local or name.endswith(_SNAPSHOT_SUFFIXES)]
+
+        def read(name: str) -> Origin | None:
+            try:
+                return self._records.get(name) or self.record(name)
+            except AccessDenied:
+                if not skip_denied:
+                    raise
+                return None
+
+        with ThreadPoolExecutor(_PARALLEL_READS) as pool:
+            origins = list(pool.map(read, names))
+        records = {name: origin for name, origin in zip(names, origins, strict=True) if origin is not None}
+        self._records.clear()
+        self._records.update(records)
+        saved, damaged = [], []
+        for name, origin in records.items():
+            if sizes[name] != (expected := origin.stored or origin.size):
+                sizes_text = f"{si_bytes(sizes[name])} of {si_bytes(expected)}"
+                damaged.append(f"{self.location(name)}: incomplete: {sizes_text}")
+            elif not self._was_overwritten(name, origin):
+                saved.append(Saved(Path(name), origin))
+        return Listing(snapshots.oldest_first(saved), tuple(damaged))
+
+    @property
+    def is_local(self) -> bool:
+        """Whether the store is a directory."""
+        return isinstance(self.storage, Directory)
+
+    def _was_overwritten(self, name: str, origin: Origin) -> bool:
+        """Return whether another tool has replaced a local file with a snapshot of the same size."""
+        if not isinstance(self.storage, Directory) or origin.stored:
+            return False
+        return snapshots.origin_of(self.storage.path / name) is None
 
     def record(self, name: str) -> Origin | None:
-        """Return where a snapshot comes from; None if that is not known."""
+        """Return the record of a snapshot; None if it has none that this version understands."""
         try:
-            return snapshots.read_origin(self.place.read(f"{name}{RECORD}", 0, 1 << 16))
-        except SnapshotError:
-            # Deleted by another, or not permitted: then the snapshot is not ours either.
+            return snapshots.parse_origin(self.storage.read(f"{name}{_RECORD_SUFFIX}", 0, _MAX_RECORD_BYTES))
+        except NotFound:
             return None
 
     # -- saving ----------------------------------------------------------------------------
 
     def save(
         self,
-        api: EtcdReader,
-        snapshot: ClusterSnapshot,
-        row: EndpointRow,
+        name: str,
+        chunks: Iterable[bytes],
+        expected_size: int,
+        describe: Callable[[SnapshotStatus], Origin],
         progress: Callable[[int], None],
-        *,
-        cluster: str,
-        count: bool = True,
         recipient: str = "",
-    ) -> tuple[str, SnapshotStatus, Origin]:
-        """Save a member's database there, while it is received; return its name, what it is, and its record.
+    ) -> tuple[SnapshotStatus, Origin]:
+        """Verify a snapshot while it is written, then write its record. Every save goes through here.
+
+        An existing snapshot of that name is replaced only when the new one is complete.
 
         Args:
+            describe: returns the record for the verified snapshot.
             progress: called with the bytes received so far.
-            cluster: its name for the record.
-            count: whether to count the keys, which needs a quorum.
-            recipient: a public key to encrypt it for; empty for none.
-
-        Raises:
-            SnapshotError: it cannot be written, or has arrived damaged.
-            EtcdError: the connection broke.
+            recipient: the public key to encrypt for; empty for no encryption.
         """
-        key = encryption.recipient(recipient) if recipient else None
-        # First: it tells whether the place can be reached before etcd is asked for everything.
-        others = self.listed().saved
-        status, checksum, passed, stored = save_snapshot.status_of(row), Checksum(), DatabaseHash(), 0
-        name = save_snapshot.path_for(snapshot, row, "/").name + (ENDING if key else "")
+        key = encryption.parse_recipient(recipient) if recipient else None
+        # List first, so that an unreachable storage fails before etcd starts to send.
+        earlier = [saved.origin for saved in self.listing(skip_denied=True).saved if saved.path.name != name]
+        checksum, database, stored = Checksum(), DatabaseHash(), 0
 
         def received() -> Iterator[bytes]:
-            for chunk in api.snapshot(save_snapshot.DEADLINE):
+            for chunk in chunks:
                 checksum.add(chunk)
-                passed.add(chunk)
+                database.add(chunk)
                 progress(checksum.size)
                 yield chunk
 
-        with self.place.upload(name, status.db_size) as write:
+        # An exception inside this block discards the upload.
+        with self.storage.upload(name, expected_size) as write:
 
-            def put(data: bytes) -> None:
+            def count_and_write(data: bytes) -> None:
                 nonlocal stored
                 stored += len(data)
                 write(data)
 
             if key is not None:
-                encryption.encrypt(received(), put, key)
+                encryption.encrypt(received(), count_and_write, key)
             else:
                 for chunk in received():
-                    put(chunk)
-            # What raises in here leaves nothing there.
-            digest = snapshots.require(name, checksum)
-            contents = self._contents(name, passed)
-        own_hash, revision, entries = contents or (None, None, None)
-        found = SnapshotStatus(checksum.size, digest, own_hash, revision, entries)
-        ours = f"{status.cluster_id:x}"
-        keys = save_snapshot.count_keys(api, found.revision) if count else None
-        origin = save_snapshot.origin_for(found, cluster, ours, row.name, status.version, keys)
-        last = max((each.origin.number for each in others if each.origin.cluster_id == ours), default=0)
-        origin = replace(origin, number=last + 1, stored=stored if key else 0)
-        self.place.replace(f"{name}{RECORD}", json.dumps(asdict(origin), indent=2).encode())
-        return name, found, origin
+                    write(chunk)
+            status = self._status(name, checksum.size, checksum.require(name), database)
+        if isinstance(self.storage, Directory) and key is None:
+            # etcdutl needs a plain file. It also runs bbolt's consistency check.
+            figures = snapshots.read_with_etcdutl(self.storage.path / name)
+            status = replace(status, **figures._asdict()) if figures is not None else status
+        origin = describe(status)
+        last = max((other.number for other in earlier if other.cluster_id == origin.cluster_id), default=0)
+        origin = replace(origin, number=last + 1, stored=stored)
+        self._records.pop(name, None)
+        self.storage.replace(f"{name}{_RECORD_SUFFIX}", json.dumps(asdict(origin), indent=2).encode())
+        return status, origin
 
-    def _contents(self, name: str, passed: DatabaseHash) -> Contents | None:
-        """Return what was in a snapshot that has passed. Raises SnapshotError: not all of it is there."""
+    def _status(self, name: str, size: int, sha256: str, database: DatabaseHash) -> SnapshotStatus:
         try:
-            return passed.end()
+            contents = database.end()
         except ValueError as error:
-            # Its checksum may be right: then the member's own file is damaged.
-            text = f"{self.place}{sanitize(name)}: the database is damaged: {error}"
+            # The checksum is valid, so the member's own database file is corrupt.
+            text = f"{self.location(name)}: the database is damaged: {error}"
             raise SnapshotError(text, "use another snapshot, or save it from another member") from None
+        crc, revision, entries = contents or (None, None, None)
+        return SnapshotStatus(size, sha256, crc, revision, entries)
 
-    # -- using -----------------------------------------------------------------------------
+    # -- reading and deleting --------------------------------------------------------------
 
     def verify(self, name: str, identity: Path | None = None) -> SnapshotStatus:
-        """Read a snapshot completely, without keeping it, and compare its checksums.
+        """Read and verify a snapshot without storing it. `identity` is the file with its secret key."""
+        return self.download(name, lambda _data: None, identity)
 
-        Args:
-            identity: file with the secret key of an encrypted one.
-        """
-        return self.receive(name, lambda _data: None, identity)
+    def download(self, name: str, write: Write, identity: Path | None = None) -> SnapshotStatus:
+        """Pass the decrypted snapshot to `write`. A wrong checksum is raised only after the last chunk."""
+        location, checksum, database = self.location(name), Checksum(), DatabaseHash()
 
-    def receive(self, name: str, write: Write, identity: Path | None = None) -> SnapshotStatus:
-        """Write a snapshot somewhere, decrypted; raise an error at its end if a checksum is wrong."""
-        where, checksum, passed = f"{self.place}{sanitize(name)}", Checksum(), DatabaseHash()
-
-        def put(data: bytes) -> None:
+        def check_and_write(data: bytes) -> None:
             if not checksum.size:
-                snapshots.check_head(where, data)
+                snapshots.check_head(location, data)
             checksum.add(data)
-            passed.add(data)
+            database.add(data)
             write(data)
 
-        is_encrypted = self.place.read(name, 0, 64).startswith(encryption.MAGIC)
-        if is_encrypted:
-            keys = encryption.identities(identity, where)
-            encryption.decrypt(where, self.place.blocks(name), put, keys)
+        if self.storage.read(name, 0, 64).startswith(encryption.MAGIC):
+            keys = encryption.identities(identity, location)
+            encryption.decrypt(location, self.storage.blocks(name), check_and_write, keys)
         else:
-            for block in self.place.blocks(name):
-                put(block)
+            for block in self.storage.blocks(name):
+                check_and_write(block)
         digest, origin = checksum.end(), self.record(name)
         if not digest or (origin is not None and digest != origin.sha256):
-            hint = "use another one; etcdtui snapshot list shows them"
-            raise SnapshotError(f"{where}: damaged or incomplete: wrong checksum", hint)
-        own_hash, revision, entries = self._contents(name, passed) or (None, None, None)
-        return SnapshotStatus(checksum.size, digest, own_hash, revision, entries)
+            hint = "use another snapshot; etcdtui snapshot list shows them"
+            raise SnapshotError(f"{location}: damaged or incomplete: wrong checksum", hint)
+        return self._status(name, checksum.size, digest, database)
 
     def delete(self, name: str) -> None:
-        """Delete a snapshot, then its record: one without would never be deleted by `prune`."""
-        self.place.delete(name)
-        self.place.delete(f"{name}{RECORD}")
+        """Delete a snapshot. The record goes last, because `prune` ignores a snapshot without one."""
+        self.storage.delete(name)
+        self.storage.delete(f"{name}{_RECORD_SUFFIX}")
 
     def prune(self, written: str, cluster_id: str, keep: int, days: float, now: float) -> tuple[str, ...]:
-        """Delete the `expired` snapshots of a cluster after one was written; return their names."""
+        """Delete the `expired` snapshots of a cluster after `written` was saved; return their names."""
         if not keep and not days:
             return ()
-        ours = tuple(each for each in self.listed().saved if each.origin.cluster_id == cluster_id)
-        gone = [each.path.name for each in expired(ours, Path(written), keep, days, now)]
-        for name in gone:
+        candidates = tuple(
+            saved
+            for saved in self.listing(skip_denied=self.is_local).saved
+            if saved.origin.cluster_id == cluster_id and saved.path.name.endswith(_SNAPSHOT_SUFFIXES)
+        )
+        names = [saved.path.name for saved in expired(candidates, Path(written), keep, days, now)]
+        for name in names:
             self.delete(name)
-        return tuple(map(sanitize, gone))
+        return tuple(map(sanitize, names))

@@ -1,4 +1,4 @@
-"""Checks before a restore stops anything that its nodes have space for it beside their old data."""
+"""Checks that the nodes of a restore have disk space for the new data next to the old data."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.providers.base import Provider
 from etcdtui.providers.disks import Disk, HasDisks
 
-_WAL = 2 * SEGMENT
-"""Bytes that etcd allocates for its log when it starts."""
+_WAL_BYTES = 2 * SEGMENT
+"""Bytes that etcd allocates for its WAL when it starts."""
 
 
-def missing_room(provider: Provider, nodes: Sequence[str], size: int) -> str:
-    """Return which nodes lack the space for a restore; empty if none does, as far as that is known.
+def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
+    """Return a message about the nodes that lack disk space; empty if none is known to lack it.
 
     Args:
         size: of the snapshot, in bytes.
@@ -34,32 +34,32 @@ def missing_room(provider: Provider, nodes: Sequence[str], size: int) -> str:
             return ()
 
     with ThreadPoolExecutor(len(nodes)) as pool:
-        found = dict(zip(nodes, pool.map(disks, nodes), strict=True))
+        disks_by_node = dict(zip(nodes, pool.map(disks, nodes), strict=True))
     needed: dict[str, int] = {}
     users: dict[str, list[str]] = {}
-    places: dict[str, Disk] = {}
-    for node, each in found.items():
-        for number, disk in enumerate(each):
-            places[disk.name] = disk
-            needed[disk.name] = needed.get(disk.name, 0) + size + (0 if number else _WAL)
+    disks_by_name: dict[str, Disk] = {}
+    for node, node_disks in disks_by_node.items():
+        for number, disk in enumerate(node_disks):
+            disks_by_name[disk.name] = disk
+            needed[disk.name] = needed.get(disk.name, 0) + size + (0 if number else _WAL_BYTES)
             users.setdefault(disk.name, []).append(sanitize(node))
     return "; ".join(
         f"{', '.join(dict.fromkeys(users[name]))}: {sanitize(disk.path)} has {si_bytes(disk.free)} free, "
         f"and the restore needs {si_bytes(needed[name])}"
-        for name, disk in places.items()
+        for name, disk in disks_by_name.items()
         if disk.free < needed[name]
     )
 
 
-def room_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[Check, ...]:
-    """Return the guard that refuses a restore for which nodes lack the space; none if they have it."""
-    reason = missing_room(provider, nodes, size)
+def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[Check, ...]:
+    """Return a guard that refuses the restore if nodes lack disk space; otherwise no guard."""
+    reason = missing_space(provider, nodes, size)
     return (Check("room-for-restore", {"reason": reason}),) if reason else ()
 
 
 @guard("room-for-restore")
 def _room_for_restore(args: Args, _snapshot: ClusterSnapshot) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``reason``, found when the plan was made."""
+    """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(
         False, f"{args['reason']}: the old data stays beside the new, so free some space first", True
     )

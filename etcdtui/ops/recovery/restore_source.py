@@ -1,4 +1,4 @@
-"""Checks the snapshot of a restore and the space on its nodes, before anything is stopped."""
+"""Verifies the snapshot of a restore before any node is stopped."""
 
 from __future__ import annotations
 
@@ -9,12 +9,13 @@ from pathlib import Path
 from etcdtui.errors import GuardRefused
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.backups import lineage, snapshots
-from etcdtui.ops.backups.save_snapshot import file_for, report
+from etcdtui.ops.backups.executors import progress_reporter
+from etcdtui.ops.backups.save_snapshot import file_for
 from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Step
-from etcdtui.ops.recovery.disk_space import missing_room, room_checks
+from etcdtui.ops.recovery.disk_space import missing_space, space_checks
 from etcdtui.providers.data_dir import StoredData
 
 
@@ -23,7 +24,7 @@ class RestoreSource:
     """The snapshot of a restore."""
 
     path: Path
-    """Of the file that the nodes get."""
+    """The file that is sent to the nodes."""
     found: SnapshotStatus
     origin: Origin | None
     check: Step
@@ -37,33 +38,31 @@ def restore_source(
     """Read a snapshot completely and return how to restore it. Raises SnapshotError.
 
     Args:
-        nodes: names of those that it is restored on.
-        held: the data of those that are stopped, by name.
+        nodes: the names of the nodes to restore on.
+        held: the data of the stopped nodes, by name.
     """
-    found, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
-    related = lineage.lineage(found, origin, request.snapshot, held)
-    consequences = lineage.lost_writes(request.snapshot, path, found, origin, held)
-    space = room_checks(request.provider, nodes, found.size)
-    args = {"path": str(path), "sha256": found.sha256}
+    status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
+    related = lineage.lineage(status, origin, request.snapshot, held)
+    consequences = lineage.lost_writes(request.snapshot, path, status, origin, held)
+    space = space_checks(request.provider, nodes, status.size)
+    args = {"path": str(path), "sha256": status.sha256}
     title, call = f"check {path.name}", f"read {path}, compare its checksum"
-    if not found.complete:
-        # The tools on the nodes refuse it as it is.
-        whole = file_for(request.snapshot, None, "copy", None)
-        args, call = {**args, "path": str(whole), "copy_of": str(path)}, f"{path} and its SHA-256 > {whole}"
-        consequences = (*consequences, f"warning: {sanitize(path.name)} is {NO_CHECKSUM}: {_TORN}")
-    # What the operator accepts now is not asked again.
-    room = {} if space else {"nodes": list(nodes), "size": found.size}
+    if not status.complete:
+        # etcdutl rejects a file without a checksum, so the nodes get a copy that has one.
+        copy = file_for(request.snapshot, None, "copy", None)
+        args, call = {**args, "path": str(copy), "copy_of": str(path)}, f"{path} and its SHA-256 > {copy}"
+        risk = "if etcd was running when it was copied, it may be damaged"
+        consequences = (*consequences, f"warning: {sanitize(path.name)} is {NO_CHECKSUM}: {risk}")
+    # If the operator overrides the disk space guard, the step must not check the space again.
+    space_args = {} if space else {"nodes": list(nodes), "size": status.size}
     check = Step(
         verb="snapshot.check",
-        args={**args, **room},
+        args={**args, **space_args},
         title=title,
         call=call,
-        guards=(*lineage.foreign_checks(found, origin, related), *space),
+        guards=(*lineage.foreign_checks(status, origin, related), *space),
     )
-    return RestoreSource(Path(args["path"]), found, origin, check, consequences)
-
-
-_TORN = "if etcd wrote to it meanwhile, it may be damaged"
+    return RestoreSource(Path(args["path"]), status, origin, check, consequences)
 
 
 @executor("snapshot.check")
@@ -76,11 +75,14 @@ def _check(args: Args, context: Context) -> str:
     path = Path(args["path"])
     if (source := args.get("copy_of")) and not path.exists():
         size, _ = snapshots.check(Path(source))
-        whole = snapshots.with_checksum(snapshots.blocks(Path(source)))
-        snapshots.write(path, whole, size, report(si_bytes(size)))
-    found = snapshot_status(path)
-    if found.sha256 != args["sha256"]:
+        progress, written = progress_reporter(si_bytes(size)), 0
+        with snapshots.atomic_writer(path, size) as write:
+            for chunk in snapshots.with_checksum(snapshots.blocks(Path(source))):
+                write(chunk)
+                progress(written := written + len(chunk))
+    status = snapshot_status(path)
+    if status.sha256 != args["sha256"]:
         raise SnapshotError(f"{path}: the file has changed since the plan was made", "make a new plan")
-    if reason := missing_room(context.provider, args.get("nodes", ()), args.get("size", 0)):
+    if reason := missing_space(context.provider, args.get("nodes", ()), args.get("size", 0)):
         raise GuardRefused(reason, "free some space")
-    return f"{path}: {found.sentence()}"
+    return f"{path}: {status.sentence()}"

@@ -29,7 +29,7 @@ def test_empty_hosts_are_restored_from_object_storage(
         old = seen.session.snapshot().cluster_id
         put(seen, b"blue")
         seen.done("snapshot-save", directory=place)
-        (saved,) = SnapshotStore.at(place).listed().saved
+        (saved,) = SnapshotStore.at(place).listing().saved
         for name, kind in zip(NODES, KINDS, strict=True):
             result = seen.act("stop-node", name, override="lab")
             assert result.outcome is Outcome.DONE, result.message

@@ -1,20 +1,21 @@
-"""A member that is only a snapshot, and the places where snapshots are kept."""
+"""A fake member that only sends a snapshot, and the stores to save it to."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 
 import pytest
 
 from etcdtui.errors import Refused
-from etcdtui.etcd.api import EtcdReader
+from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.snapshots import Origin
 from etcdtui.ops.backups.store import SnapshotStore
 from tests.model.build import snapshot, up
 from tests.ops.maintenance.conftest import saved
-from tests.support.object_storage import BUCKET, ObjectStorage
+from tests.support.fake_s3 import FakeS3
+from tests.support.object_storage import BUCKET, ObjectStorage, find_minio
 
 __all__ = ["saved"]
 
@@ -33,42 +34,63 @@ class SavedMember:
 
 
 def save(
-    kept: SnapshotStore, api: object, *, cluster_id: int = 0xC1, recipient: str = ""
+    store: SnapshotStore, api: Any, *, cluster_id: int = 0xC1, recipient: str = ""
 ) -> tuple[str, Origin]:
     """Save a snapshot; return its name and record."""
     cluster = snapshot([up(1, cluster_id=cluster_id, revision=40)])
-    name, _, origin = kept.save(
-        cast("EtcdReader", api),
-        cluster,
-        cluster.rows[0],
-        lambda _size: None,
-        cluster="prod",
-        recipient=recipient,
+    result = save_snapshot.save(
+        api, cluster, cluster.rows[0], store, lambda _size: None, cluster="prod", recipient=recipient
     )
-    return name, origin
+    return result.name, result.origin
+
+
+def names(store: SnapshotStore) -> list[str]:
+    return [item.path.name for item in store.listing().saved]
+
+
+@pytest.fixture
+def member(saved: Path) -> SavedMember:
+    return SavedMember(saved.read_bytes())
 
 
 @pytest.fixture(scope="session")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ObjectStorage]:
-    """Object storage that stays for all tests; those that kill it start it again."""
-    found = ObjectStorage(tmp_path_factory.mktemp("objects") / "data")
-    yield found
-    found.kill()
+    """MinIO, shared by all tests. A test that kills it must restart it."""
+    minio = ObjectStorage(tmp_path_factory.mktemp("objects") / "data")
+    yield minio
+    minio.kill()
 
 
 @pytest.fixture
 def storage(server: ObjectStorage, monkeypatch: pytest.MonkeyPatch) -> ObjectStorage:
-    """Have this process know the storage."""
+    """Point this process at MinIO."""
     pytest.importorskip("obstore")
     for name, value in server.environ.items():
         monkeypatch.setenv(name, value)
     return server
 
 
+@pytest.fixture
+def fake_s3(monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeS3]:
+    """Point this process at a stand-in for S3."""
+    pytest.importorskip("obstore")
+    server = FakeS3()
+    for name, value in server.environ.items():
+        monkeypatch.setenv(name, value)
+    yield server
+    server.close()
+
+
+@pytest.fixture
+def any_s3(request: pytest.FixtureRequest) -> None:
+    """Point this process at MinIO, or at the stand-in if MinIO is not installed."""
+    request.getfixturevalue("storage" if find_minio() else "fake_s3")
+
+
 @pytest.fixture(params=["directory", "bucket"])
-def kept(request: pytest.FixtureRequest, tmp_path: Path) -> SnapshotStore:
-    """An empty place of each kind."""
+def store(request: pytest.FixtureRequest, tmp_path: Path) -> SnapshotStore:
+    """An empty store of each kind."""
     if request.param == "directory":
-        return SnapshotStore.at(str(tmp_path / "kept"))
-    request.getfixturevalue("storage")
+        return SnapshotStore.at(tmp_path / "store")
+    request.getfixturevalue("any_s3")
     return SnapshotStore.at(f"s3://{BUCKET}/{tmp_path.name}")

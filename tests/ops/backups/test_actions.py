@@ -1,4 +1,4 @@
-"""The action of the console: it saves where the profile keeps the snapshots."""
+"""The action of the console: it saves to the profile's snapshot location."""
 
 from __future__ import annotations
 
@@ -17,24 +17,26 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.providers.base import Provider
 from tests.model.build import snapshot, up
 from tests.ops.backups.conftest import SavedMember
-from tests.support.object_storage import BUCKET, ObjectStorage
+from tests.support.object_storage import BUCKET
 
 CLUSTER = snapshot([up(1, revision=40)])
 
 
-def request(kept: Snapshots, **options: Any) -> Request:
-    return Request(CLUSTER, cast("Provider", SimpleNamespace(kind="endpoints")), None, options, "p1", kept)
+def request(settings: Snapshots, **options: Any) -> Request:
+    return Request(
+        CLUSTER, cast("Provider", SimpleNamespace(kind="endpoints")), None, options, "p1", settings
+    )
 
 
-def test_the_form_has_what_the_profile_says() -> None:
-    kept = Snapshots("s3://bucket/prod/", keep=14)
-    assert [each.proposal for each in prompts(SNAPSHOT_SAVE, request(kept))][:2] == [
+def test_form_proposes_the_settings_of_the_profile() -> None:
+    settings = Snapshots("s3://bucket/prod/", keep=14)
+    assert [item.proposal for item in prompts(SNAPSHOT_SAVE, request(settings))][:2] == [
         "s3://bucket/prod/",
         "14",
     ]
 
 
-def test_an_address_is_saved_to_as_the_command_does(storage: ObjectStorage, saved: Path) -> None:
+def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> None:
     where = f"s3://{BUCKET}/console"
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots(), directory=where, keep=1)).steps
     assert f" > {where}/" in step.call
@@ -43,6 +45,6 @@ def test_an_address_is_saved_to_as_the_command_does(storage: ObjectStorage, save
     for _ in range(2):
         text = EXECUTORS[step.verb](step.args, cast("Any", context))
     assert "SHA-256 verified" in text and "; deleted, beyond the last 1: " in text
-    assert len(SnapshotStore.at(where).listed().saved) == 1
-    with pytest.raises(UsageError, match="no address of object storage"):
+    assert len(SnapshotStore.at(where).listing().saved) == 1
+    with pytest.raises(UsageError, match="not an object storage address"):
         SNAPSHOT_SAVE.plan(request(Snapshots(), directory="ftp://host/x"))

@@ -26,24 +26,24 @@ def cloud(
     request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Azure | Google]:
     pytest.importorskip("obstore")
-    found = request.param(tmp_path / "objects")
-    for name, value in found.environ.items():
+    server = request.param(tmp_path / "objects")
+    for name, value in server.environ.items():
         monkeypatch.setenv(name, value)
     try:
-        found.prepare()
-        yield found
+        server.prepare()
+        yield server
     finally:
-        found.kill()
+        server.kill()
 
 
 @pytest.mark.long
-def test_every_command_takes_its_addresses(cloud: Azure | Google, demo: Cli) -> None:
+def test_every_command_accepts_the_addresses_of_this_cloud(cloud: Azure | Google, demo: Cli) -> None:
     place = f"{cloud.address}/prod/"
     first, second, third = (
         demo.json("snapshot", "save", "demo", "--to", place, "--keep", "2", "-o", "json")["file"]
         for _ in range(3)
     )
-    assert [each["file"] for each in demo.json("snapshot", "list", place, "-o", "json")] == [second, third]
+    assert [item["file"] for item in demo.json("snapshot", "list", place, "-o", "json")] == [second, third]
     assert "SHA-256 verified" in demo("snapshot", "verify", third).stdout
     assert "there is no such object" in demo("snapshot", "verify", first).stderr
     done = demo("restore", third, "demo", "--yes", "--override", "demo")
@@ -52,16 +52,15 @@ def test_every_command_takes_its_addresses(cloud: Azure | Google, demo: Cli) -> 
     assert demo.json("snapshot", "list", place, "-o", "json") == []
 
 
-def test_what_is_larger_than_a_part(cloud: Azure | Google, saved: Path) -> None:
-    """It is there whole, or not at all."""
-    kept = SnapshotStore.at(f"{cloud.address}/large")
+def test_multipart_upload_is_atomic(cloud: Azure | Google, saved: Path) -> None:
+    store = SnapshotStore.at(f"{cloud.address}/large")
     size = 20 << 20
-    with kept.place.upload("large", size) as write:
+    with store.storage.upload("large", size) as write:
         for _ in range(size >> 20):
             write(bytes(1 << 20))
-    assert kept.place.sizes() == {"large": size}
-    assert sum(map(len, kept.place.blocks("large"))) == size
+    assert store.storage.sizes() == {"large": size}
+    assert sum(map(len, store.storage.blocks("large"))) == size
     whole = saved.read_bytes()
     with pytest.raises(SnapshotError, match=r"checksum of the .* received is wrong"):
-        save(kept, SavedMember(whole + bytes(size) + b"1"))
-    assert kept.place.sizes() == {"large": size}
+        save(store, SavedMember(whole + bytes(size) + b"1"))
+    assert store.storage.sizes() == {"large": size}

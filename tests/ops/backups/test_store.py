@@ -1,8 +1,9 @@
-"""Snapshots in a directory and in real object storage: what is listed there is whole."""
+"""A store in a directory or a bucket lists only complete snapshots."""
 
 from __future__ import annotations
 
 import json
+import os
 import signal
 import socket
 import subprocess
@@ -20,60 +21,55 @@ from etcdtui.ops.backups.snapshots import SnapshotError, origin_of, snapshot_sta
 from etcdtui.ops.backups.store import SnapshotStore
 from tests.cli.command import Cli
 from tests.cli.conftest import cli
-from tests.ops.backups.conftest import SavedMember, save
+from tests.ops.backups.conftest import SavedMember, names, save
 from tests.support.object_storage import BUCKET, SECRET, ObjectStorage
 from tests.support.patience import patience
 
 __all__ = ["cli"]
 
 
-@pytest.fixture
-def member(saved: Path) -> SavedMember:
-    return SavedMember(saved.read_bytes())
-
-
-def names(kept: SnapshotStore) -> list[str]:
-    return [each.path.name for each in kept.listed().saved]
-
-
-def test_a_snapshot_is_the_same_wherever_it_is_kept(
-    kept: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_snapshot_round_trips_through_every_store(
+    store: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-    name, origin = save(kept, member)
+    name, origin = save(store, member)
     assert (origin.revision, origin.size, origin.cluster_id, origin.format) == (
         41,
         len(member.whole),
         "c1",
         1,
     )
-    assert names(kept) == [name]
-    assert kept.verify(name).revision == 41
-    assert kept.verify(name).hash == origin.hash
-    path = local_file(f"{kept.place}{name}")
+    assert names(store) == [name]
+    assert store.verify(name).revision == 41
+    assert store.verify(name).hash == origin.hash
+    path = local_file(f"{store.storage}{name}")
     assert path.read_bytes() == member.whole
     assert snapshot_status(path).sha256 == origin.sha256 and origin_of(path) == origin
-    with readable(f"{kept.place}{name}") as copy:
+    with readable(f"{store.storage}{name}") as copy:
         assert copy == path
-    kept.delete(name)
-    assert not kept.place.sizes()
+    store.delete(name)
+    assert not store.storage.sizes()
 
 
-def test_the_oldest_go_and_those_of_others_stay(kept: SnapshotStore, member: SavedMember) -> None:
-    other, _ = save(kept, member, cluster_id=0xC2)
-    first, second, third = (save(kept, member)[0] for _ in range(3))
-    assert [each.origin.number for each in kept.listed().saved] == [1, 1, 2, 3]
+def test_prune_deletes_only_the_oldest_snapshots_of_the_cluster(
+    store: SnapshotStore, member: SavedMember
+) -> None:
+    other, _ = save(store, member, cluster_id=0xC2)
+    first, second, third = (save(store, member)[0] for _ in range(3))
+    assert [item.origin.number for item in store.listing().saved] == [1, 1, 2, 3]
     # Another job has written the third one since.
-    assert kept.prune(second, "c1", 1, 0, 0) == (first,)
-    assert sorted(names(kept)) == sorted([other, second, third])
-    kept.place.replace("notes.txt", b"of the operator")
-    assert kept.prune(third, "c1", 1, 0, 0) == (second,)
-    assert sorted(kept.place.sizes()) == sorted([other, f"{other}.json", third, f"{third}.json", "notes.txt"])
+    assert store.prune(second, "c1", 1, 0, 0) == (first,)
+    assert sorted(names(store)) == sorted([other, second, third])
+    store.storage.replace("notes.txt", b"of the operator")
+    assert store.prune(third, "c1", 1, 0, 0) == (second,)
+    assert sorted(store.storage.sizes()) == sorted(
+        [other, f"{other}.json", third, f"{third}.json", "notes.txt"]
+    )
 
 
 @pytest.mark.parametrize("recipient", [False, True])
-def test_nothing_is_there_of_a_snapshot_that_broke_off(
-    kept: SnapshotStore, member: SavedMember, *, recipient: bool
+def test_interrupted_save_leaves_no_object(
+    store: SnapshotStore, member: SavedMember, *, recipient: bool
 ) -> None:
     key = _keys(Path())[0] if recipient else ""
 
@@ -83,35 +79,35 @@ def test_nothing_is_there_of_a_snapshot_that_broke_off(
             raise EtcdError("the connection broke")
 
     with pytest.raises(EtcdError, match="the connection broke"):
-        save(kept, Broken(member.whole), recipient=key)
+        save(store, Broken(member.whole), recipient=key)
     with pytest.raises(SnapshotError, match=r"checksum of the .* received is wrong"):
-        save(kept, SavedMember(member.whole[:-1] + b"\0"), recipient=key)
-    assert not kept.place.sizes()
+        save(store, SavedMember(member.whole[:-1] + b"\0"), recipient=key)
+    assert not store.storage.sizes()
 
 
-def test_what_was_cut_short_counts_for_nothing(kept: SnapshotStore, member: SavedMember) -> None:
-    first, second = (save(kept, member)[0] for _ in range(2))
-    kept.place.replace(second, b"")
-    saved, damaged = kept.listed()
-    assert [each.path.name for each in saved] == [first]
-    assert len(damaged) == 1 and f"{kept.place}{second}: incomplete: 0 B of " in damaged[0]
+def test_truncated_snapshot_is_reported_and_not_counted(store: SnapshotStore, member: SavedMember) -> None:
+    first, second = (save(store, member)[0] for _ in range(2))
+    store.storage.replace(second, b"")
+    saved, damaged = store.listing()
+    assert [item.path.name for item in saved] == [first]
+    assert len(damaged) == 1 and f"{store.storage}{second}: incomplete: 0 B of " in damaged[0]
     with pytest.raises(SnapshotError, match=f"{second}: .*(empty|incomplete|damaged)"):
-        kept.verify(second)
-    third, _ = save(kept, member)
-    assert not kept.prune(third, "c1", 2, 0, 0)
+        store.verify(second)
+    third, _ = save(store, member)
+    assert not store.prune(third, "c1", 2, 0, 0)
 
 
-def test_records_of_later_versions_are_left_alone(kept: SnapshotStore, member: SavedMember) -> None:
-    first, _ = save(kept, member)
-    record = json.loads(kept.place.read(f"{first}.json", 0, 10_000))
-    kept.place.replace(f"{first}.json", json.dumps({**record, "format": 2, "more": []}).encode())
-    second, _ = save(kept, member)
-    assert names(kept) == [second]
-    assert not kept.prune(second, "c1", 1, 0, 0)
-    assert first in kept.place.sizes()
+def test_records_of_later_versions_are_left_alone(store: SnapshotStore, member: SavedMember) -> None:
+    first, _ = save(store, member)
+    record = json.loads(store.storage.read(f"{first}.json", 0, 10_000))
+    store.storage.replace(f"{first}.json", json.dumps({**record, "format": 2, "more": []}).encode())
+    second, _ = save(store, member)
+    assert names(store) == [second]
+    assert not store.prune(second, "c1", 1, 0, 0)
+    assert first in store.storage.sizes()
 
 
-def test_two_that_save_at_the_same_time_lose_nothing(kept: SnapshotStore, member: SavedMember) -> None:
+def test_concurrent_saves_do_not_prune_each_other(store: SnapshotStore, member: SavedMember) -> None:
     both = threading.Barrier(2)
 
     class Slow(SavedMember):
@@ -122,17 +118,17 @@ def test_two_that_save_at_the_same_time_lose_nothing(kept: SnapshotStore, member
     done: list[str] = []
 
     def job() -> None:
-        name, _ = save(kept, Slow(member.whole))
+        name, _ = save(store, Slow(member.whole))
         both.wait(patience(20))
-        kept.prune(name, "c1", 1, 0, 0)
+        store.prune(name, "c1", 1, 0, 0)
         done.append(name)
 
     jobs = [threading.Thread(target=job) for _ in range(2)]
-    for each in jobs:
-        each.start()
-    for each in jobs:
-        each.join(patience(40))
-    assert sorted(names(kept)) == sorted(done) and len(done) == 2
+    for thread in jobs:
+        thread.start()
+    for thread in jobs:
+        thread.join(patience(40))
+    assert sorted(names(store)) == sorted(done) and len(done) == 2
 
 
 # -- encryption -----------------------------------------------------------------------------------
@@ -148,35 +144,37 @@ def _keys(folder: Path) -> tuple[str, Path]:
 
 
 def test_an_encrypted_snapshot_needs_its_key(
-    kept: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    store: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     public, file = _keys(tmp_path)
-    name, origin = save(kept, member, recipient=public)
-    assert name.endswith(".db.age") and names(kept) == [name]
-    # The member had 40 when it was asked; only what is in the snapshot counts.
+    name, origin = save(store, member, recipient=public)
+    assert name.endswith(".db.age") and names(store) == [name]
+    # The member was polled at revision 40, but the record must have the file's revision.
     assert (origin.revision, origin.entries) == (41, 47)
-    stored = b"".join(kept.place.blocks(name))
+    stored = b"".join(store.storage.blocks(name))
     assert len(stored) == origin.stored and member.whole[4096:8192] not in stored
-    where = f"{kept.place}{name}"
-    assert kept.verify(name, file).sha256 == origin.sha256
+    where = f"{store.storage}{name}"
+    assert store.verify(name, file).sha256 == origin.sha256
     assert local_file(where, file).read_bytes() == member.whole
     with pytest.raises(UsageError, match=f"{name}: encrypted .*--identity"):
-        kept.verify(name)
+        store.verify(name)
     (tmp_path / "other").mkdir()
     with pytest.raises(SnapshotError, match=f"{name}: encrypted for another key"):
-        kept.verify(name, _keys(tmp_path / "other")[1])
-    kept.place.replace(name, stored[: len(stored) // 2])
+        store.verify(name, _keys(tmp_path / "other")[1])
+    store.storage.replace(name, stored[: len(stored) // 2])
     with pytest.raises(SnapshotError, match=f"{name}: damaged or incomplete"):
-        kept.verify(name, file)
+        store.verify(name, file)
 
 
-def test_a_secret_key_is_no_recipient(kept: SnapshotStore, member: SavedMember, tmp_path: Path) -> None:
+def test_invalid_recipient_is_refused_without_printing_a_secret(
+    store: SnapshotStore, member: SavedMember, tmp_path: Path
+) -> None:
     secret = _keys(tmp_path)[1].read_text().splitlines()[-1]
     for text in (secret, "age1nonsense", "ssh-ed25519 nonsense"):
-        with pytest.raises(UsageError, match="key") as told:
-            save(kept, member, recipient=text)
-        assert secret not in str(told.value)
+        with pytest.raises(UsageError, match="key") as raised:
+            save(store, member, recipient=text)
+        assert secret not in str(raised.value)
 
 
 # -- object storage ---------------------------------------------------------------------------------
@@ -185,21 +183,24 @@ def test_a_secret_key_is_no_recipient(kept: SnapshotStore, member: SavedMember, 
 def test_errors_name_the_bucket_and_no_secret(
     storage: ObjectStorage, member: SavedMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for variables, place, says in (
+    for variables, place, expected in (
         ({}, "s3://nothing/there", "^s3://nothing/there/: the bucket nothing does not exist"),
         ({"AWS_SECRET_ACCESS_KEY": "wrong"}, f"s3://{BUCKET}", "^s3://backups/: the credentials are refused"),
         ({"AWS_ACCESS_KEY_ID": "", "HOME": "/nowhere"}, f"s3://{BUCKET}", "^no credentials for S3 found"),
         ({"AWS_PROFILE": "prod", "HOME": "/nowhere"}, f"s3://{BUCKET}", "^unknown AWS profile 'prod'"),
         ({"AWS_ENDPOINT_URL": "http://127.0.0.1:1"}, f"s3://{BUCKET}", "the server cannot be reached"),
         (dict.fromkeys(("SSL_CERT_FILE", "SSL_CERT_DIR"), "/dev/null"), f"s3://{BUCKET}", "no usable CA"),
-        ({}, f"s3://tester:{SECRET}@{BUCKET}/", "neither credentials nor options"),
-        ({}, "ftp://host/folder", "^ftp://host/folder: no address of object storage"),
+        ({}, f"s3://tester:{SECRET}@{BUCKET}/", "cannot contain credentials or options"),
+        ({}, "ftp://host/folder", "^ftp://host/folder: not an object storage address"),
     ):
-        with monkeypatch.context() as patch, pytest.raises((SnapshotError, UsageError), match=says) as told:
+        with (
+            monkeypatch.context() as patch,
+            pytest.raises((SnapshotError, UsageError), match=expected) as raised,
+        ):
             for name, value in variables.items():
                 patch.setenv(name, value)
             save(SnapshotStore.at(place), member)
-        assert SECRET not in str(told.value)
+        assert SECRET not in str(raised.value)
 
 
 def test_a_profile_of_the_aws_command_line_is_enough(
@@ -216,15 +217,17 @@ def test_a_profile_of_the_aws_command_line_is_enough(
         monkeypatch.delenv(name)
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("AWS_PROFILE", "prod")
-    assert not SnapshotStore.at(f"s3://{BUCKET}/empty").listed().saved
+    # Check this first: without the endpoint, the request would go to Amazon.
+    assert options("s3", os.environ)["endpoint"] == storage.environ["AWS_ENDPOINT_URL"]
+    assert not SnapshotStore.at(f"s3://{BUCKET}/empty").listing().saved
 
 
 @pytest.mark.long
 def test_a_server_that_dies_in_mid_upload_leaves_no_snapshot(
     storage: ObjectStorage, member: SavedMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its network connection is refused from then on; a server that comes back in time gets the rest."""
-    kept = SnapshotStore.at(f"s3://{BUCKET}/killed")
+    """If the server restarts in time, the upload continues."""
+    store = SnapshotStore.at(f"s3://{BUCKET}/killed")
     size = 40 << 20
 
     class Long(SavedMember):
@@ -238,19 +241,19 @@ def test_a_server_that_dies_in_mid_upload_leaves_no_snapshot(
                 storage.start()
             yield from [bytes(1 << 20)] * (size >> 21)
 
-    # All of it arrives, which its checksum does not fit.
+    # The upload survives the restart, and fails only because the data is not a snapshot.
     with pytest.raises(SnapshotError, match="checksum of the 42 MB received is wrong"):
-        save(kept, Long(restart=True))
-    monkeypatch.setattr(kept.place, "_patient", kept.place._store)  # type: ignore[attr-defined]
+        save(store, Long(restart=True))
+    monkeypatch.setattr(store.storage, "_transfer", store.storage._quick)
     try:
         with pytest.raises(SnapshotError, match=r"^s3://backups/killed/.*: the server cannot be reached"):
-            save(kept, Long(restart=False))
+            save(store, Long(restart=False))
     finally:
         storage.start()
-    assert not kept.place.sizes()
+    assert not store.storage.sizes()
 
 
-def test_no_metadata_service_is_asked_where_the_tools_would_not() -> None:
+def test_missing_credentials_are_an_error_where_no_metadata_service_applies() -> None:
     home = {"HOME": "/nowhere"}
     for cloud, variables in (
         ("s3", {"AWS_EC2_METADATA_DISABLED": "true"}),
@@ -263,7 +266,7 @@ def test_no_metadata_service_is_asked_where_the_tools_would_not() -> None:
             options(cloud, {**home, **variables})
 
 
-def test_ctrl_c_ends_a_command_whose_storage_hangs(cli: Cli) -> None:
+def test_ctrl_c_stops_a_command_while_the_storage_hangs(cli: Cli) -> None:
     pytest.importorskip("obstore")
     with socket.create_server(("127.0.0.1", 0)) as silent:
         silent.settimeout(30)
@@ -280,8 +283,8 @@ def test_ctrl_c_ends_a_command_whose_storage_hangs(cli: Cli) -> None:
         connection.close()
 
 
-def test_every_cloud_takes_its_options(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Nothing is sent: their own servers are needed for more."""
+def test_google_and_azure_stores_accept_our_options(monkeypatch: pytest.MonkeyPatch) -> None:
+    """No request is sent. tests/ops/backups/test_other_clouds.py covers more."""
     pytest.importorskip("obstore")
     monkeypatch.setenv("GOOGLE_SKIP_SIGNATURE", "true")
     monkeypatch.setenv("AZURE_STORAGE_ACCOUNT", "backups")
@@ -289,4 +292,4 @@ def test_every_cloud_takes_its_options(monkeypatch: pytest.MonkeyPatch) -> None:
     # Else obstore asks the metadata service for each write.
     assert "credential_provider" in options("gs", {"GOOGLE_SKIP_SIGNATURE": "true"})
     for place in ("gs://bucket/prod/", "az://container/prod/"):
-        assert str(SnapshotStore.at(place).place) == place
+        assert str(SnapshotStore.at(place).storage) == place

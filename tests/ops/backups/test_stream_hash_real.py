@@ -1,4 +1,4 @@
-"""The hash of a snapshot that passes is the one that etcd's own tool computes from the whole file."""
+"""The figures computed from a snapshot stream match what etcdutl computes from the file."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ __all__ = ["saved"]
 
 
 def contents(data: bytes, size: int = 32768) -> Contents | None:
-    passed = DatabaseHash()
+    database = DatabaseHash()
     for at in range(0, len(data), size):
-        passed.add(data[at : at + size])
-    return passed.end()
+        database.add(data[at : at + size])
+    return database.end()
 
 
-def test_the_hash_is_that_of_etcd(tmp_path: Path) -> None:
+def test_stream_figures_match_etcdutl(tmp_path: Path) -> None:
     pytest.importorskip("google_crc32c")
     if find() is None:
         pytest.skip("there is no etcdutl to compare with")
-    chance = random.Random(3)
+    rng = random.Random(3)
     with running(tmp_path / "cluster", 1) as cluster:
         api = dial(target(cluster.urls[0]))
         for part, (writes, compacted) in enumerate(((0, 0), (600, 0), (300, 700))):
-            write_some(api, chance, writes)
+            write_some(api, rng, writes)
             if compacted:
                 for number in range(25):
                     api.lease_grant(600, 20)
@@ -51,8 +51,8 @@ def test_the_hash_is_that_of_etcd(tmp_path: Path) -> None:
             data = b"".join(api.snapshot(30))
             file = tmp_path / f"{part}.db"
             file.write_bytes(data)
-            found = snapshot_status(file)
-            assert contents(data) == contents(data, 1000) == (found.hash, found.revision, found.entries)
+            status = snapshot_status(file)
+            assert contents(data) == contents(data, 1000) == (status.hash, status.revision, status.entries)
         api.close()
 
 
@@ -67,7 +67,7 @@ def test_free_pages_do_not_count(saved: Path) -> None:
     assert with_free_pages is not None and with_free_pages.revision == 41
 
 
-def test_a_tree_that_is_not_whole_is_noticed(saved: Path) -> None:
+def test_missing_page_is_detected(saved: Path) -> None:
     """As after a fault of a member's disk: its snapshots have the right SHA-256."""
     data = bytearray(saved.read_bytes())
     assert contents(bytes(data)) is not None

@@ -12,11 +12,11 @@ from etcdtui.providers.endpoints import target
 from tests.cli.test_undelete import run
 from tests.ops.backups.conftest import save
 from tests.support.etcd import running
-from tests.support.object_storage import BUCKET, ObjectStorage
+from tests.support.object_storage import BUCKET
 
 
 def test_undelete_reads_object_storage(
-    storage: ObjectStorage, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    any_s3: None, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with running(tmp_path / "cluster", 1) as cluster:
         api = dial(target(cluster.urls[0]))

@@ -18,7 +18,7 @@ from etcdtui.ops.backups.snapshots import Origin, snapshot_status
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.recovery.disk_space import missing_room
+from etcdtui.ops.recovery.disk_space import missing_space
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.disks import Disk, measure
@@ -151,7 +151,7 @@ def test_nodes_without_space_are_found_before_anything_stops(saved: Path) -> Non
         assert f"{node}: /data has 100 MB free, and the restore needs 128 MB" in verdict.reason
     (guard,) = planned(saved, here, Disks(200, shared=True)).check.guards
     assert guard.args["reason"].startswith("n1, n2, n3: /data has 200 MB free, and the restore needs 384 MB")
-    assert missing_room(PlanningProvider(), NODES, 10**15) == ""
+    assert missing_space(PlanningProvider(), NODES, 10**15) == ""
 
 
 class TwoDisks(PlanningProvider):
@@ -169,7 +169,7 @@ class TwoDisks(PlanningProvider):
     [(1128, 1000, ""), (1127, 1000, "n1: /0 has 1.1 GB free"), (1128, 999, "n1: /1 has 999 MB free")],
 )
 def test_a_snapshot_takes_its_size_and_etcd_a_log_beside_it(data: int, copy: int, missing: str) -> None:
-    found = missing_room(TwoDisks(data, copy), ["n1"], 10**9)
+    found = missing_space(TwoDisks(data, copy), ["n1"], 10**9)
     assert found.startswith(missing) and bool(found) == bool(missing), found
 
 

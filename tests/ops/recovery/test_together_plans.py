@@ -124,5 +124,5 @@ def test_a_database_with_its_sha256_is_a_snapshot(tmp_path: Path) -> None:
     page = bytearray(4096)
     page[16:20] = bytes.fromhex("edda0ced")
     file = tmp_path / "one.db"
-    snapshots.write(file, snapshots.with_checksum([bytes(page[:1000]), bytes(page[1000:])]), 4096, print)
+    file.write_bytes(b"".join(snapshots.with_checksum([bytes(page[:1000]), bytes(page[1000:])])))
     assert snapshots.check(file) == (4096 + snapshots.TRAILER, sha256(page).hexdigest())
