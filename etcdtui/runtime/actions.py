@@ -16,6 +16,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
+from etcdtui.ops.backups import files as snapshot_copies
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
@@ -185,6 +186,12 @@ class Changes:
             result = self._undo_failed(plan, result, progress)
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
+        if plan.clusters or plan.founds is not None:
+            # Listing retires the plans that this restore or recovery has superseded.
+            self.interrupted()
+        if result.outcome is not Outcome.REFUSED:
+            # A refused plan may be run again with an override.
+            snapshot_copies.release_copies(plan, self.store)
         severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
         session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
         session.refresh_now()
@@ -243,7 +250,9 @@ class Changes:
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
         """Return the interrupted plans of this cluster, oldest first."""
-        return resume.interrupted_plans(self.store, self._session.snapshot())
+        plans = resume.interrupted_plans(self.store, self._session.snapshot())
+        snapshot_copies.delete_unused_copies(self.store)
+        return plans
 
     def resume(self, plan: InterruptedPlan) -> Plan:
         """Return a plan for what is still missing. Raises UsageError when nothing is."""
@@ -276,6 +285,7 @@ class Changes:
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""
         self.store.retire(self._current(plan).id)
+        snapshot_copies.delete_unused_copies(self.store)
         self._session.note(Severity.WARNING, f"{plan.title}: dismissed, {plan.why}")
 
     def _current(self, plan: InterruptedPlan) -> InterruptedPlan:

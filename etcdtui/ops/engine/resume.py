@@ -21,6 +21,7 @@ from etcdtui.ops.engine.plan import WAIT_CALL, Args, Check, Plan, Step, bind_mem
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 
+_REBUILDS = ("restore", "recover-quorum")
 _SAVES = {"snapshot.save", "backup.save"}
 _READ_ONLY_VERBS = executors.READS - _SAVES | {"restore.rehearse", "node.require-data"}
 """Steps that leave nothing to undo."""
@@ -96,21 +97,53 @@ def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
 def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[InterruptedPlan, ...]:
     """Return a cluster's interrupted plans, oldest first. `store.problems` lists damaged files.
 
-    If all steps of a plan completed but its console exited before recording that, the plan is marked as
-    finished.
+    A plan is marked as finished instead if a later restore or recovery has superseded it, or if all its steps
+    completed but its console exited before recording that.
     """
     plans = []
     for entry in store.entries():
-        if entry.running or not _same_cluster(entry.plan, snapshot):
+        is_ours = _same_cluster(entry.plan, snapshot)
+        if entry.running or not (is_ours or entry.plan.cluster_name == snapshot.name):
             continue
-        if all(state.mark is StepStatus.DONE for state in entry.states):
+        if all(state.mark is StepStatus.DONE for state in entry.states) or _is_superseded(entry, store):
             try:
                 store.retire(entry.id)
             except StoreError as error:
                 store.problems.append(str(error))
-        else:
+        elif is_ours:
             plans.append(InterruptedPlan(entry, _why(entry)))
     return tuple(plans)
+
+
+def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
+    """Return whether a later plan has rebuilt the cluster that an interrupted plan was working on.
+
+    Such a plan has an old cluster ID, so it is hidden while the cluster answers. In the next outage no ID is
+    known, and it would come back and offer to replace the current data.
+    """
+    plan, finished = entry.plan, store.finished()
+    continued = {other.plan.origin for other in finished + PlanStore(store.directory).entries()}
+    for other in finished:
+        later = other.plan
+        is_elsewhere = bool(plan.place and later.place) and plan.place != later.place
+        if later.cluster_name != plan.cluster_name or is_elsewhere or other.saved <= entry.saved:
+            continue
+        # If a clock was set back, the "later" plan may in fact have created this plan's cluster.
+        if later.founds is not None and later.founds in (plan.cluster_id, *plan.clusters):
+            continue
+        # A recovery that keeps the cluster ID leaves other kinds of plans valid.
+        replaces = later.action in _REBUILDS and (plan.action in _REBUILDS or later.founds is not None)
+        if replaces and not later.undoes and other.id not in continued and _has_rebuilt(other):
+            return True
+    return False
+
+
+def _has_rebuilt(entry: StoredPlan) -> bool:
+    """Return whether a restore or recovery got its cluster running, even if a final check failed."""
+    if all(state.mark is StepStatus.DONE for state in entry.states):
+        return True
+    done = InterruptedPlan(entry, "").done
+    return any(step.verify is not None and step.verify.name == "cluster-founded" for step in done)
 
 
 def _same_cluster(plan: Plan, snapshot: ClusterSnapshot) -> bool:

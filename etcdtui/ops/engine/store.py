@@ -302,6 +302,10 @@ class PlanStore:
                     self.problems.append(str(error))
         return tuple(sorted(plans, key=lambda entry: entry.saved))
 
+    def finished(self) -> tuple[StoredPlan, ...]:
+        """Return the readable plans in ``finished``, oldest first."""
+        return PlanStore(self.directory / "finished").entries()
+
     def _files(self) -> list[Path]:
         try:
             return sorted(path for path in self.directory.iterdir() if path.suffix == ".json")
