@@ -1,4 +1,4 @@
-"""A cluster brought up over real sshds, as plain processes: cut off after every step, it goes on."""
+"""Bootstraps a cluster of plain processes over real sshds, including resuming after interruptions."""
 
 from __future__ import annotations
 
@@ -60,12 +60,12 @@ from tests.support.tools import etcd as etcd_binary
 
 
 def undone(session: Session) -> None:
-    """Take back the one bootstrap that was left unfinished, and end the console."""
+    """Undo the one unfinished bootstrap and close the session."""
     session.fresh(5)
     (left,) = session.interrupted()
     plan = session.undo(left)
     if plan.steps[0].args["piece"] == "undo start":
-        # It serves since its start: only who types its name takes it away.
+        # The cluster is already serving, so the undo requires the override with its name.
         ready(session, 3)
         refused = session.execute(plan)
         assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
@@ -79,7 +79,7 @@ def undone(session: Session) -> None:
 @pytest.mark.long
 @pytest.mark.timeout(240)
 def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
-    """Killed in the middle of every step; the lab of hosts cuts it off in between."""
+    """The console is killed in the middle of every step. The hosts lab interrupts it between steps."""
     boot = replace(stage.boot, tls=Tls.GENERATED)
     killed, started = [stage.killed_in(step) for step in range(1, 8)], stage.running()
     assert set(killed[:6]) == {-signal.SIGKILL}
@@ -92,9 +92,9 @@ def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
     settled, pids = [path.stat().st_mtime_ns for path in files], stage.pids()
     configs = [path.read_text() for path in files if path.suffix == ".yaml"]
     assert ['initial-cluster-state: "existing"' in text for text in configs] == [True] * 3
-    # Once more: nothing is written, nothing is started.
+    # A second run writes and starts nothing.
     run_to_its_end(session)
-    # Another plan for it changes nothing of members that run, and what it may change waits for their start.
+    # A different plan does not touch running members. Allowed changes take effect at their next start.
     elsewhere = stage.session(replace(boot, data_dir=f"{stage.root}/else/{{name}}"))
     result = bring_up(elsewhere)
     elsewhere.close()
@@ -108,7 +108,7 @@ def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
     found = [path.read_text() for path in files if path.suffix == ".yaml"]
     assert found == [text.replace("heartbeat-interval: 100", "heartbeat-interval: 200") for text in configs]
     settled = [path.stat().st_mtime_ns for path in files]
-    # Nor is anything taken back of a cluster that stands.
+    # An undo does not remove anything from an already running cluster either.
     assert bring_up(session, stop_after=3).outcome is Outcome.CANCELLED
     undone(session)
     assert [path.stat().st_mtime_ns for path in files] == settled
@@ -119,12 +119,13 @@ def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
 @pytest.mark.long
 @pytest.mark.timeout(240)
 def test_undone_wherever_it_stopped_and_nothing_else(stage: Stage) -> None:
-    """The link leads where it led, the data is aside; that of one that stands is tried above."""
+    """The symlink is restored and the data is archived. The previous test covers a running cluster."""
     boot, opt = replace(stage.boot, tls=Tls.GENERATED), stage.root / "opt"
     (opt / "v3.0.0").mkdir(parents=True)
     (opt / "current").symlink_to(opt / "v3.0.0")
     (stage.root / "data/m1").mkdir(parents=True)
-    # The hosts are one machine: whoever made what they share would find it in use by the others.
+    # All hosts are one machine. Create the shared directory up front, or its creator's undo would find it in
+    # use.
     (stage.root / "etc/tls").mkdir(parents=True)
 
     def there() -> list[str]:
@@ -165,7 +166,7 @@ def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) 
     (stage.root / "etc/m2.yaml").write_text("name: somebody's\n")
     measured, cut, tools = (stage.root / name for name in ("measured", "cut", "tools"))
     tools.mkdir()
-    # Whoever measures the disk there does so until the connections were cut.
+    # A fake dd blocks the disk benchmark until the connections have been cut.
     wait = f": > {measured}; while [ ! -e {cut} ]; do sleep 0.05; done"
     (tools / "dd").write_text(f'#!/bin/sh\n{wait}\nexec {shutil.which("dd")} "$@"\n')
     (tools / "dd").chmod(0o755)
@@ -189,14 +190,17 @@ def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) 
     assert cut.exists()
     assert result.outcome is Outcome.FAILED
     assert "n2: the configuration file was not written by etcdtui" in result.message
-    # Of the others no problem is told.
+    # No problem is reported for the other hosts.
     assert "n0:" not in result.message.partition(": ")[2]
     assert "lost" not in result.message
 
 
 @pytest.mark.slow
 def test_a_tarball_that_is_another_is_refused(stage: Stage) -> None:
-    """Another checksum, half of it, something else, another etcd; what is there under that name gives way."""
+    """Covers a wrong checksum, a truncated file, no etcd and a wrong version.
+
+    A damaged install is replaced.
+    """
     release, opt = stage.boot.release, stage.root / "opt"
     half, other = stage.root / "half.tar.gz", stage.root / "other.tar.gz"
     whole = Path(release.where).read_bytes()
@@ -316,7 +320,7 @@ def test_a_clock_that_is_not_the_consoles() -> None:
 
 
 def test_an_etcd_that_has_ended_is_none_that_runs() -> None:
-    """A zombie keeps its name; while no data directory is known it must not pass for the member."""
+    """A zombie keeps its name, and must not be taken for the member while the data directory is unknown."""
     text = (
         "proc 7\nproc 8\n/proc/8/cmdline:etcd\n/proc/8/cmdline:--name=x\n"
         "/proc/7/status:State:\tZ (zombie)\n/proc/8/status:State:\tS (sleeping)\n"
@@ -337,7 +341,7 @@ def test_what_does_not_agree_is_a_warning_and_a_finding() -> None:
 
 @pytest.mark.timeout(120)
 def test_a_draft_becomes_a_profile_and_its_hosts_are_looked_at(stage: Stage, tmp_path: Path) -> None:
-    """What the wizard knows, without its screen: the looks, the preview, the profile that is written."""
+    """Tests the wizard's backend without its UI: preflight checks, preview and the saved profile."""
     values = {
         "name": "drafted", "run": "process", "release.source": "tarball",
         "release.tarball": stage.boot.release.where, "release.version": VERSION, "tls": "generated",
@@ -376,7 +380,10 @@ def test_a_draft_becomes_a_profile_and_its_hosts_are_looked_at(stage: Stage, tmp
 @pytest.mark.long
 @pytest.mark.timeout(240)
 def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> None:
-    """A real etcd with its old API is the service; the new one's registry is written into a real etcd too."""
+    """A real etcd with the v2 API is the discovery service.
+
+    The v3 registry is also written to a real etcd.
+    """
     with running(tmp_path / "meeting", 1, version="3.5", extra=["--enable-v2"]) as service:
         url = f"{service.urls[0]}/v2/keys/_etcd/registry/tok"
 
@@ -385,14 +392,14 @@ def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> No
             request = urllib.request.Request(f"{url}/_config/size", data, method="PUT")
             urllib.request.urlopen(request, timeout=30).close()
 
-        # 3.7 has no longer the old one, ignores the setting, and each member founds a cluster of its own.
+        # etcd 3.7 has no v2 discovery. It ignores the setting, and each member would form its own cluster.
         there = ReleasePlan("", Source.INSTALLED, str(etcd_binary("3.6")))
         boot = replace(stage.boot, release=there, discovery=DiscoveryConfig(Discovery.SERVICE, url=url))
         session = stage.session(boot)
         assert isinstance(session.provider, Bootstrappable)
         with pytest.raises(ProviderError, match="has no cluster with that token"):
             session.provider.run_step("service", lambda _: None)
-        # Over TLS the host's own curl asks, which trusts whom its etcd will trust.
+        # For https, the host's curl makes the request, because it trusts the same CAs as etcd will.
         sealed = stage.session(
             replace(boot, discovery=DiscoveryConfig(Discovery.SERVICE, url="https://127.0.0.1:9/x"))
         )
@@ -407,7 +414,7 @@ def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> No
         expect(3)
         run_to_its_end(session)
         ready(session, 3)
-        # The members know each other now: the service may be gone.
+        # The members now know each other, so the service is no longer needed.
         service.close()
         run_to_its_end(session)
         session.close()
@@ -432,7 +439,7 @@ def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> No
 
 @contextlib.contextmanager
 def offered(file: Path) -> Iterator[str]:
-    """The URL at which a file can be fetched."""
+    """Serve a file over HTTP and yield its URL."""
     handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=str(file.parent))
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
@@ -450,7 +457,7 @@ def offered(file: Path) -> Iterator[str]:
     ],
 )
 def test_other_ways(stage: Stage, release: Path, tmp_path: Path, way: str) -> None:
-    """Every size, source and kind of TLS once; what the lab of hosts has is not done again."""
+    """Covers each variant once, except for the ones that the hosts lab already tests."""
     more: dict[str, Any] = {}
     boot, digest = stage.boot, hashlib.sha256(release.read_bytes()).hexdigest()
     with offered(release) as url:
@@ -472,10 +479,10 @@ def test_other_ways(stage: Stage, release: Path, tmp_path: Path, way: str) -> No
         run_to_its_end(session)
         first = ready(session, len(boot.members)).members[0]
         if boot.auth:
-            # Everything goes on as root, and nobody else gets in.
+            # etcdtui continues to work as root, and other users are denied.
             wait_until(lambda: session.check_health().healthy, "all are healthy")
             run_to_its_end(session)
-            # etcd takes the name in a certificate for a user, and the client's is root.
+            # etcd uses a certificate's common name as the user, and the client certificate's name is root.
             other = TlsPaths(files.ca, files.server_cert, files.server_key)
             nobody = stage.session(replace(boot, auth=False), tls=other)
             ready(nobody, len(boot.members))

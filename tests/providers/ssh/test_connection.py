@@ -1,4 +1,4 @@
-"""Logging in through real sshds on loopback: keys, host keys, several hops, loss and return."""
+"""Tests logins to real sshds on loopback: keys, host keys, jump hosts and reconnection."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ from tests.labs.hosts import slow
 from tests.support.patience import patience
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
 
-SECRET = f"correct horse {os.getpid()}"  # processes of other test runs are looked at, too
+SECRET = f"correct horse {os.getpid()}"  # unique, because `ps` also lists other test runs
 SUDO = """\
 #!/bin/sh
 echo "%s" >&2
 exit 1
 """
 WAIT = 30.0
-"""Seconds for what takes a fraction of one where nothing else runs."""
+"""A generous timeout for operations that take under a second on an idle machine."""
 
 
 class Person:
-    """Answers every question the same way and counts them."""
+    """A fake user who gives the same answer to every prompt and records the prompts."""
 
     def __init__(self, secret: str | None = None, accept: bool = False) -> None:
         self.secret, self.accept = secret, accept
@@ -102,7 +102,7 @@ def close(link: Connection) -> None:
     ],
 )
 def test_a_sudo_that_does_not_forbid_may_want_a_password(tmp_path: Path, complaint: str, root: Root) -> None:
-    """Its texts were seen on real hosts; the program that says them here can do nothing else."""
+    """The messages were seen on real hosts. The fake sudo only prints them."""
     (tmp_path / "sudo").write_text(SUDO % complaint)
     (tmp_path / "sudo").chmod(0o755)
     (tmp_path / "id").write_text("#!/bin/sh\necho 1000\n")
@@ -123,7 +123,7 @@ def test_a_sudo_that_does_not_forbid_may_want_a_password(tmp_path: Path, complai
 
 
 def test_an_open_question_holds_up_no_other_host(servers: list[Sshd], tmp_path: Path) -> None:
-    """Once it is declined nobody is asked again, until somebody wants to connect now."""
+    """After a prompt is declined, it is not shown again until the user requests a reconnect."""
     keys = [keygen(tmp_path / f"locked{number}", SECRET) for number in range(2)]
     for server, key in zip(servers, keys, strict=True):
         server.authorize(key)
@@ -132,7 +132,7 @@ def test_an_open_question_holds_up_no_other_host(servers: list[Sshd], tmp_path: 
     asked: list[str] = []
 
     class Away(Person):
-        """Answers for the second host alone, and thinks about the first one."""
+        """Answers immediately for the second host, and leaves the first host's prompt open."""
 
         def ask_secret(self, prompt: str) -> str | None:
             name = next(name for name in answers if name in prompt)
@@ -260,7 +260,7 @@ def test_an_agent_and_a_certificate_are_used(
             link = linked(replace(hop(servers[0], tmp_path / "none", file), agent=named))
             link.transport(WAIT)
             close(link)
-        # Of the agent's keys the one that a file names, with its certificate.
+        # Use only the agent key that an identity file names, together with its certificate.
         subprocess.run(
             ["ssh-add", "-q", str(person)], check=True, env={**os.environ, "SSH_AUTH_SOCK": str(sock)}
         )
@@ -282,7 +282,7 @@ def test_an_agent_and_a_certificate_are_used(
         link = linked(held)
         link.transport(WAIT)
         close(link)
-    # A certificate for somebody else does not keep the key from being tried.
+    # A certificate for another user does not prevent trying the plain key.
     subprocess.run([*sign[:7], "nobody", sign[-1]], check=True)
     servers[1].authorize(person)
     link = linked(hop(servers[1], person, known(tmp_path / "known", servers[1])))
@@ -329,7 +329,7 @@ def test_an_unknown_host_key_is_shown_and_written_only_when_accepted(
         link = linked(replace(asked, hash_known_hosts=hashed), prompter=(accepting := Person(accept=True)))
         link.transport(WAIT)
         close(link)
-        # It is known the second time, and OpenSSH finds it too.
+        # The key is known on the second attempt, and OpenSSH finds it too.
         assert len(accepting.asked) == int(hashed)
     name = f"[127.0.0.1]:{servers[0].port}"
     subprocess.run(["ssh-keygen", "-F", name, "-f", str(file)], check=True, stdout=subprocess.DEVNULL)
@@ -355,7 +355,7 @@ def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
     finally:
         close(link)
     until(lambda: proxies() == [])
-    # ssh itself does this: an end that the console asked for is nobody's reason.
+    # This imitates ssh. An exit that etcdtui caused must not be reported as the cause of the failure.
     killed = """sh -c 'trap "echo Killed by signal 15. >&2; exit 255" TERM; sleep 60 & wait'"""
     for command, timeout, words in (
         ("no-such-program", 5, r"ProxyCommand exited \(exit code 127\).*not found"),
@@ -380,10 +380,10 @@ def test_the_end_of_a_proxy_command_that_was_closed_is_no_reason() -> None:
 
 
 def proxies() -> list[psutil.Process]:
-    """The commands of this process that carry a connection."""
+    """Return this process's ProxyCommand children."""
 
     def carries(process: psutil.Process) -> bool:
-        # One may end, and be a zombie, while it is asked.
+        # The process may exit and become a zombie while it is inspected.
         with contextlib.suppress(psutil.NoSuchProcess):
             return process.name() != "sshd" and Path(slow.__file__).name in str(process.cmdline())
         return False
@@ -452,7 +452,7 @@ def test_a_lost_connection_is_said_and_made_again(servers: list[Sshd], tmp_path:
     try:
         link.transport(WAIT)
         servers[0].stop()
-        # Both hops notice it, one a moment after the other; then the outer one is named.
+        # Both hops notice the loss, slightly apart. After that, the error names the jump host.
         until(lambda: link.status is Status.LOST and f"{servers[0].port}" in link.why())
         with pytest.raises(ProviderError, match=rf"{servers[0].port}"):
             link.transport(0.1)
@@ -478,7 +478,7 @@ def test_a_connection_that_is_lost_during_the_login_is_made_again_at_once(
     link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])), prompter=Interrupted(SECRET))
     try:
         link.open()
-        # A login that was refused is tried again after a minute.
+        # A refused login would be retried only after a minute.
         until(lambda: link.status is Status.UP)
     finally:
         close(link)
@@ -500,7 +500,7 @@ def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
     monkeypatch.setattr(threading, "excepthook", crashes.append)
 
     class Breaking(dict[int, object]):
-        """paramiko writes here after it has listed a channel, and before it gives it its transport."""
+        """paramiko writes to this dict after registering a channel and before setting its transport."""
 
         def __setitem__(self, number: int, event: object) -> None:
             first.sock.shutdown(socket.SHUT_RDWR)
@@ -517,7 +517,7 @@ def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
 def test_a_connection_whose_thread_has_died_comes_back(
     connected: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """paramiko calls it active for ever then, and a keep-alive that cannot be sent is over at once."""
+    """paramiko then reports it as active forever, and a keepalive that cannot be sent returns immediately."""
     first, crashes = connected.transport(WAIT), list[object]()
     monkeypatch.setattr(threading, "excepthook", crashes.append)
     channel = first.open_session()
@@ -536,7 +536,7 @@ def test_a_connection_whose_thread_has_died_comes_back(
 def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
     servers: list[Sshd], tmp_path: Path
 ) -> None:
-    """Like a `shutdown_write` between whose two halves, the message made and sent, the channel is closed."""
+    """Simulates a channel closing after `shutdown_write` has built its message but before it is sent."""
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
     told: list[str] = []
@@ -553,11 +553,11 @@ def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
         late = channel._send_eof()
         ends.touch()
         until(lambda: channel.closed)
-        # Our close went out before the first of these, and sshd forgot the channel before the second.
+        # Our close was sent before the first ping, and sshd dropped the channel before the second.
         assert link.answers(WAIT) and link.answers(WAIT)
         channel.transport._send_user_message(late)
         assert link.answers(WAIT) and link.reconnects == 0
-        # Of the same message, sent past the channel, sshd says what it thinks.
+        # If the same message bypasses the channel, sshd disconnects.
         link.transport(WAIT)._send_user_message(Message(late.asbytes()))
         until(lambda: link.reconnects == 1)
         assert "the server disconnected: " in told[1] and "nonexistent channel" in told[1]
@@ -568,7 +568,7 @@ def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
 def test_a_channel_is_closed_also_where_the_connection_has_just_broken(
     servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Nobody has noticed that yet, so that the close is sent."""
+    """The break has not been detected yet, so the close message is still sent."""
 
     def broken(_data: bytes) -> None:
         raise EOFError

@@ -1,4 +1,4 @@
-"""Which of the processes called etcd is the host's member, and what their names may not do."""
+"""Tests which of the processes named etcd is the host's member, and that impostors are ignored."""
 
 from __future__ import annotations
 
@@ -42,16 +42,16 @@ def process(pid: int, uid: int, more: str = "") -> str:
         (process(9, 1000, WEB) + process(20, 105, UNIT) + "candidate etcd.service enabled\n", UNKNOWN, [20]),
         (process(9, 1000, CONTAINER) + "candidate etcd.service enabled\n", UNKNOWN, []),
         (process(9, 0, ANY_POD) + process(20, 0, STATIC_POD), UNKNOWN, [20]),
-        # The account that we log in as, and that of the data.
+        # The SSH user and the owner of the data are trusted.
         (process(9, 1000) + process(20, 77), UNKNOWN, [20]),
         (process(9, 1000) + process(20, 105) + "data present\nowner 105\n", UNKNOWN, [20]),
-        # The real one is down.
+        # The real member is down.
         (process(9, 1000) + "candidate etcd.service enabled\n", UNKNOWN, []),
         (process(9, 1000), DetectedService(manager=ServiceManager.SYSTEMD, unit="etcd.service"), []),
         (process(9, 1000) + "manifest present\n", UNKNOWN, []),
         (process(9, 1000), DetectedService(manager=ServiceManager.PROCESS, uid=105), []),
         (process(9, 1000) + process(20, 105), DetectedService(manager=ServiceManager.PROCESS, uid=105), [20]),
-        # Nothing else is known to run etcd: it may be somebody's own.
+        # Nothing else is known to run etcd, so a user's own process is accepted.
         (process(9, 1000) + "candidate etcd.service disabled\n", UNKNOWN, [9]),
         (process(9, 1000) + process(20, 105), UNKNOWN, []),
     ],
@@ -64,7 +64,7 @@ def test_a_process_of_anybody_is_not_the_member(
 
 
 def test_an_argument_may_be_empty() -> None:
-    """As where a unit has `--discovery-srv "${SRV}"`, and nothing there."""
+    """For example, a unit has `--discovery-srv "${SRV}"` and the variable is empty."""
     text = "/proc/9/cmdline:--discovery-srv\n/proc/9/cmdline:\n/proc/9/cmdline:--name\n/proc/9/cmdline:a\n"
     (found,) = parse_probe(process(9, 0) + text).processes
     assert parse_flags(found.argv) == {"discovery-srv": "", "name": "a"}
@@ -79,7 +79,7 @@ def test_two_that_may_be_the_member_are_named() -> None:
 
 
 def test_the_member_of_another_cluster_is_not_taken_for_a_stopped_one() -> None:
-    """Its unit stands beside ours on the same host."""
+    """The other cluster's unit runs on the same host."""
     other = "cgroup 0::/system.slice/events.service\nmain 20\nenv ETCD_DATA_DIR=/var/lib/events"
     probe = parse_probe(process(20, 0, other) + "unit Id=etcd.service\nunit LoadState=loaded\n")
     ours = DetectedService(
@@ -91,7 +91,7 @@ def test_the_member_of_another_cluster_is_not_taken_for_a_stopped_one() -> None:
 
 
 def test_a_unit_beside_the_usual_port_is_not_taken_for_one_that_is_stopped() -> None:
-    """Both are started at boot, and nobody has said which is meant."""
+    """Both units are enabled at boot, and the profile names neither."""
     candidates = "candidate a.service enabled\ncandidate b.service enabled\n"
 
     def found(port: int) -> DetectedService:
@@ -114,7 +114,7 @@ def test_of_two_clusters_on_a_host_that_at_the_usual_port_is_meant() -> None:
 
 
 def test_what_we_run_nobody_else_can_replace(tmp_path: Path) -> None:
-    """Judged by the script itself; who may write to a file or a folder above it could replace it."""
+    """Runs the real script. A user who can write to a file or any parent directory can replace the file."""
 
     def ours(path: str) -> bool:
         return subprocess.run(["sh", "-c", f'{SAFELY}ours "$1"', "sh", path], check=False).returncode == 0

@@ -1,4 +1,4 @@
-"""Settings are changed in files of any form, and nothing else in them; etcd takes what is written."""
+"""Tests that editing settings in files of any style changes nothing else, and that etcd accepts the result."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ VALUES = (
 
 
 def yaml_value(value: str, how: random.Random) -> str:
-    """A value as somebody writes it."""
+    """Return a value in a random YAML quoting style."""
     plain = value not in ("", "n", "12e45") and "#" not in value
     return how.choice([json.dumps(value), f"'{value.replace(chr(39), chr(39) * 2)}'", *[value] * plain * 3])
 
 
 def configuration_file(how: random.Random) -> str:
-    """A file that nobody has written."""
+    """Generate a random configuration file."""
     held = {name: how.choice(VALUES) for name in how.sample(NAMES, how.randint(1, 5))}
     if how.random() < 0.2:
         return json.dumps(held, indent=how.choice([None, 2, "\t"]))
@@ -70,7 +70,7 @@ def test_a_configuration_file_keeps_all_but_the_changed_settings() -> None:
 
 
 def environment_file(how: random.Random) -> str:
-    """Lines that systemd takes, and some that it does not."""
+    """Generate an environment file with lines that systemd accepts and some that it ignores."""
     lines = [
         "# ETCD_NAME=old", "; a \\\n  comment", "", "nonsense", "OTHER=1", "export ETCD_NAME=x",
         "ETCD_NAME=a", 'ETCD_NAME="a b"', "ETCD_NAME = a\\\n b", "ETCD_DATA_DIR='/srv/a b' ",

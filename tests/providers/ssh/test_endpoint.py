@@ -1,4 +1,4 @@
-"""Real etcd behind a real sshd: through a tunnel, with TLS, and with etcdctl where tunnels are forbidden."""
+"""Tests a real etcd behind a real sshd: through a tunnel, with TLS, and via etcdctl if tunnels are forbidden."""
 
 from __future__ import annotations
 
@@ -71,14 +71,14 @@ def provider(server: Sshd, tmp: Path, connect: bool = True, **more: Any) -> Iter
 
 
 def failure(api: EtcdWriter) -> Exception:
-    """What a status ends with; a lost connection is noticed some time after it is gone."""
+    """Return the error of a Status request."""
     with pytest.raises((Unreachable, ProviderError)) as caught:
         api.status(WAIT)
     return caught.value
 
 
 def refused(api: EtcdWriter, words: str) -> None:
-    """Until a status is refused with those words: a slow host may be taken for a lost one before."""
+    """Retry Status until it fails with this message. At first, a slow host may be reported as lost."""
     deadline = time.monotonic() + patience(20)
     while True:
         with pytest.raises(Unreachable) as caught:
@@ -119,9 +119,9 @@ def test_a_tunnel_carries_every_call_and_says_what_is_wrong_behind_it(server: Ss
         while not lost and time.monotonic() < deadline:
             time.sleep(0.01)
         assert lost
-        # The first call may still meet the old connection's end.
+        # The first request may still fail because the old connection closed.
         refused(api, "connection refused: nothing listens on")
-        # The way is gone, not etcd: that is another error, and the row becomes unknown.
+        # Now the tunnel is down, not etcd. That is a different error, and the row becomes unknown.
         server.stop()
         deadline = time.monotonic() + patience(10)
         while not isinstance(error := failure(api), ProviderError):
@@ -131,7 +131,7 @@ def test_a_tunnel_carries_every_call_and_says_what_is_wrong_behind_it(server: Ss
 
 
 def test_a_member_that_is_down_does_not_fill_the_log_of_sshd(server: Sshd, tmp_path: Path) -> None:
-    """Each attempt is a line there; it is read every second, and asked of gRPC more often than that."""
+    """sshd logs every attempt. The member is polled every second, and gRPC retries even more often."""
     (port,) = free_ports(1)
     with provider(server, tmp_path) as ssh:
         api, first = ssh.dial(f"http://127.0.0.1:{port}"), time.monotonic()
@@ -139,7 +139,7 @@ def test_a_member_that_is_down_does_not_fill_the_log_of_sshd(server: Sshd, tmp_p
             refused(api, "connection refused: nothing listens on")
             time.sleep(0.2)
         attempts = server.log.count(f"connect_to 127.0.0.1 port {port}: failed")
-        # Half a second passes after the second, which knows more of the host, then twice as long each time.
+        # The backoff is 0.5 s after the second attempt, by which time the host is probed, and then doubles.
         assert attempts >= 1
         assert (2 ** max(0, attempts - 2) - 1) / 2 <= time.monotonic() - first
 
@@ -147,12 +147,12 @@ def test_a_member_that_is_down_does_not_fill_the_log_of_sshd(server: Sshd, tmp_p
 def test_a_text_that_is_cut_off_replaces_no_file(
     server: Sshd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As a command on a host meets it whose console dies while it sends."""
+    """This happens if the console dies while it is sending the contents."""
     file = tmp_path / "etcd.yaml"
     file.write_text("name: a\n")
     with provider(server, tmp_path, pid_file=str(tmp_path / "pid")) as ssh:
         (host,) = ssh.hosts().values()
-        # What a process owns that we have started takes no root.
+        # Files of a process that etcdtui started need no root access.
         host.etcd = DetectedService(manager=ServiceManager.PROCESS)
         whole = host.shell.run
 
@@ -191,7 +191,7 @@ def test_tls_inside_the_tunnel_checks_the_members_own_name(server: Sshd, tmp_pat
 
 
 def test_what_was_dialled_before_its_host_was_known_is_dialled_anew(server: Sshd, tmp_path: Path) -> None:
-    """Whom etcd trusts is known from how it runs; a member list may lead to it before that was looked at."""
+    """The CA is detected from etcd's settings, but the member list can lead to a host before it is probed."""
     pki = make_pki(tmp_path / "pki")
     cluster = make_cluster(tmp_path, 1)
     (proc,) = cluster.procs
@@ -200,13 +200,13 @@ def test_what_was_dialled_before_its_host_was_known_is_dialled_anew(server: Sshd
     proc.argv += [str(pki.server_cert), "--key-file", str(pki.server_key), "--trusted-ca-file", str(pki.ca)]
     try:
         cluster.start()
-        # As `echo -n` writes it.
+        # No trailing newline, as written by `echo -n`.
         (tmp_path / "pid").write_text(f"{proc.pid}")
         with provider(server, tmp_path, connect=False, pid_file=str(tmp_path / "pid")) as ssh:
             api = ssh.dial(url)
             refused(api, "unknown CA")
             wait_until(lambda: ssh.nodes()[0].run_state is RunState.RUNNING, "it is seen to run")
-            # The CA is known now; etcd wants a certificate of ours, too, which nobody has given.
+            # The CA is known now, but etcd also requires a client certificate, and none is configured.
             refused(api, "client certificate")
     finally:
         cluster.close()
@@ -220,7 +220,7 @@ def _answers(api: EtcdWriter) -> bool:
 
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_a_certificate_that_etcd_made_for_itself(server: Sshd, tmp_path: Path, version: str) -> None:
-    """gRPC refuses it, for its curve or its issuer; through the tunnel all is read and written by gRPC."""
+    """gRPC rejects the certificate for its curve or issuer, but through the tunnel all gRPC requests work."""
     cluster = make_cluster(tmp_path, 1, version)
     (proc,) = cluster.procs
     url = proc.client_url.replace("http:", "https:")
@@ -239,7 +239,8 @@ def test_a_certificate_that_etcd_made_for_itself(server: Sshd, tmp_path: Path, v
             assert found is not None and found.value == bytes(range(256)) * 4000
             assert len(b"".join(api.snapshot(20))) > 1_000_000
             assert ssh.notes == ()
-            # On the way to another host somebody may stand in the middle, and is sent no password.
+            # The route to another host could be intercepted, so the certificate is rejected and no password
+            # sent.
             refused(ssh.dial(url.replace("127.0.0.1", "localhost")), "TLS failed")
         refused(direct, "TLS failed")
         direct.close()
@@ -256,12 +257,12 @@ def test_where_sshd_forbids_tunnels_etcdctl_gives_the_same_answers(server: Sshd,
     server.start()
     with ExitStack() as stack:
         cluster = stack.enter_context(running(tmp_path, 1))
-        # Other tests have an etcd here, too, and each is asked by the etcdctl beside it.
+        # Other tests also run etcds here. The PID file selects ours, and so the etcdctl next to it.
         (tmp_path / "pid").write_text(f"{cluster.procs[0].pid}\n")
         ssh = stack.enter_context(provider(server, tmp_path, pid_file=str(tmp_path / "pid")))
         direct = dial(Target(cluster.urls[0], cluster.urls[0].split("://")[1]))
         api = ssh.dial(cluster.urls[0])
-        # What etcd does by itself between the two readings is no difference.
+        # Retry, because etcd's state can change between the two requests.
         wait_until(lambda: api.status(WAIT) == direct.status(WAIT), "the same status")
         assert api.member_list(WAIT) == direct.member_list(WAIT)
         published = (parse(each.metrics(WAIT).metrics, 0) for each in (api, direct))
@@ -269,8 +270,8 @@ def test_where_sshd_forbids_tunnels_etcdctl_gives_the_same_answers(server: Sshd,
         assert "does not allow forwarding" in ssh.notes[0]
         with pytest.raises(Refused, match="permit port forwarding"):
             api.ask("Range", WAIT, key=b"k")  # type: ignore[attr-defined]
-        # The same bytes as gRPC's, and nothing is left of the file. From 3.6 on each snapshot is a
-        # transaction, which the database's first two pages count, and with them the checksum at the end.
+        # The snapshot equals gRPC's, and its temporary file is removed. From 3.6 on, each snapshot is a
+        # transaction, which changes the first two pages and the trailing checksum, so those are not compared.
         modified = there.stat().st_mtime_ns
         wait_until(lambda: _pages(api) == _pages(direct), "the same bytes")
         assert there.stat().st_mtime_ns > modified and not list(there.iterdir())
@@ -317,7 +318,7 @@ def test_an_etcd_user_is_known_to_etcdctl_and_the_password_to_nobody_else(
         secret = tmp_path / "secret"
         secret.write_text("a:sec_ret\n")
         secret.chmod(0o600)
-        # One of another test on this machine may have TLS: then no password goes to an etcd that has none.
+        # Pin the member. If another test's TLS etcd were detected, no password would be sent to this one.
         pid = tmp_path / "pid"
         pid.write_text(f"{cluster.procs[0].pid}\n")
         more: dict[str, Any] = {"etcd_user": "root", "etcd_password_file": secret, "pid_file": str(pid)}
@@ -361,7 +362,7 @@ def test_etcdctl_and_grpc_agree_on_real_members(tmp_path: Path, version: str) ->
         _ranges(ctl, grpc)
         assert ctl.get(b"none", WAIT) is None
         assert ctl.hash_kv(WAIT).hash == grpc.hash_kv(WAIT).hash
-        # What etcd does by itself between the two readings is no difference.
+        # Retry, because etcd's state can change between the two requests.
         wait_until(lambda: ctl.status(WAIT) == grpc.status(WAIT), "the same status")
         wait_until(lambda: ctl.member_list(WAIT) == grpc.member_list(WAIT), "the same members")
         assert ctl.alarms(WAIT) == ()
@@ -375,7 +376,7 @@ def test_etcdctl_and_grpc_agree_on_real_members(tmp_path: Path, version: str) ->
 
 
 def _ranges(ctl: CtlEndpoint, grpc: EtcdWriter) -> None:
-    """Paging and counting give the same by both ways."""
+    """Check that paging and counting give the same results with etcdctl and gRPC."""
     for start, end in (
         prefix_range(b""),
         prefix_range(b"a"),
@@ -413,7 +414,7 @@ def _writes(ctl: CtlEndpoint) -> None:
 
 
 def _alarms(ctl: CtlEndpoint, url: str) -> None:
-    """etcdctl disarms all at once: CORRUPT must not go with NOSPACE."""
+    """etcdctl disarms all alarms at once, so disarming NOSPACE must not also disarm CORRUPT."""
     member = ctl.status(WAIT).member_id
     both = Alarm(member, "NOSPACE"), Alarm(member, "CORRUPT")
     for alarm in both:

@@ -1,4 +1,4 @@
-"""Data directories that are links, with the scripts that run on hosts."""
+"""Tests the host scripts on data directories that are symlinks."""
 
 from __future__ import annotations
 

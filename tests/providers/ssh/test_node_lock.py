@@ -1,4 +1,4 @@
-"""The lock on hosts: held by a command behind a real sshd, and gone with the connection."""
+"""Tests the host lock, which a command behind a real sshd holds until the connection closes."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.support.sshd import Sshd, keygen, sshds
 
 @contextmanager
 def console(root: Path, servers: list[Sshd], key: Path) -> Iterator[SshProvider]:
-    """A console that knows where the members' data is."""
+    """Yield a provider that knows the members' data directory."""
     profile = SshProfile(
         name="lab", hosts=tuple(s.spot for s in servers), identity_file=key, known_hosts=root / "known_hosts"
     )
@@ -42,7 +42,7 @@ def test_a_lock_on_hosts_ends_with_its_console_and_can_be_taken_over(tmp_path: P
         (tmp_path / "known_hosts").write_text("".join(s.known_hosts_line for s in servers))
         with console(tmp_path, servers, key) as first, console(tmp_path, servers[:1], key) as second:
             assert second.nodes_locked() is None
-            # Both names lead to one machine: the plan that has locked it does not exclude itself.
+            # Both hosts are the same machine, and the plan must not lock itself out.
             lock = first.lock_nodes("the first")
             taken = second.nodes_locked()
             assert taken is not None and (taken.holder, taken.forcible) == ("the first", True)
@@ -59,7 +59,7 @@ def test_a_lock_on_hosts_ends_with_its_console_and_can_be_taken_over(tmp_path: P
 
 @pytest.mark.timeout(60)
 def test_hosts_are_locked_before_anything_is_there(stage: Stage) -> None:
-    """Two consoles that bring up one cluster exclude each other, too."""
+    """Two consoles that bootstrap the same cluster also exclude each other."""
     with closing(stage.session(stage.boot)) as first, closing(stage.session(stage.boot)) as second:
         assert isinstance(first.provider, Lockable) and isinstance(second.provider, Lockable)
         lock = first.provider.lock_nodes("the first")
