@@ -78,7 +78,7 @@ def undone(session: Session) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
+def test_bootstrap_completes_after_being_killed_in_every_step(stage: Stage) -> None:
     """The console is killed in the middle of every step. The hosts lab interrupts it between steps."""
     boot = replace(stage.boot, tls=Tls.GENERATED)
     killed, started = [stage.killed_in(step) for step in range(1, 8)], stage.running()
@@ -118,7 +118,7 @@ def test_brought_up_however_often_it_is_cut_off(stage: Stage) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_undone_wherever_it_stopped_and_nothing_else(stage: Stage) -> None:
+def test_undo_reverts_only_the_bootstrap_from_any_step(stage: Stage) -> None:
     """The symlink is restored and the data is archived. The previous test covers a running cluster."""
     boot, opt = replace(stage.boot, tls=Tls.GENERATED), stage.root / "opt"
     (opt / "v3.0.0").mkdir(parents=True)
@@ -145,7 +145,7 @@ def test_undone_wherever_it_stopped_and_nothing_else(stage: Stage) -> None:
     assert aside == ["m0", "m1", "m2"]
 
 
-def test_nothing_of_anybody_else_is_overwritten(stage: Stage) -> None:
+def test_foreign_data_and_configuration_are_not_overwritten(stage: Stage) -> None:
     data = stage.root / "data/m1"
     data.mkdir(parents=True)
     (data / "precious").write_text("x")
@@ -161,7 +161,7 @@ def test_nothing_of_anybody_else_is_overwritten(stage: Stage) -> None:
     assert (stage.root / "etc/m2.yaml").read_text() == "name: somebody's\n"
 
 
-def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) -> None:
+def test_preflight_is_retried_after_a_lost_connection(stage: Stage) -> None:
     (stage.root / "etc").mkdir()
     (stage.root / "etc/m2.yaml").write_text("name: somebody's\n")
     measured, cut, tools = (stage.root / name for name in ("measured", "cut", "tools"))
@@ -196,7 +196,7 @@ def test_a_look_that_a_lost_connection_cut_off_is_taken_once_more(stage: Stage) 
 
 
 @pytest.mark.slow
-def test_a_tarball_that_is_another_is_refused(stage: Stage) -> None:
+def test_wrong_tarball_is_refused(stage: Stage) -> None:
     """Covers a wrong checksum, a truncated file, no etcd and a wrong version.
 
     A damaged install is replaced.
@@ -231,7 +231,7 @@ def test_a_tarball_that_is_another_is_refused(stage: Stage) -> None:
     )
 
 
-def test_what_the_looks_mean() -> None:
+def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
     def sight(*lines: str, ahead: float = 0.0) -> preflight.HostReport:
         text = "\n".join(("machine Linux x86_64", "data absent", "space 50000000", *lines))
         return preflight.parse(f"{text}\nclock {1000.0 + ahead:.3f}\n", 1000.0, 1000.2)
@@ -272,7 +272,7 @@ def test_what_the_looks_mean() -> None:
     )
 
 
-def test_a_release_that_is_there_is_held_against_the_plan() -> None:
+def test_installed_version_is_checked_against_the_plan() -> None:
     def look(etcd: str, *lines: str) -> preflight.HostReport:
         text = "\n".join(("machine Linux x86_64", "data absent", f"etcd {etcd}", *lines))
         return preflight.parse(f"{text}\n", 1000.0, 1000.2)
@@ -305,7 +305,7 @@ def test_a_release_that_is_there_is_held_against_the_plan() -> None:
     assert (all_of_them.place, all_of_them.wrong, all_of_them.advice) == ("", (), (text,))
 
 
-def test_a_clock_that_is_not_the_consoles() -> None:
+def test_clock_skew_between_host_and_console_is_reported() -> None:
     made = HostsBootstrap(members=(MemberPlan("a", "m", "10.0.0.1"),), tls=Tls.GENERATED)
 
     def said(ahead: float, plan: HostsBootstrap = made) -> list[tuple[bool, str]]:
@@ -319,7 +319,7 @@ def test_a_clock_that_is_not_the_consoles() -> None:
     assert said(-400, replace(made, tls=Tls.NONE)) == [(False, behind)]
 
 
-def test_an_etcd_that_has_ended_is_none_that_runs() -> None:
+def test_zombie_etcd_is_not_running() -> None:
     """A zombie keeps its name, and must not be taken for the member while the data directory is unknown."""
     text = (
         "proc 7\nproc 8\n/proc/8/cmdline:etcd\n/proc/8/cmdline:--name=x\n"
@@ -332,7 +332,7 @@ def test_an_etcd_that_has_ended_is_none_that_runs() -> None:
     assert (state, words) == (RunState.STOPPED, "etcd is not running, and its command line is unknown")
 
 
-def test_what_does_not_agree_is_a_warning_and_a_finding() -> None:
+def test_missing_data_dir_is_both_a_warning_and_a_finding() -> None:
     detected = DetectedService(manager=ServiceManager.PROCESS, settings={"data-dir": "/srv/etcd"})
     seen = parse_probe("data absent"), detected, SshHost(), ""
     assert mismatches(*seen) == ("its data directory /srv/etcd is missing",)
@@ -340,7 +340,7 @@ def test_what_does_not_agree_is_a_warning_and_a_finding() -> None:
 
 
 @pytest.mark.timeout(120)
-def test_a_draft_becomes_a_profile_and_its_hosts_are_looked_at(stage: Stage, tmp_path: Path) -> None:
+def test_wizard_backend_checks_hosts_and_saves_the_profile(stage: Stage, tmp_path: Path) -> None:
     """Tests the wizard's backend without its UI: preflight checks, preview and the saved profile."""
     values = {
         "name": "drafted", "run": "process", "release.source": "tarball",
@@ -379,7 +379,7 @@ def test_a_draft_becomes_a_profile_and_its_hosts_are_looked_at(stage: Stage, tmp
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_members_meet_at_a_discovery_service(stage: Stage, tmp_path: Path) -> None:
+def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) -> None:
     """A real etcd with the v2 API is the discovery service.
 
     The v3 registry is also written to a real etcd.
@@ -456,7 +456,9 @@ def offered(file: Path) -> Iterator[str]:
         pytest.param("five url made", marks=pytest.mark.long),
     ],
 )
-def test_other_ways(stage: Stage, release: Path, tmp_path: Path, way: str) -> None:
+def test_bootstrap_with_each_size_source_and_tls_mode(
+    stage: Stage, release: Path, tmp_path: Path, way: str
+) -> None:
     """Covers each variant once, except for the ones that the hosts lab already tests."""
     more: dict[str, Any] = {}
     boot, digest = stage.boot, hashlib.sha256(release.read_bytes()).hexdigest()

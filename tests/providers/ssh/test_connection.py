@@ -101,7 +101,7 @@ def close(link: Connection) -> None:
         ("sudo: sorry, you must have a tty to run sudo", Root.TERMINAL),
     ],
 )
-def test_a_sudo_that_does_not_forbid_may_want_a_password(tmp_path: Path, complaint: str, root: Root) -> None:
+def test_sudo_error_messages_are_classified(tmp_path: Path, complaint: str, root: Root) -> None:
     """The messages were seen on real hosts. The fake sudo only prints them."""
     (tmp_path / "sudo").write_text(SUDO % complaint)
     (tmp_path / "sudo").chmod(0o755)
@@ -122,7 +122,7 @@ def test_a_sudo_that_does_not_forbid_may_want_a_password(tmp_path: Path, complai
             close(link)
 
 
-def test_an_open_question_holds_up_no_other_host(servers: list[Sshd], tmp_path: Path) -> None:
+def test_open_prompt_does_not_block_other_hosts(servers: list[Sshd], tmp_path: Path) -> None:
     """After a prompt is declined, it is not shown again until the user requests a reconnect."""
     keys = [keygen(tmp_path / f"locked{number}", SECRET) for number in range(2)]
     for server, key in zip(servers, keys, strict=True):
@@ -167,7 +167,7 @@ def test_an_open_question_holds_up_no_other_host(servers: list[Sshd], tmp_path: 
         close(second)
 
 
-def test_two_hops_ask_for_a_passphrase_once_and_show_it_nowhere(servers: list[Sshd], tmp_path: Path) -> None:
+def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "locked", SECRET)
     for server in servers:
         server.authorize(key)
@@ -187,9 +187,7 @@ def test_two_hops_ask_for_a_passphrase_once_and_show_it_nowhere(servers: list[Ss
         close(link)
 
 
-def test_a_command_that_never_falls_silent_or_prints_without_end_is_given_up(
-    servers: list[Sshd], tmp_path: Path
-) -> None:
+def test_command_with_endless_output_is_aborted(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "key")
     servers[0].authorize(key)
     link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
@@ -204,7 +202,7 @@ def test_a_command_that_never_falls_silent_or_prints_without_end_is_given_up(
         close(link)
 
 
-def test_a_log_says_whether_it_ended_or_the_connection(servers: list[Sshd], tmp_path: Path) -> None:
+def test_log_stream_distinguishes_its_end_from_a_lost_connection(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "key")
     servers[0].authorize(key)
     link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
@@ -220,7 +218,7 @@ def test_a_log_says_whether_it_ended_or_the_connection(servers: list[Sshd], tmp_
         close(link)
 
 
-def test_a_wrong_or_withheld_passphrase_is_one_sentence(servers: list[Sshd], tmp_path: Path) -> None:
+def test_wrong_or_withheld_passphrase_gives_a_clear_error(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "locked", SECRET)
     servers[0].authorize(key)
     file = known(tmp_path / "known", servers[0])
@@ -337,9 +335,7 @@ def test_an_unknown_host_key_is_shown_and_written_only_when_accepted(
     assert len(entries([str(file)], name)) == 1
 
 
-def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
-    servers: list[Sshd], tmp_path: Path
-) -> None:
+def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
     way = hop(servers[0], key, known(tmp_path / "known", servers[0]))
@@ -369,7 +365,7 @@ def test_a_proxy_command_is_run_as_ssh_runs_it_and_its_end_is_said(
         close(link)
 
 
-def test_the_end_of_a_proxy_command_that_was_closed_is_no_reason() -> None:
+def test_exit_of_a_closed_proxy_command_is_not_reported() -> None:
     for command, words in (("sleep 60", ""), ("exit 3", "its ProxyCommand exited (exit code 3)")):
         piped = ProxyCommandSocket(f"sh -c '{command}'")
         if words:
@@ -410,9 +406,7 @@ def test_a_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_p
         assert not person.asked
 
 
-def test_a_host_is_known_by_the_certificate_of_a_trusted_authority(
-    servers: list[Sshd], tmp_path: Path
-) -> None:
+def test_host_certificate_from_a_trusted_ca_is_verified(servers: list[Sshd], tmp_path: Path) -> None:
     key, server = keygen(tmp_path / "id"), servers[0]
     authority, other = keygen(tmp_path / "authority"), keygen(tmp_path / "other")
     server.authorize(key)
@@ -443,7 +437,7 @@ def test_a_host_is_known_by_the_certificate_of_a_trusted_authority(
         assert file.read_text().count("\n") == 1
 
 
-def test_a_lost_connection_is_said_and_made_again(servers: list[Sshd], tmp_path: Path) -> None:
+def test_lost_connection_is_reported_and_reestablished(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     for server in servers:
         server.authorize(key)
@@ -465,7 +459,7 @@ def test_a_lost_connection_is_said_and_made_again(servers: list[Sshd], tmp_path:
         assert time.monotonic() - began < patience(5)
 
 
-def test_a_connection_that_is_lost_during_the_login_is_made_again_at_once(
+def test_connection_lost_during_login_is_retried_without_the_refusal_delay(
     servers: list[Sshd], tmp_path: Path
 ) -> None:
     class Interrupted(Person):
@@ -493,7 +487,7 @@ def connected(servers: list[Sshd], tmp_path: Path) -> Iterator[Connection]:
     close(link)
 
 
-def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
+def test_connection_recovers_from_a_break_while_opening_a_channel(
     connected: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, crashes = connected.transport(WAIT), list[object]()
@@ -514,7 +508,7 @@ def test_a_connection_that_breaks_while_a_channel_is_half_made_comes_back(
     assert connected.answers(patience(WAIT))
 
 
-def test_a_connection_whose_thread_has_died_comes_back(
+def test_connection_recovers_after_its_thread_crashes(
     connected: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """paramiko then reports it as active forever, and a keepalive that cannot be sent returns immediately."""
@@ -533,7 +527,7 @@ def test_a_connection_whose_thread_has_died_comes_back(
     assert connected.answers(patience(WAIT))
 
 
-def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
+def test_late_message_for_a_closed_channel_does_not_break_the_connection(
     servers: list[Sshd], tmp_path: Path
 ) -> None:
     """Simulates a channel closing after `shutdown_write` has built its message but before it is sent."""
@@ -565,7 +559,7 @@ def test_a_message_that_is_late_for_its_channel_costs_nobody_the_connection(
         close(link)
 
 
-def test_a_channel_is_closed_also_where_the_connection_has_just_broken(
+def test_channel_closes_cleanly_when_the_connection_has_just_broken(
     servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The break has not been detected yet, so the close message is still sent."""

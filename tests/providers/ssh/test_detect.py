@@ -56,7 +56,7 @@ def process(pid: int, uid: int, more: str = "") -> str:
         (process(9, 1000) + process(20, 105), UNKNOWN, []),
     ],
 )
-def test_a_process_of_anybody_is_not_the_member(
+def test_process_of_an_untrusted_user_is_not_the_member(
     text: str, known: DetectedService, expected: list[int]
 ) -> None:
     probe = detect.exclude_strangers(parse_probe(text), SshHost(), known, login=77)
@@ -70,7 +70,7 @@ def test_an_argument_may_be_empty() -> None:
     assert parse_flags(found.argv) == {"discovery-srv": "", "name": "a"}
 
 
-def test_two_that_may_be_the_member_are_named() -> None:
+def test_ambiguous_member_processes_are_listed() -> None:
     probe = parse_probe(process(9, 1000) + process(20, 105))
     probe = detect.exclude_strangers(probe, SshHost(), UNKNOWN, login=77)
     found = detect.detect(probe, SshHost(), UNKNOWN, lambda _: "")
@@ -78,7 +78,7 @@ def test_two_that_may_be_the_member_are_named() -> None:
     assert "pid 9 of uid 1000, pid 20 of uid 105" in found.why
 
 
-def test_the_member_of_another_cluster_is_not_taken_for_a_stopped_one() -> None:
+def test_member_of_another_cluster_is_not_mistaken_for_the_stopped_member() -> None:
     """The other cluster's unit runs on the same host."""
     other = "cgroup 0::/system.slice/events.service\nmain 20\nenv ETCD_DATA_DIR=/var/lib/events"
     probe = parse_probe(process(20, 0, other) + "unit Id=etcd.service\nunit LoadState=loaded\n")
@@ -90,7 +90,7 @@ def test_the_member_of_another_cluster_is_not_taken_for_a_stopped_one() -> None:
     assert detect.detect(moved, SshHost(), ours, lambda _: "").unit == "events.service"
 
 
-def test_a_unit_beside_the_usual_port_is_not_taken_for_one_that_is_stopped() -> None:
+def test_unit_on_another_port_is_not_mistaken_for_the_stopped_unit() -> None:
     """Both units are enabled at boot, and the profile names neither."""
     candidates = "candidate a.service enabled\ncandidate b.service enabled\n"
 
@@ -102,7 +102,7 @@ def test_a_unit_beside_the_usual_port_is_not_taken_for_one_that_is_stopped() -> 
     assert "a.service, b.service" in found(2381).why
 
 
-def test_of_two_clusters_on_a_host_that_at_the_usual_port_is_meant() -> None:
+def test_cluster_on_the_default_port_is_preferred() -> None:
     pods = "".join(
         f"proc {pid}\n/proc/{pid}/status:Uid:\t0\t0\n"
         f"/proc/{pid}/cmdline:etcd\n/proc/{pid}/cmdline:--listen-client-urls=https://10.0.0.1:{port}\n"
@@ -113,7 +113,7 @@ def test_of_two_clusters_on_a_host_that_at_the_usual_port_is_meant() -> None:
     assert found is not None and found.pid == 8
 
 
-def test_what_we_run_nobody_else_can_replace(tmp_path: Path) -> None:
+def test_binary_is_trusted_only_if_other_users_cannot_replace_it(tmp_path: Path) -> None:
     """Runs the real script. A user who can write to a file or any parent directory can replace the file."""
 
     def ours(path: str) -> bool:
@@ -135,7 +135,7 @@ def test_what_we_run_nobody_else_can_replace(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("character", ["\x0b", "\x0c", "\x1c", "\x85", "\u2028", "\r"])
-def test_no_argument_forges_a_line(character: str) -> None:
+def test_argument_cannot_forge_a_line_of_probe_output(character: str) -> None:
     forged = f"--name=x{character}unit MainPID=7{character}proc 8"
     found = parse_probe(process(7, 1000) + f"/proc/7/cmdline:{forged}\n")
     assert (len(found.processes), found.unit) == (1, {})

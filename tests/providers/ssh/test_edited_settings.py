@@ -93,7 +93,7 @@ def test_an_environment_file_keeps_all_but_the_changed_variables() -> None:
 
 
 @pytest.mark.parametrize("changed", [changed_file, remade_file])
-def test_etcd_takes_texts_that_look_like_numbers_for_texts(tmp_path: Path, changed: object) -> None:
+def test_etcd_accepts_strings_that_look_like_numbers(tmp_path: Path, changed: object) -> None:
     client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
     text = (
         f"# ours\nquota-backend-bytes: 8e9\nadvertise-client-urls: {client}\nlisten-client-urls: {client}\n"

@@ -95,7 +95,7 @@ def server(tmp_path: Path) -> Iterator[Sshd]:
         yield started
 
 
-def test_a_tunnel_carries_every_call_and_says_what_is_wrong_behind_it(server: Sshd, tmp_path: Path) -> None:
+def test_tunnel_carries_all_requests_and_reports_failures_behind_it(server: Sshd, tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster, provider(server, tmp_path) as ssh:
         api = ssh.dial(cluster.urls[0])
         assert api.status(WAIT).version == release()
@@ -130,7 +130,7 @@ def test_a_tunnel_carries_every_call_and_says_what_is_wrong_behind_it(server: Ss
     assert not directory.exists()
 
 
-def test_a_member_that_is_down_does_not_fill_the_log_of_sshd(server: Sshd, tmp_path: Path) -> None:
+def test_down_member_does_not_flood_the_sshd_log(server: Sshd, tmp_path: Path) -> None:
     """sshd logs every attempt. The member is polled every second, and gRPC retries even more often."""
     (port,) = free_ports(1)
     with provider(server, tmp_path) as ssh:
@@ -144,7 +144,7 @@ def test_a_member_that_is_down_does_not_fill_the_log_of_sshd(server: Sshd, tmp_p
         assert (2 ** max(0, attempts - 2) - 1) / 2 <= time.monotonic() - first
 
 
-def test_a_text_that_is_cut_off_replaces_no_file(
+def test_truncated_upload_does_not_replace_the_file(
     server: Sshd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """This happens if the console dies while it is sending the contents."""
@@ -190,7 +190,7 @@ def test_tls_inside_the_tunnel_checks_the_members_own_name(server: Sshd, tmp_pat
             refused(ssh.dial(cluster.urls[0]), "another name")
 
 
-def test_what_was_dialled_before_its_host_was_known_is_dialled_anew(server: Sshd, tmp_path: Path) -> None:
+def test_endpoint_dialed_before_the_host_was_probed_is_redialed(server: Sshd, tmp_path: Path) -> None:
     """The CA is detected from etcd's settings, but the member list can lead to a host before it is probed."""
     pki = make_pki(tmp_path / "pki")
     cluster = make_cluster(tmp_path, 1)
@@ -219,7 +219,7 @@ def _answers(api: EtcdWriter) -> bool:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_certificate_that_etcd_made_for_itself(server: Sshd, tmp_path: Path, version: str) -> None:
+def test_auto_tls_certificate_works_through_the_tunnel(server: Sshd, tmp_path: Path, version: str) -> None:
     """gRPC rejects the certificate for its curve or issuer, but through the tunnel all gRPC requests work."""
     cluster = make_cluster(tmp_path, 1, version)
     (proc,) = cluster.procs
@@ -248,7 +248,9 @@ def test_a_certificate_that_etcd_made_for_itself(server: Sshd, tmp_path: Path, v
         cluster.close()
 
 
-def test_where_sshd_forbids_tunnels_etcdctl_gives_the_same_answers(server: Sshd, tmp_path: Path) -> None:
+def test_etcdctl_fallback_gives_the_same_results_when_tunnels_are_forbidden(
+    server: Sshd, tmp_path: Path
+) -> None:
     server.stop()
     there = tmp_path / "there"
     there.mkdir()
@@ -278,9 +280,7 @@ def test_where_sshd_forbids_tunnels_etcdctl_gives_the_same_answers(server: Sshd,
         direct.close()
 
 
-def test_where_tunnels_are_forbidden_certificates_of_this_machine_are_not_enough(
-    server: Sshd, tmp_path: Path
-) -> None:
+def test_etcdctl_fallback_needs_certificates_on_the_host(server: Sshd, tmp_path: Path) -> None:
     server.stop()
     server.more = "AllowTcpForwarding no"
     server.env["PATH"] = f"{etcd_binary(tool='etcdctl').parent}:/usr/bin:/bin"
@@ -305,9 +305,7 @@ def _pages(api: EtcdWriter) -> bytes:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_an_etcd_user_is_known_to_etcdctl_and_the_password_to_nobody_else(
-    server: Sshd, tmp_path: Path, version: str
-) -> None:
+def test_etcdctl_fallback_authenticates_as_the_etcd_user(server: Sshd, tmp_path: Path, version: str) -> None:
     server.stop()
     server.more = "AllowTcpForwarding no"
     server.env["PATH"] = f"{etcd_binary(version, 'etcdctl').parent}:/usr/bin:/bin"

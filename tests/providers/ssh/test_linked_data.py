@@ -16,7 +16,7 @@ def run(script: str, *args: str) -> str:
 
 
 @pytest.mark.parametrize("relative", [False, True])
-def test_data_behind_a_link_is_archived_on_its_disk_and_comes_back(tmp_path: Path, relative: bool) -> None:
+def test_symlinked_data_is_archived_on_its_own_disk_and_restored(tmp_path: Path, relative: bool) -> None:
     real, link = tmp_path / "disk" / "etcd", tmp_path / "lib" / "etcd"
     (real / "member").mkdir(parents=True)
     link.parent.mkdir()
@@ -27,7 +27,7 @@ def test_data_behind_a_link_is_archived_on_its_disk_and_comes_back(tmp_path: Pat
     assert (link / "member").is_dir()
 
 
-def test_an_archive_that_an_earlier_version_put_beside_the_link_is_found(tmp_path: Path) -> None:
+def test_archive_left_next_to_the_link_by_an_older_version_is_found(tmp_path: Path) -> None:
     real, link = tmp_path / "disk", tmp_path / "etcd"
     real.mkdir()
     link.symlink_to(real)

@@ -34,7 +34,7 @@ def console(root: Path, servers: list[Sshd], key: Path) -> Iterator[SshProvider]
 
 
 @pytest.mark.timeout(60)
-def test_a_lock_on_hosts_ends_with_its_console_and_can_be_taken_over(tmp_path: Path) -> None:
+def test_host_lock_is_released_with_its_console_and_can_be_taken_over(tmp_path: Path) -> None:
     key = keygen(tmp_path / "key")
     with sshds(tmp_path, 2, home=tmp_path) as servers:
         for server in servers:
@@ -58,7 +58,7 @@ def test_a_lock_on_hosts_ends_with_its_console_and_can_be_taken_over(tmp_path: P
 
 
 @pytest.mark.timeout(60)
-def test_hosts_are_locked_before_anything_is_there(stage: Stage) -> None:
+def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
     """Two consoles that bootstrap the same cluster also exclude each other."""
     with closing(stage.session(stage.boot)) as first, closing(stage.session(stage.boot)) as second:
         assert isinstance(first.provider, Lockable) and isinstance(second.provider, Lockable)
