@@ -355,7 +355,7 @@ def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(servers: list[S
     killed = """sh -c 'trap "echo Killed by signal 15. >&2; exit 255" TERM; sleep 60 & wait'"""
     for command, timeout, words in (
         ("no-such-program", 5, r"ProxyCommand exited \(exit code 127\).*not found"),
-        ("sh -c 'echo it is forbidden >&2; exit 3'", 5, r"ended \(exit code 3\): it is forbidden"),
+        ("sh -c 'echo it is forbidden >&2; exit 3'", 5, r"exited \(exit code 3\): it is forbidden"),
         ("sleep 60", 1, "no SSH greeting"),
         (killed, 1, "no SSH greeting"),
     ):

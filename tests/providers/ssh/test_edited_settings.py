@@ -1,4 +1,4 @@
-"""Tests that editing settings in files of any style changes nothing else, and that etcd accepts the result."""
+"""Tests that editing a settings file of any style changes nothing else, and that etcd accepts it."""
 
 from __future__ import annotations
 

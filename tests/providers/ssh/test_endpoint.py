@@ -1,4 +1,4 @@
-"""Tests a real etcd behind a real sshd: through a tunnel, with TLS, and via etcdctl if tunnels are forbidden."""
+"""Tests a real etcd behind a real sshd: through a tunnel, with TLS, and with the etcdctl fallback."""
 
 from __future__ import annotations
 
