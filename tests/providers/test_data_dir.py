@@ -1,4 +1,4 @@
-"""What a stopped member's data directory holds, compared with what the member itself said before."""
+"""Inspection of a stopped member's data directory, compared with the member's last status."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.support.tools import OLD_TOO
 
 
 def _held(cluster: EtcdCluster, number: int) -> StoredData:
-    """End the member and compare its data with its last status."""
+    """Stop the member with a signal and compare its data directory with its last status."""
     proc = cluster.procs[0]
     api = dial(target(proc.client_url))
     status = api.status(20)
@@ -33,7 +33,7 @@ def _held(cluster: EtcdCluster, number: int) -> StoredData:
     assert (held.raft_term, held.raft_index) == (status.raft_term, status.raft_index)
     assert held.revision == status.revision or (held.replayed and held.revision < status.revision)
     assert held.members == 1
-    # A single member commits what it writes; its log says so with the next entry.
+    # A single member commits every write, but the WAL records the commit only with the next entry.
     assert status.raft_index - 1 <= held.committed <= status.raft_index
     proc.start()
     cluster.wait_healthy()
@@ -45,7 +45,7 @@ def test_data_tells_what_its_member_had(tmp_path: Path, version: str) -> None:
     with running(tmp_path / "c", 1, version) as cluster:
         assert _held(cluster, signal.SIGTERM).revision == 1
         api = dial(target(cluster.urls[0]))
-        # Also larger than what is read at once, and full of zeros as the end of the log is.
+        # Include values that exceed the read buffer, and runs of zeros that look like the end of the WAL.
         for size in (10, 100, 1000, 30_000, 700_000, 10):
             api.put(b"key", b"\0" * size + os.urandom(size), timeout=30)
         api.close()
@@ -70,7 +70,7 @@ def test_no_data_and_damaged_data_are_told_apart(tmp_path: Path) -> None:
         cluster.close()
         data = cluster.procs[0].data_dir
     database = (data / "member/snap/db").read_bytes()
-    # Pages that are of 16 TB each, as they say.
+    # Make each page header claim a size of 16 TB.
     (data / "member/snap/db").write_bytes(database[:8192] + b"\xff" * (len(database) - 8192))
     with pytest.raises(NodeError, match=r"n1: .*/member is damaged: snap/db ends too early"):
         inspect("n1", LocalFiles(data))
@@ -83,5 +83,5 @@ def test_no_data_and_damaged_data_are_told_apart(tmp_path: Path) -> None:
     for log in (data / "member/wal").iterdir():
         log.unlink()
     assert "written 9999-12-31" in StoredData(str(data), member_id=1, modified=1 << 60).sentence()
-    # What etcd makes before it has joined is no member's data.
+    # Files that etcd creates before it has joined do not count as member data.
     assert inspect("n1", LocalFiles(data)).sentence() == f"{data} holds no data"

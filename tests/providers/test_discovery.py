@@ -1,4 +1,4 @@
-"""Clusters that no profile names, found on this machine and in a kubeconfig."""
+"""Discovery of clusters without a profile, on this machine and through a kubeconfig."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ users:
 def found(
     known: Iterable[Profile], environ: dict[str, str], count: int, *, log_in: bool = False
 ) -> tuple[set[str], str]:
-    """What is found, and said, at so many places."""
+    """Run discovery, wait for `count` results, and return the profile names and notes."""
     names, notes, arrived = set[str](), list[str](), threading.Semaphore(0)
 
     def tell(profiles: Iterable[Profile], note: str) -> None:
@@ -79,7 +79,7 @@ def test_a_login_that_runs_a_plug_in_waits_until_all_are_asked_for(
     assert not ran.exists()
     found((), environ, 2, log_in=True)
     assert ran.exists()
-    # Whoever works with a context is logged in.
+    # The user is assumed to be logged in to the current context.
     ran.unlink()
     (tmp_path / "config").write_text(yaml.safe_dump({**config, "current-context": "lab"}))
     found((), environ, 2)

@@ -1,4 +1,4 @@
-"""The provider of plain endpoints against real etcd, plain and with TLS and a user."""
+"""The endpoints provider against a real etcd, both without TLS and with TLS and a user."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_wrong_endpoints_are_refused() -> None:
         EndpointsProvider("prod", [])
     with pytest.raises(UsageError, match="endpoint 'b': the port is missing"):
         EndpointsProvider("prod", ["a:1", "b"])
-    # A member may advertise anything: that is the provider's error, not the operator's.
+    # A member can advertise any URL, so an invalid one is a provider error, not a usage error.
     with pytest.raises(ProviderError, match="unknown scheme"):
         EndpointsProvider("prod", ["a:1"]).dial("gopher://x:70")
 
@@ -57,7 +57,7 @@ def test_reads_with_tls_and_user(tmp_path: Path, version: str) -> None:
         provider = EndpointsProvider("tls", [endpoint], tls=material, credentials=Credentials("root", "pw"))
         assert provider.seeds() == (cluster.urls[0],)
         api = provider.dial(provider.seeds()[0])
-        # Members advertise client URLs of their own: the same TLS and user serve there.
+        # The same TLS settings and user also apply to the client URLs that members advertise.
         (member,) = api.member_list(20)
         again = provider.dial(member.client_urls[0])
         again.put(b"k", b"v", 20)

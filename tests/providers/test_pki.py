@@ -1,4 +1,4 @@
-"""A CA of its own: who may read it, what is used again, and what is made anew."""
+"""The generated CA: file permissions, and when certificates are reused or reissued."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_only_its_owner_reads_it(tmp_path: Path) -> None:
 def test_what_is_good_is_used_again(tmp_path: Path) -> None:
     first = PkiStore(tmp_path, "prod").pair("m1", SERVER)
     assert PkiStore(tmp_path, "prod").pair("m1", SERVER) == first
-    # The same CA signs another one for other names, and one that would soon expire.
+    # The same CA issues a new certificate if the names change or the old one expires soon.
     other = PkiStore(tmp_path, "prod").pair("m1", Names("m1", ("10.0.0.2",), server=True))
     assert other != first
     late = PkiStore(tmp_path, "prod", lambda: utc_now() + datetime.timedelta(days=1800))

@@ -1,4 +1,4 @@
-"""Certificates that the operator brings: every fault is one sentence naming the file."""
+"""Validation of user-provided certificates. Each problem is one sentence that names the file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is rendered is what real etcds take: the files of hosts, the flags, certificates made for them."""
+"""Rendered config files, flags, certificates and manifests. Host files are tested with a real etcd."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def test_etcd_takes_what_is_rendered(
     if tls is Tls.GENERATED:
         store.client()
     if tls is Tls.AUTO:
-        # What etcd made for itself is its own CA, as the console reads it from the hosts.
+        # With --auto-tls, each member's self-signed certificate is its own CA, as in the console.
         made = [Path(etcd_config.data_dir(plan, m)) / "fixtures/client/cert.pem" for m in members]
         wait_until(lambda: all(map(_written, made)), "certificates of etcd's own", 20)
         (tmp_path / "made.pem").write_bytes(b"".join(file.read_bytes() for file in made))
@@ -83,7 +83,7 @@ def test_etcd_takes_what_is_rendered(
 
 
 def _written(file: Path) -> bool:
-    """Whether a certificate is there as a whole."""
+    """Return whether a certificate file has been written completely."""
     return file.exists() and file.read_bytes().endswith(b"-----END CERTIFICATE-----\n")
 
 

@@ -1,4 +1,4 @@
-"""Snapshot files, read without an etcd, hold what the real etcd answers at every revision."""
+"""Snapshot files that are read without etcd contain the same keys as the real etcd at every revision."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ PREFIXES = (b"", b"/a/", b"/a/1", b"\xff", b"/none/")
 
 
 def write_some(api: EtcdWriter, chance: random.Random, count: int) -> None:
-    """Write, overwrite and delete keys, single ones and ranges, some with a lease."""
+    """Randomly write, overwrite and delete keys and ranges, some with a lease."""
     lease = api.lease_grant(600, 20)
     for _ in range(count):
         key = chance.choice((b"/a/", b"/b/", b"\xff")) + str(chance.randrange(40)).encode()
         if chance.random() < 0.25:
             api.delete(key, 5, end=chance.choice((b"", key + b"\xff")))
         else:
-            # Values beyond a page, and none at all.
+            # Include empty values and values that are larger than a database page.
             value = chance.randbytes(chance.choice((0, 10, 900, 20_000)))
             api.put(key, value, 5, lease=chance.choice((0, 0, lease)))
 

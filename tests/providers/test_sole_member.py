@@ -1,4 +1,4 @@
-"""How a member's data becomes that of a cluster of its own, by release, membership, tool and space."""
+"""Choosing how to turn one member's data into a new cluster, by version, membership, tools and disk space."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_a_cluster_as_it_was_founded_keeps_its_id(means: Means) -> None:
     ],
 )
 def test_no_other_cluster_gets_an_id_that_a_forgotten_member_has(held: StoredData) -> None:
-    """Such a member could overwrite the data of one that does not know it."""
+    """Otherwise a removed member could overwrite the data of a member that does not know it."""
     kept = chosen(held, MEANS)
     assert (kept.tool, kept.founds, kept.token) == ("", None, TOKEN)
     new = chosen(held, OLD)
@@ -54,7 +54,7 @@ def test_no_other_cluster_gets_an_id_that_a_forgotten_member_has(held: StoredDat
 
 
 def test_a_log_that_a_crash_has_cut_is_not_kept() -> None:
-    """Whatever the release: etcd may never start again on it."""
+    """This applies to every version, because etcd may never start again with such a WAL."""
     ahead = replace(REPLACED, ahead=True)
     assert chosen(ahead, MEANS).tool and not chosen(ahead, MEANS).applies
     assert chosen(replace(AS_FOUNDED, replayed=2), MEANS).applies
@@ -62,7 +62,7 @@ def test_a_log_that_a_crash_has_cut_is_not_kept() -> None:
 
 def test_what_cannot_be_undone_or_would_cost_writes() -> None:
     assert chosen(AS_FOUNDED, MEANS).undoable
-    # One copy is enough for a release that needs no restore.
+    # One copy is enough for a version that does not need a restore.
     assert chosen(AS_FOUNDED, replace(MEANS, copies=1)) == SoleMember(token=TOKEN)
     assert not chosen(AS_FOUNDED, replace(MEANS, copies=0)).undoable
     assert not chosen(AS_FOUNDED, replace(OLD, copies=1)).undoable

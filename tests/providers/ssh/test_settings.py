@@ -1,4 +1,4 @@
-"""Other settings are written where the old ones stand, and nothing else is touched."""
+"""Changed settings are written where the old values are defined, and nothing else is modified."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def test_a_flag_is_changed_in_the_administrators_unit_so_that_later_changes_ther
     there = {"initial-cluster": "b=http://b:2380", "initial-cluster-state": "existing"}
     new = ADMIN.replace("cluster a=http://a:2380", "cluster=b=http://b:2380").replace("=new", "=existing")
     assert changed(source, there) == {source.unit_file: new}
-    # One that is not there comes last, where it counts whatever the variable holds, and goes again.
+    # A new flag is appended after $ARGS so that it takes precedence, and it can be removed again.
     added = ADMIN.replace("$ARGS", "$ARGS --initial-cluster-token=t")
     assert changed(source, {"initial-cluster-token": "t"}) == {source.unit_file: added}
     assert changed(administered(added), {"initial-cluster-token": None}) == {source.unit_file: ADMIN}
@@ -116,7 +116,7 @@ def test_a_command_line_that_is_not_plain_is_overridden_in_a_drop_in(text: str) 
 
 
 def test_an_environment_file_holds_any_value() -> None:
-    # docker's --env-file would take quotes for a part of the value.
+    # docker's --env-file would treat quotes as part of the value.
     assert changed_environment("ETCD_NAME=old\n", {"name": "new"}) == "ETCD_NAME=new\n"
     text = changed_environment("A=b\nETCD_NAME=old\n", {"name": 'a"b\\c', "data-dir": None})
     assert text == 'A=b\nETCD_NAME="a\\"b\\\\c"\n'
@@ -181,7 +181,7 @@ def test_a_host_gets_a_unit_of_its_own_with_its_siblings_settings() -> None:
 def test_a_sibling_cannot_write_other_files_on_the_next_host(
     hostile: dict[str, Any], unit: dict[str, str], why: str
 ) -> None:
-    """Root on one host is not root on the one that is added."""
+    """An attacker with root on one host must not gain root on the host that is being added."""
     with pytest.raises(NodeError, match=re.escape(why)):
         files_like(sibling(**hostile), {"name": "b"}, unit, "n4")
 
@@ -265,12 +265,12 @@ ALONE = {"initial-cluster": "a=http://a:2380,a=http://a:2381", "initial-cluster-
     ("settings", "changes"),
     [
         ({**OWN, "initial-cluster": "a=http://a:2380,b=http://b:2380"}, ALONE),
-        # As after `member add` by hand: with an empty disk it would join them again, and vote.
+        # As after a manual `member add`: with an empty disk, the member would rejoin and vote.
         ({**OWN, **ALONE, "initial-cluster": "a=http://a:2380,b=http://b:2380"},
          {"initial-cluster": ALONE["initial-cluster"]}),
         ({**OWN, **ALONE}, {}),
         ({**OWN, "discovery-srv": "example.com"}, {**ALONE, "discovery-srv": None}),
-        # Of a member that says nothing about itself, etcd's own defaults name no other.
+        # If a member sets no name or URLs, etcd's default initial-cluster lists no other member.
         ({}, {"initial-cluster-state": "existing"}),
     ],
 )  # fmt: skip

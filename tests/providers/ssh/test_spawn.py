@@ -1,4 +1,4 @@
-"""The script that starts an etcd by hand on a host, run here."""
+"""The script that starts an unmanaged etcd process on a host. It is run locally here."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Single options of ssh's configuration, on a real sshd."""
+"""Individual ssh_config options, tested against a real sshd."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ socket.send_fds(socket.socket(fileno=1), [b"x"], [there.fileno()])
 
 
 class Person(NoPrompter):
-    """Knows one passphrase, and accepts host keys."""
+    """A prompter that enters one fixed passphrase and accepts every host key."""
 
     def __init__(self) -> None:
         self.asked: list[str] = []
@@ -51,7 +51,7 @@ def server(tmp_path: Path) -> Iterator[Sshd]:
 
 
 def connect(server: Sshd, root: Path, *lines: str, person: NoPrompter | None = None) -> str:
-    """Connect with those lines before the usual ones; return why it failed, or nothing."""
+    """Connect with these ssh_config lines before the default ones. Return the error, or an empty string."""
     usual = (f"IdentityFile {root}/id", f"UserKnownHostsFile {root}/known", "StrictHostKeyChecking yes",
              "IdentityAgent none", "HostName 127.0.0.1", f"Port {server.port}")  # fmt: skip
     config = root / "config"
@@ -70,7 +70,7 @@ def connect(server: Sshd, root: Path, *lines: str, person: NoPrompter | None = N
 def test_a_passphrase_is_asked_for_when_the_server_takes_the_key(server: Sshd, tmp_path: Path) -> None:
     for name in ("strange", "stranger", "right"):
         keygen(tmp_path / name, SECRET, "rsa" if name == "right" else "ed25519")
-        # The key is shown by its own file.
+        # Remove the .pub file, so that the public key must be read from the private key file.
         (tmp_path / f"{name}.pub").rename(tmp_path / f"{name}.away")
     server.authorized_keys.write_text((tmp_path / "right.away").read_text())
     person = Person()
@@ -133,7 +133,7 @@ def test_what_only_ssh_can_do_is_said_with_the_name_of_its_option(server: Sshd, 
 
 
 def test_a_file_that_cannot_be_used_keeps_no_other_from_being_tried(server: Sshd, tmp_path: Path) -> None:
-    """The key of a security key is a file that only ssh can sign with."""
+    """Only OpenSSH can sign with the identity file of a FIDO security key."""
     (tmp_path / "id_sk").write_text("-----BEGIN OPENSSH PRIVATE KEY-----\nbm90aGluZw==\n")
     (tmp_path / "id_sk.pub").write_text(
         "sk-ssh-ed25519@openssh.com AAAAGnNrLXNzaC1lZDI1NTE5QG9wZW5zc2guY29t x\n"
@@ -156,7 +156,7 @@ def test_entries_that_ssh_skips_are_not_taken_for_a_changed_key(server: Sshd, tm
 
 @pytest.mark.parametrize("file", ["none", "/proc/none/known_hosts"])
 def test_an_accepted_host_key_counts_where_it_cannot_be_kept(server: Sshd, tmp_path: Path, file: str) -> None:
-    """As in a container without a home that can be written to; the person is asked once."""
+    """This happens in a container without a writable home directory. The user is asked only once."""
     config, person = tmp_path / "config", Person()
     config.write_text(
         f"IdentityFile {tmp_path}/id\nUserKnownHostsFile {file}\nHostName 127.0.0.1\nPort {server.port}\n"
@@ -171,7 +171,10 @@ def test_an_accepted_host_key_counts_where_it_cannot_be_kept(server: Sshd, tmp_p
 
 
 def test_a_user_may_have_a_name_in_latin_1(server: Sshd, tmp_path: Path) -> None:
-    """As ssh, which sends the bytes of its configuration: the server knows nobody of that name."""
+    """Like ssh, we send the raw bytes from the configuration.
+
+    The server has no such user and refuses the login.
+    """
     config = tmp_path / "config"
     config.write_bytes(
         f"User j\xfcrgen\nHostName 127.0.0.1\nPort {server.port}\nStrictHostKeyChecking no\n"

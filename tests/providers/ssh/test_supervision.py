@@ -1,4 +1,4 @@
-"""What is known of etcd's program, settings and supervisor, from what hosts say; nothing is run for it."""
+"""Detection of etcd's binary, settings and supervisor from canned probe output. No host is contacted."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ PROCESS = "proc 20\n/proc/20/status:Uid:\t0\t0\n/proc/20/status:PPid:\t9\n/proc/
 
 
 def found_in(text: str) -> DetectedService:
-    """How a host runs etcd, by its probe."""
+    """Detect the etcd service from probe output."""
     return detect(parse_probe(PROCESS + text), SshHost(), DetectedService(), lambda _: "")
 
 
@@ -136,7 +136,7 @@ def test_supervisors_have_commands_of_their_own(above: str, group: str, runs: st
     [("supervise-daemo", "rc-service"), ("s6-supervise", "s6-svc -d"), ("supervise", "svc -d")],
 )
 def test_what_would_be_started_again_is_not_killed(above: str, way: str) -> None:
-    """By names alone: no such supervisor runs here."""
+    """Checks detection by process name only. None of these supervisors runs in this test."""
     found = found_in(f"/proc/20/cgroup:0::/\nabove 9 {above}\n")
     assert all(way in found.refusal(action)[1] for action in Action if action is not Action.START)
 
@@ -149,7 +149,7 @@ def test_a_container_that_something_else_starts_again_is_left_alone() -> None:
 
 
 def test_a_container_is_run_by_the_unit_whose_client_waits_for_it() -> None:
-    """Its paths are those of the image, except for what the host has mounted there."""
+    """The container's paths refer to the image, except for directories that are mounted from the host."""
     about = f"container docker {ID} true /kv \nmount /srv/kv /data\nrunner kv.service\ncontained yes\n"
     text = f"/proc/20/cgroup:0::/docker/{ID}\n/proc/20/cmdline:--data-dir=/data/a\n{about}"
     found = found_in(text)
@@ -159,7 +159,7 @@ def test_a_container_is_run_by_the_unit_whose_client_waits_for_it() -> None:
     assert runs.data_dir == "/srv/kv/a"
     assert runs.refusal(Action.STOP) == ("", "")
     assert "a container of kv.service" in runs.refusal(Action.UPGRADE)[0]
-    # While it is stopped, the unit alone does not tell where its data is.
+    # While the container is stopped, the unit alone does not reveal the data directory.
     run = "path=/usr/bin/docker ; argv[]=/usr/bin/docker run quay.io/etcd:v3 etcd --data-dir=/data/a"
     ended = parse_probe(f"unit Id=kv.service\nunit ExecStart={{ {run} ; ignore_errors=no }}\n")
     assert with_unit(runs, ended, lambda _: "").data_dir == "/srv/kv/a"
@@ -167,7 +167,7 @@ def test_a_container_is_run_by_the_unit_whose_client_waits_for_it() -> None:
 
 
 def test_containers_of_others_are_left_alone() -> None:
-    """Started by hand they would be programs of the host, with paths of an image."""
+    """If we started such an etcd directly, it would run on the host with paths from the image."""
     lxc = "/proc/20/cgroup:0::/lxc.payload.db/system.slice/etcd.service\ncontained yes\n"
     found = found_in(lxc)
     assert "pid 20; in a container" in describe(parse_probe(PROCESS + lxc), found, SshHost(), "")[1]
@@ -297,7 +297,7 @@ spec:
 
 
 def test_a_manifest_is_read_as_the_kubelet_reads_it() -> None:
-    """YAML with anchors, or JSON with tabs, and the kubelet's own variables."""
+    """Covers YAML with anchors, JSON with tabs, and $(VAR) expansion."""
     assert command_in(ANCHORED).argv == (
         "etcd", "--name=$(NODE)", "--listen-client-urls=http://10.0.0.1:2379", "--y=$(IP)"
     )  # fmt: skip
@@ -306,7 +306,7 @@ def test_a_manifest_is_read_as_the_kubelet_reads_it() -> None:
 
 
 def test_of_two_pods_of_one_manager_the_running_one_is_meant() -> None:
-    """As kOps has them: etcd is below another program, and its manifest has none of its flags."""
+    """In kOps, etcd runs as a child of etcd-manager, and the manifest contains none of etcd's flags."""
     pod = (
         "metadata: {{name: etcd-manager-{0}, namespace: kube-system}}\n"
         "spec: {{containers: [{{name: m, command: [/bin/sh, -c, exec /etcd-manager --cluster-name={0}]}}]}}\n"
@@ -328,7 +328,7 @@ def test_a_unit_has_its_path_on_the_bus() -> None:
 
 
 def test_a_unit_is_read_where_systemd_has_no_exact_answer() -> None:
-    """As `systemctl show` prints it, without the quotes."""
+    """`systemctl show` prints the command without its original quotes."""
     shell = 'GOMAXPROCS=$(nproc) /usr/bin/etcd --name="${N}"'
     text = (
         f"unit ExecStart={{ path=/bin/bash ; argv[]=/bin/bash -c {shell} ; ignore_errors=no ; pid=0 }}\n"
@@ -350,7 +350,7 @@ def test_a_stopped_unit_keeps_its_data_where_it_would_start(folder: str, data: s
 
 
 def test_environment_files_may_be_named_by_a_pattern() -> None:
-    """They are read in their order, and no file is called like the pattern."""
+    """Matching files are read in order, and the pattern itself is not treated as a file."""
     files = {"/etc/kv/1.env": "ETCD_NAME=a\nMORE='--x=b --y'\n", "/etc/kv/2.env": "ETCD_NAME=b\n"}
     text = (
         f"{STOPPED}unit EnvironmentFiles=/etc/kv/*.env (ignore_errors=no)\nunit EnvironmentFiles=/no/? (x)\n"
@@ -362,7 +362,7 @@ def test_environment_files_may_be_named_by_a_pattern() -> None:
 
 
 def test_a_unit_whose_script_has_ended_is_started_anew() -> None:
-    """As where it starts etcd in the background, and that was killed."""
+    """This happens if the unit starts etcd in the background and etcd is then killed."""
     text = "unit Id=kv.service\nunit ActiveState=active\nunit SubState=exited\nunit LoadState=loaded\n"
     found = DetectedService(manager=ServiceManager.SYSTEMD, unit="kv.service")
     runs = f"{PROCESS}/proc/20/cgroup:0::/system.slice/kv.service\n"
@@ -381,7 +381,7 @@ def test_a_unit_that_ends_with_its_etcd_is_not_stopped() -> None:
 
 @pytest.mark.parametrize("program", ["/usr/local/bin/etcd", ""])
 def test_a_script_may_be_called_etcd(program: str) -> None:
-    """As Kubespray has it; nobody has seen its container run, or its paths."""
+    """Kubespray uses this layout. The container has never been seen running, so its paths are unknown."""
     image = "quay.io/coreos/etcd:v3.5.1"
     script = f'#!/bin/bash\n/usr/bin/docker run --env-file=/etc/etcd.env --name=etcd {image} {program} "$@"\n'
     files = {"/usr/local/bin/etcd": script, "/etc/etcd.env": "ETCD_NAME=a\nETCD_DATA_DIR=/var/lib/etcd\n"}
@@ -402,7 +402,7 @@ PODS = {
 
 @pytest.mark.parametrize("known", [False, True])
 def test_the_pod_of_another_cluster_is_not_the_member(*, known: bool) -> None:
-    """The member's own is stopped, whether the console has seen it run or not."""
+    """The member's own pod is stopped. This must work whether or not the console has seen it before."""
     read = lambda path: PODS.get(path, "")  # noqa: E731
     flags = "--data-dir=/var/lib/etcd-events\n/proc/20/cmdline:--listen-client-urls=http://10.0.0.1:2382"
     pod = f"{PROCESS}/proc/20/cmdline:{flags}\n/proc/20/cgroup:0::/kubepods/burstable/pod{'1a' * 16}/x\n"
@@ -426,14 +426,14 @@ def test_the_only_static_pod_is_shown_as_it_is() -> None:
 
 
 def test_an_older_container_runtime_is_in_the_first_kind_of_control_groups() -> None:
-    """As on Ubuntu 20.04: in the second kind it leaves a container where it runs itself."""
+    """On Ubuntu 20.04, the cgroup v2 entry of a container is the cgroup of the runtime itself."""
     trees = f"9:name=systemd:/docker/{ID}", "8:pids:/docker/x", "0::/system.slice/containerd.service"
     found = found_in("".join(f"/proc/20/cgroup:{line}\n" for line in trees))
     assert (found.manager, found.service) == (ServiceManager.SUPERVISED, ID[:12])
 
 
 def test_a_stopped_container_is_how_etcd_is_run() -> None:
-    """Nobody has seen it run; its paths are those of its image."""
+    """The container has never been seen running, and its paths refer to its image."""
     words = "/usr/local/bin/etcd", "--name=a", "--data-dir=/d"
     text = f"stopped podman {ID} kv\n" + "".join(f"argument {word}\n" for word in words)
     package = "candidate etcd.service disabled inactive\n"
@@ -444,7 +444,7 @@ def test_a_stopped_container_is_how_etcd_is_run() -> None:
         and found.refusal(Action.START) == ("", "")
         and found.refusal(Action.CONFIGURE)[0]
     )
-    # A unit may be what runs it.
+    # An enabled unit takes precedence, because it may be the one that runs the container.
     unit = detect(
         parse_probe(f"{text}candidate kv.service enabled\n"), SshHost(), DetectedService(), lambda _: ""
     )

@@ -1,4 +1,4 @@
-"""Releases of etcd as people pack them again, unpacked by the script that runs on hosts."""
+"""Repackaged etcd release tarballs, unpacked by the script that runs on hosts."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from etcdtui.providers.ssh.host.releases import _UNPACK, _check_tarball
 
 
 def packed(folder: Path, ending: str, names: tuple[str, ...]) -> Path:
-    """A tarball with programs of those names, which say that they are etcd 3.9.9."""
+    """Create a tarball of fake binaries with these names, which report etcd version 3.9.9."""
     program, path = folder / "program", folder / f"release.{ending}"
     program.write_text("#!/bin/sh\necho etcd Version: 3.9.9\n")
     program.chmod(0o755)
@@ -27,7 +27,7 @@ def packed(folder: Path, ending: str, names: tuple[str, ...]) -> Path:
 
 
 def unpack(tarball: Path, target: Path) -> str:
-    """What the host says of it; empty if the release is there."""
+    """Run the unpack script and return its stderr, which is empty on success."""
     argv = ["sh", "-c", NOTE + _UNPACK, "sh", "", str(tarball), str(target), "3.9.9"]
     return subprocess.run(argv, capture_output=True, text=True, check=False).stderr
 

@@ -1,4 +1,7 @@
-"""A teardown takes its own cluster and no other, however alike they are; members need their data to start."""
+"""A teardown removes only its own cluster, however similar another one is.
+
+Members need their data to start.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,7 @@ def test_only_its_own_cluster_is_torn_down(stage: Stage) -> None:
     config.write_text(text)
     done(session.execute(session.prepare("destroy"), override="new"))
     run_to_its_end(session)
-    # Names, hosts and addresses are the same; cluster and members are not.
+    # The names, hosts and addresses are the same, but the cluster ID and member IDs differ.
     assert ready(session, 3).cluster_id != first
     with pytest.raises(PlanStale, match="cluster ID mismatch"):
         session.execute(earlier, override="new")
@@ -42,7 +45,7 @@ def test_only_its_own_cluster_is_torn_down(stage: Stage) -> None:
 
 @pytest.mark.long
 def test_a_member_that_has_lost_its_data_does_not_start(stage: Stage) -> None:
-    """As at the next boot, when nobody looks: it would vote as the member that it was."""
+    """Otherwise, after an unattended reboot, the empty member would vote under its old ID."""
     session = stage.session(stage.boot)
     run_to_its_end(session)
     ready(session, 3)
