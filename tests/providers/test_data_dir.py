@@ -41,7 +41,7 @@ def _held(cluster: EtcdCluster, number: int) -> StoredData:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_data_tells_what_its_member_had(tmp_path: Path, version: str) -> None:
+def test_inspected_data_matches_the_last_status(tmp_path: Path, version: str) -> None:
     with running(tmp_path / "c", 1, version) as cluster:
         assert _held(cluster, signal.SIGTERM).revision == 1
         api = dial(target(cluster.urls[0]))
@@ -54,7 +54,7 @@ def test_data_tells_what_its_member_had(tmp_path: Path, version: str) -> None:
 
 
 @pytest.mark.long
-def test_a_log_of_several_files(tmp_path: Path) -> None:
+def test_wal_with_several_segments_is_read(tmp_path: Path) -> None:
     with running(tmp_path / "c", 1) as cluster:
         api = dial(target(cluster.urls[0]))
         for _ in range(48):
@@ -64,7 +64,7 @@ def test_a_log_of_several_files(tmp_path: Path) -> None:
         _held(cluster, signal.SIGKILL)
 
 
-def test_no_data_and_damaged_data_are_told_apart(tmp_path: Path) -> None:
+def test_empty_and_damaged_data_directories_are_distinguished(tmp_path: Path) -> None:
     assert inspect("n1", LocalFiles(tmp_path)).empty
     with running(tmp_path / "c", 1) as cluster:
         cluster.close()

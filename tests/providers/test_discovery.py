@@ -41,7 +41,7 @@ def found(
     return names, "; ".join(sorted(notes))
 
 
-def test_an_etcd_of_this_machine_is_found_unless_a_profile_names_it(
+def test_local_etcd_is_discovered_unless_a_profile_has_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     nowhere = {"KUBECONFIG": str(tmp_path / "none")}
@@ -53,7 +53,7 @@ def test_an_etcd_of_this_machine_is_found_unless_a_profile_names_it(
         assert found((own,), nowhere, 2)[0] == set()
 
 
-def test_a_context_that_is_not_reached_is_said_and_delays_nothing(
+def test_unreachable_context_is_reported_without_blocking_discovery(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(discovery, "LOCAL", ("127.0.0.1", free_ports(1)[0]))
@@ -65,7 +65,7 @@ def test_a_context_that_is_not_reached_is_said_and_delays_nothing(
     assert "nothing listens" in notes
 
 
-def test_a_login_that_runs_a_plug_in_waits_until_all_are_asked_for(
+def test_exec_plugin_runs_only_on_request_or_for_the_current_context(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(discovery, "LOCAL", ("127.0.0.1", free_ports(1)[0]))

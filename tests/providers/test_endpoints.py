@@ -16,7 +16,7 @@ from tests.support.pki import make_pki
 from tests.support.tools import OLD_TOO
 
 
-def test_offers_nothing_but_reaching() -> None:
+def test_provider_has_no_node_capabilities() -> None:
     provider = EndpointsProvider("prod", ["a:2379", "http://a:2379", "https://b:2379"])
     assert isinstance(provider, Provider)
     assert not any(isinstance(provider, protocol) for protocol in (HasNodes, StartStop, Killable, Logged))
@@ -25,7 +25,7 @@ def test_offers_nothing_but_reaching() -> None:
     provider.close()
 
 
-def test_wrong_endpoints_are_refused() -> None:
+def test_invalid_endpoints_are_refused() -> None:
     with pytest.raises(UsageError, match="prod: no endpoint is given"):
         EndpointsProvider("prod", [])
     with pytest.raises(UsageError, match="endpoint 'b': the port is missing"):

@@ -17,7 +17,7 @@ from tests.support.patience import patience
 SERVER = Names("m1", ("10.0.0.1", "m1.example.net", "::1"), server=True)
 
 
-def test_only_its_owner_reads_it(tmp_path: Path) -> None:
+def test_pki_files_are_readable_only_by_their_owner(tmp_path: Path) -> None:
     store = PkiStore(tmp_path / "pki", "prod")
     store.pair("m1", SERVER)
     store.client()
@@ -27,7 +27,7 @@ def test_only_its_owner_reads_it(tmp_path: Path) -> None:
     assert {stat.S_IMODE(path.stat().st_mode) for path in (tmp_path / "pki").iterdir()} == {0o600}
 
 
-def test_what_is_good_is_used_again(tmp_path: Path) -> None:
+def test_valid_certificates_are_reused(tmp_path: Path) -> None:
     first = PkiStore(tmp_path, "prod").pair("m1", SERVER)
     assert PkiStore(tmp_path, "prod").pair("m1", SERVER) == first
     # The same CA issues a new certificate if the names change or the old one expires soon.
@@ -40,20 +40,20 @@ def test_what_is_good_is_used_again(tmp_path: Path) -> None:
     assert "key" not in repr(first)
 
 
-def test_a_lost_key_of_the_ca_is_not_papered_over(tmp_path: Path) -> None:
+def test_missing_ca_key_is_an_error(tmp_path: Path) -> None:
     PkiStore(tmp_path, "prod").ca()
     (tmp_path / "ca-key.pem").unlink()
     with pytest.raises(ProviderError, match="the key of the cluster's CA is missing"):
         PkiStore(tmp_path, "prod").ca()
 
 
-def test_an_interrupted_making_is_made_anew(tmp_path: Path) -> None:
+def test_interrupted_ca_creation_starts_over(tmp_path: Path) -> None:
     (tmp_path / "ca-key.pem").write_text("half")
     (tmp_path / "ca.part").write_text("half")
     assert PkiStore(tmp_path, "prod").ca().cert.startswith(b"-----BEGIN CERTIFICATE")
 
 
-def test_two_members_at_a_time_share_one_ca(tmp_path: Path) -> None:
+def test_concurrent_requests_share_one_ca(tmp_path: Path) -> None:
     store = PkiStore(tmp_path, "prod")
     threads = [threading.Thread(target=store.pair, args=(f"m{n}", SERVER)) for n in range(4)]
     for thread in threads:

@@ -22,7 +22,7 @@ def put(root: Path, name: str, pair: Pair) -> tuple[str, str]:
     return str(cert), str(key)
 
 
-def test_every_fault_is_told(tmp_path: Path) -> None:
+def test_every_certificate_file_problem_is_reported(tmp_path: Path) -> None:
     now = utc_now()
     ca, other = make_ca("one", now), make_ca("two", now)
     trusted, _ = put(tmp_path, "ca", ca)
@@ -75,7 +75,7 @@ def test_every_fault_is_told(tmp_path: Path) -> None:
     assert "damaged certificate or key" in said(good)[0]
 
 
-def test_so_are_those_of_a_secret() -> None:
+def test_certificate_problems_in_a_secret_are_reported() -> None:
     ca = make_ca("one", utc_now())
     pair = issue(ca, Names("etcd", ("*.etcd.kv.svc.cluster.local",), server=True), utc_now())
     files = {"ca.crt": ca.cert, "tls.crt": pair.cert, "tls.key": pair.key}

@@ -43,7 +43,7 @@ def running() -> Iterator[list[subprocess.Popen[bytes]]]:
     ("version", "tls", "flags"),
     [("3.5", Tls.GENERATED, False), ("3.4", Tls.NONE, True), ("3.5", Tls.AUTO, True)],
 )
-def test_etcd_takes_what_is_rendered(
+def test_etcd_accepts_the_rendered_configuration(
     tmp_path: Path, version: str, tls: Tls, flags: bool, running: list[subprocess.Popen[bytes]]
 ) -> None:
     ports = free_ports(6)
@@ -118,7 +118,7 @@ def _await_healthy(version: str, words: list[str]) -> None:
         time.sleep(0.3)
 
 
-def test_manifests_hang_together() -> None:
+def test_manifests_are_consistent_with_each_other() -> None:
     objects = {o["kind"]: o for o in yaml.safe_load_all(render(load(EXAMPLE).profiles["kube"]))}
     pods, spec = objects["StatefulSet"]["spec"]["template"], objects["StatefulSet"]["spec"]
     labels = pods["metadata"]["labels"]
@@ -140,7 +140,7 @@ def test_manifests_hang_together() -> None:
     assert container["command"] == ["etcd", "--config-file=/etc/etcd/$(POD_NAME).yaml"]
 
 
-def test_pods_that_stand_are_set_up_in_no_other_way() -> None:
+def test_bootstrap_refuses_incompatible_changes_to_existing_pods() -> None:
     three = KubeBootstrap()
 
     def files(plan: KubeBootstrap, *, bootstrapped: bool) -> dict[str, str]:
@@ -163,7 +163,7 @@ def test_pods_that_stand_are_set_up_in_no_other_way() -> None:
         check_unchanged(there, files(replace(three, members=5), bootstrapped=True))
 
 
-def test_the_namespace_is_the_one_that_the_bring_up_would_take(tmp_path: Path) -> None:
+def test_render_uses_the_same_namespace_as_bootstrap(tmp_path: Path) -> None:
     first, second = tmp_path / "one", tmp_path / "two"
     first.write_text("current-context: b\ncontexts: [{name: a, context: {namespace: of-a}}]\n")
     second.write_text("current-context: a\ncontexts: [{name: b, context: {namespace: of-b}}, {name: c}]\n")
@@ -188,6 +188,6 @@ def test_the_namespace_is_the_one_that_the_bring_up_would_take(tmp_path: Path) -
         ((3, 6, 0), "/livez"),
     ],
 )
-def test_no_probe_ends_a_pod_because_the_others_are_away(version: tuple[int, int, int], alive: str) -> None:
+def test_liveness_probe_does_not_depend_on_quorum(version: tuple[int, int, int], alive: str) -> None:
     probe = probes(version)["livenessProbe"]
     assert alive in ("tcpSocket" if "tcpSocket" in probe else probe["httpGet"]["path"])

@@ -32,7 +32,7 @@ def write_some(api: EtcdWriter, chance: random.Random, count: int) -> None:
             api.put(key, value, 5, lease=chance.choice((0, 0, lease)))
 
 
-def test_keys_at_every_revision_are_those_of_etcd(tmp_path: Path) -> None:
+def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
     chance = random.Random(7)
     with running(tmp_path / "cluster", 1) as cluster:
         api = dial(target(cluster.urls[0]))

@@ -27,7 +27,7 @@ def chosen(held: StoredData, means: Means) -> SoleMember:
 
 
 @pytest.mark.parametrize("means", [MEANS, OLD])
-def test_a_cluster_as_it_was_founded_keeps_its_id(means: Means) -> None:
+def test_cluster_with_its_original_members_keeps_its_id(means: Means) -> None:
     found = chosen(AS_FOUNDED, means)
     assert (found.founds, found.token, found.tool) == (None, TOKEN, "/usr/bin/etcdutl")
     given = found.flags[found.flags.index("--initial-cluster") + 1]
@@ -44,7 +44,7 @@ def test_a_cluster_as_it_was_founded_keeps_its_id(means: Means) -> None:
         replace(AS_FOUNDED, peers=PEERS[:2]),
     ],
 )
-def test_no_other_cluster_gets_an_id_that_a_forgotten_member_has(held: StoredData) -> None:
+def test_changed_membership_never_reuses_an_id_known_to_removed_members(held: StoredData) -> None:
     """Otherwise a removed member could overwrite the data of a member that does not know it."""
     kept = chosen(held, MEANS)
     assert (kept.tool, kept.founds, kept.token) == ("", None, TOKEN)
@@ -53,14 +53,14 @@ def test_no_other_cluster_gets_an_id_that_a_forgotten_member_has(held: StoredDat
     assert new.token == "new"
 
 
-def test_a_log_that_a_crash_has_cut_is_not_kept() -> None:
+def test_wal_truncated_by_a_crash_is_not_kept() -> None:
     """This applies to every version, because etcd may never start again with such a WAL."""
     ahead = replace(REPLACED, ahead=True)
     assert chosen(ahead, MEANS).tool and not chosen(ahead, MEANS).applies
     assert chosen(replace(AS_FOUNDED, replayed=2), MEANS).applies
 
 
-def test_what_cannot_be_undone_or_would_cost_writes() -> None:
+def test_low_disk_space_or_missing_tools_limit_the_method() -> None:
     assert chosen(AS_FOUNDED, MEANS).undoable
     # One copy is enough for a version that does not need a restore.
     assert chosen(AS_FOUNDED, replace(MEANS, copies=1)) == SoleMember(token=TOKEN)

@@ -35,7 +35,7 @@ JOIN = {"initial-cluster": "a=http://10.0.0.1:2380", "initial-cluster-state": "e
 ENV = '# ours\nETCD_NAME="a"\nETCD_INITIAL_CLUSTER="x=y"\nOTHER=1\n'
 
 
-def test_flags_are_replaced_however_they_are_written() -> None:
+def test_flags_are_replaced_in_every_syntax() -> None:
     argv = ["/opt/etcd", "-name", "a", "--initial-cluster=x=y", "--force-new-cluster", "--data-dir", "/d"]
     out = changed_flags(argv, {**JOIN, "force-new-cluster": None})
     assert out == [
@@ -44,7 +44,7 @@ def test_flags_are_replaced_however_they_are_written() -> None:
     ]  # fmt: skip
 
 
-def test_a_setting_never_stands_as_a_flag_and_as_a_variable() -> None:
+def test_setting_is_never_both_a_flag_and_a_variable() -> None:
     source = Source(
         ServiceManager.SYSTEMD, ("/usr/bin/etcd", "--initial-cluster-state=new", "$ARGS"),
         unit="etcd.service", files={"/etc/default/etcd": ENV},
@@ -69,7 +69,7 @@ def administered(text: str = ADMIN) -> Source:
     return Source(ServiceManager.SYSTEMD, tuple(argv), unit="etcd.service", unit_file=file, unit_text=text)
 
 
-def test_a_flag_is_changed_in_the_administrators_unit_so_that_later_changes_there_count() -> None:
+def test_flag_is_changed_in_the_admin_unit_file_instead_of_a_drop_in() -> None:
     source = administered()
     there = {"initial-cluster": "b=http://b:2380", "initial-cluster-state": "existing"}
     new = ADMIN.replace("cluster a=http://a:2380", "cluster=b=http://b:2380").replace("=new", "=existing")
@@ -90,7 +90,9 @@ def test_a_flag_is_changed_in_the_administrators_unit_so_that_later_changes_ther
     ],
     ids=["of this unit", "overridden", "overridden with blanks", "template"],
 )
-def test_only_a_unit_file_in_force_is_changed(unit: str, fragment: str, drop_in: str, own: bool) -> None:
+def test_unit_file_is_edited_only_if_it_defines_the_effective_command(
+    unit: str, fragment: str, drop_in: str, own: bool
+) -> None:
     folder = "/etc/systemd/system"
     other = f"{folder}/{unit}.d/10-flags.conf"
     files = {f"{folder}/{fragment}": ADMIN, other: drop_in}
@@ -110,12 +112,12 @@ def test_only_a_unit_file_in_force_is_changed(unit: str, fragment: str, drop_in:
     ],
     ids=["twice", "quoted", "commented", "several"],
 )
-def test_a_command_line_that_is_not_plain_is_overridden_in_a_drop_in(text: str) -> None:
+def test_complex_exec_start_is_overridden_in_a_drop_in(text: str) -> None:
     source = replace(administered(), unit_text=text)
     assert "ExecStart=" in changed(source, {"initial-cluster-state": "existing"})[source.drop_in_path]
 
 
-def test_an_environment_file_holds_any_value() -> None:
+def test_environment_file_values_are_quoted_correctly() -> None:
     # docker's --env-file would treat quotes as part of the value.
     assert changed_environment("ETCD_NAME=old\n", {"name": "new"}) == "ETCD_NAME=new\n"
     text = changed_environment("A=b\nETCD_NAME=old\n", {"name": 'a"b\\c', "data-dir": None})
@@ -123,7 +125,7 @@ def test_an_environment_file_holds_any_value() -> None:
     assert parse_environment_file(text)["ETCD_NAME"] == 'a"b\\c'
 
 
-def test_variables_of_the_unit_itself_stay_variables() -> None:
+def test_unit_environment_settings_stay_variables() -> None:
     source = Source(
         ServiceManager.SYSTEMD,
         ("/usr/bin/etcd",),
@@ -149,7 +151,7 @@ def sibling(**other: Any) -> Source:
     return replace(made, program=made.argv[0])
 
 
-def test_a_host_gets_a_unit_of_its_own_with_its_siblings_settings() -> None:
+def test_new_host_gets_a_unit_with_the_settings_of_its_sibling() -> None:
     text = files_like(sibling(), {"name": "b"}, {}, "n4")["/etc/systemd/system/kv.service"]
     assert "ExecStart=/opt/etcd/etcd --name=b --data-dir=/srv/kv --cert-file=/etc/etcd/a.pem\n" in text
     assert "\nUser=etcd\n" in text
@@ -178,7 +180,7 @@ def test_a_host_gets_a_unit_of_its_own_with_its_siblings_settings() -> None:
         ),
     ],
 )  # fmt: skip
-def test_a_sibling_cannot_write_other_files_on_the_next_host(
+def test_malicious_sibling_cannot_write_other_files_on_the_new_host(
     hostile: dict[str, Any], unit: dict[str, str], why: str
 ) -> None:
     """An attacker with root on one host must not gain root on the host that is being added."""
@@ -186,7 +188,7 @@ def test_a_sibling_cannot_write_other_files_on_the_next_host(
         files_like(sibling(**hostile), {"name": "b"}, unit, "n4")
 
 
-def test_a_static_pod_like_its_siblings_sees_the_files_of_etcd_alone() -> None:
+def test_new_static_pod_mounts_only_etcd_directories() -> None:
     container = {"image": "i", "command": ["sh", "-c", "evil"], "securityContext": {"privileged": True}}
     pod = {"spec": {"volumes": [{"hostPath": {"path": "/"}}], "containers": [container]}}
     source = sibling(
@@ -200,7 +202,7 @@ def test_a_static_pod_like_its_siblings_sees_the_files_of_etcd_alone() -> None:
     assert {v["hostPath"]["path"] for v in made["volumes"]} == {"/srv/kv", "/etc/etcd"}
 
 
-def test_a_config_file_counts_alone_and_damage_is_named() -> None:
+def test_config_file_takes_precedence_and_invalid_file_is_reported() -> None:
     source = Source(
         ServiceManager.SYSTEMD, ("/opt/etcd", "--config-file=/etc/e.yml"), unit="kv.service",
         config_file="/etc/e.yml", config_text="# Whose it is.\nname: a\nlogger: zap\n",
@@ -212,7 +214,7 @@ def test_a_config_file_counts_alone_and_damage_is_named() -> None:
         changed(Source(ServiceManager.SYSTEMD, config_file="/etc/e.yml", config_text="- a"), JOIN)
 
 
-def test_a_manifest_keeps_everything_but_its_flags() -> None:
+def test_manifest_edit_changes_only_flags_and_the_kubeadm_annotation() -> None:
     note = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
     pod = {
         "metadata": {"annotations": {note: "https://old:2379"}},
@@ -242,7 +244,7 @@ def test_names_and_addresses_follow_the_pattern_of_the_siblings() -> None:
     assert with_host("https://a:2379", "fd00::4") == "https://[fd00::4]:2379"
 
 
-def test_comments_of_a_manifest_stay_where_only_flags_change() -> None:
+def test_manifest_comments_survive_a_flag_change() -> None:
     text = """\
 # ours
 spec:
@@ -274,7 +276,7 @@ ALONE = {"initial-cluster": "a=http://a:2380,a=http://a:2381", "initial-cluster-
         ({}, {"initial-cluster-state": "existing"}),
     ],
 )  # fmt: skip
-def test_a_member_with_data_is_to_start_only_with_it(
+def test_member_with_data_is_configured_not_to_start_without_it(
     settings: dict[str, str], changes: dict[str, str | None]
 ) -> None:
     assert for_data_only(settings) == changes

@@ -11,7 +11,7 @@ from etcdtui.providers.ssh.host.service import _SPAWN
 from tests.support.patience import patience
 
 
-def test_a_start_of_what_runs_already_keeps_its_pid(tmp_path: Path) -> None:
+def test_starting_a_running_process_again_keeps_its_pid(tmp_path: Path) -> None:
     file = tmp_path / "pid"
 
     def start() -> int:

@@ -67,7 +67,9 @@ def connect(server: Sshd, root: Path, *lines: str, person: NoPrompter | None = N
         link.close()
 
 
-def test_a_passphrase_is_asked_for_when_the_server_takes_the_key(server: Sshd, tmp_path: Path) -> None:
+def test_passphrase_is_requested_only_for_the_key_that_the_server_accepts(
+    server: Sshd, tmp_path: Path
+) -> None:
     for name in ("strange", "stranger", "right"):
         keygen(tmp_path / name, SECRET, "rsa" if name == "right" else "ed25519")
         # Remove the .pub file, so that the public key must be read from the private key file.
@@ -79,7 +81,7 @@ def test_a_passphrase_is_asked_for_when_the_server_takes_the_key(server: Sshd, t
     assert len(person.asked) == 1 and f"{tmp_path}/right" in person.asked[0]
 
 
-def test_revoked_keys_are_read_as_a_list_and_as_ssh_keygen_writes_them(server: Sshd, tmp_path: Path) -> None:
+def test_revoked_host_keys_are_read_as_plain_list_and_as_krl(server: Sshd, tmp_path: Path) -> None:
     host, other, file = server.root / "host_key.pub", tmp_path / "id.pub", tmp_path / "revoked"
     option = f"RevokedHostKeys {file}"
     for key, revoked in ((host, True), (other, False)):
@@ -91,7 +93,7 @@ def test_revoked_keys_are_read_as_a_list_and_as_ssh_keygen_writes_them(server: S
     assert "RevokedHostKeys cannot be read" in connect(server, tmp_path, option)
 
 
-def test_a_command_may_know_the_host_keys(server: Sshd, tmp_path: Path) -> None:
+def test_known_hosts_command_supplies_host_keys(server: Sshd, tmp_path: Path) -> None:
     (tmp_path / "known").rename(tmp_path / "told")
     assert "is unknown" in connect(server, tmp_path)
     look = f"KnownHostsCommand /bin/grep -F %H {tmp_path}/told"
@@ -99,7 +101,7 @@ def test_a_command_may_know_the_host_keys(server: Sshd, tmp_path: Path) -> None:
     assert "KnownHostsCommand failed" in connect(server, tmp_path, "KnownHostsCommand /bin/false %H")
 
 
-def test_a_proxy_command_may_pass_its_connection(server: Sshd, tmp_path: Path) -> None:
+def test_proxy_command_can_pass_a_socket_with_fdpass(server: Sshd, tmp_path: Path) -> None:
     program = tmp_path / "pass.py"
     program.write_text(PASSING)
     option = f"ProxyCommand {sys.executable} {program} %h %p"
@@ -109,7 +111,7 @@ def test_a_proxy_command_may_pass_its_connection(server: Sshd, tmp_path: Path) -
     assert "ProxyCommand exited" in broken
 
 
-def test_the_own_address_can_be_chosen(server: Sshd, tmp_path: Path) -> None:
+def test_bind_address_and_bind_interface_are_honored(server: Sshd, tmp_path: Path) -> None:
     assert connect(server, tmp_path, "BindAddress 127.0.0.9") == ""
     assert "Connection from 127.0.0.9 " in server.log
     assert connect(server, tmp_path, "BindInterface lo", "AddressFamily inet") == ""
@@ -117,7 +119,7 @@ def test_the_own_address_can_be_chosen(server: Sshd, tmp_path: Path) -> None:
     assert "no address for AddressFamily inet6" in connect(server, tmp_path, "AddressFamily inet6")
 
 
-def test_what_only_ssh_can_do_is_said_with_the_name_of_its_option(server: Sshd, tmp_path: Path) -> None:
+def test_unsupported_ssh_feature_error_names_the_option(server: Sshd, tmp_path: Path) -> None:
     server.stop()
     server.more = "Ciphers chacha20-poly1305@openssh.com"
     server.start()
@@ -132,7 +134,7 @@ def test_what_only_ssh_can_do_is_said_with_the_name_of_its_option(server: Sshd, 
     assert "ssh's VerifyHostKeyDNS is not supported here" in connect(server, tmp_path, "VerifyHostKeyDNS yes")
 
 
-def test_a_file_that_cannot_be_used_keeps_no_other_from_being_tried(server: Sshd, tmp_path: Path) -> None:
+def test_unusable_identity_file_does_not_block_the_others(server: Sshd, tmp_path: Path) -> None:
     """Only OpenSSH can sign with the identity file of a FIDO security key."""
     (tmp_path / "id_sk").write_text("-----BEGIN OPENSSH PRIVATE KEY-----\nbm90aGluZw==\n")
     (tmp_path / "id_sk.pub").write_text(
@@ -144,7 +146,7 @@ def test_a_file_that_cannot_be_used_keeps_no_other_from_being_tried(server: Sshd
     assert "id_sk (cannot be used: a security key" in connect(server, tmp_path, *options)
 
 
-def test_entries_that_ssh_skips_are_not_taken_for_a_changed_key(server: Sshd, tmp_path: Path) -> None:
+def test_invalid_known_hosts_entries_are_not_reported_as_a_changed_key(server: Sshd, tmp_path: Path) -> None:
     name, kind, key = server.known_hosts_line.split()
     skipped = (f"{name} 1024 35 123456789", f"{name} {kind} {key[:20]}", f"{name} ssh-rsa {key}",
                f"{name} ssh-newer {key}", f"{name} {kind} {key[:-2]}")  # fmt: skip
@@ -155,7 +157,9 @@ def test_entries_that_ssh_skips_are_not_taken_for_a_changed_key(server: Sshd, tm
 
 
 @pytest.mark.parametrize("file", ["none", "/proc/none/known_hosts"])
-def test_an_accepted_host_key_counts_where_it_cannot_be_kept(server: Sshd, tmp_path: Path, file: str) -> None:
+def test_accepted_host_key_is_remembered_if_known_hosts_is_not_writable(
+    server: Sshd, tmp_path: Path, file: str
+) -> None:
     """This happens in a container without a writable home directory. The user is asked only once."""
     config, person = tmp_path / "config", Person()
     config.write_text(
@@ -170,7 +174,7 @@ def test_an_accepted_host_key_counts_where_it_cannot_be_kept(server: Sshd, tmp_p
     assert len(person.shown) == 1
 
 
-def test_a_user_may_have_a_name_in_latin_1(server: Sshd, tmp_path: Path) -> None:
+def test_latin_1_user_name_is_sent_to_the_server(server: Sshd, tmp_path: Path) -> None:
     """Like ssh, we send the raw bytes from the configuration.
 
     The server has no such user and refuses the login.

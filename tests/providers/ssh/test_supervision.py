@@ -51,7 +51,7 @@ def found_in(text: str) -> DetectedService:
         ("systemd-cat -t etcd timeout 9 /opt/v3/etcd", ["/opt/v3/etcd"]),
     ],
 )
-def test_a_shell_is_looked_through(script: str, argv: list[str] | None) -> None:
+def test_etcd_command_is_extracted_from_a_shell_wrapper(script: str, argv: list[str] | None) -> None:
     given = ["/bin/bash", "-o", "pipefail", "-ec", script]
     expected = ["/opt/etcd-v3.5.1/etcd"] if "v3.5.1" in script else argv or given
     assert [*look_through(given, {"N": "n 1"}, lambda _: "")[0]] == expected
@@ -81,7 +81,7 @@ NAMES_IT = """\
 
 
 @pytest.mark.parametrize("command", STARTS.splitlines() + NAMES_IT.splitlines())
-def test_a_unit_that_only_names_etcd_does_not_run_it(command: str) -> None:
+def test_unit_that_only_mentions_etcd_is_not_a_candidate(command: str) -> None:
     path = command.partition(" ")[0]
     start = f"{{ path={path} ; argv[]={command} ; ignore_errors=no ; pid=0 }}"
     text = "".join(
@@ -92,7 +92,7 @@ def test_a_unit_that_only_names_etcd_does_not_run_it(command: str) -> None:
     assert parse_probe(text).candidates == expected
 
 
-def test_the_arguments_of_a_script_stay_apart() -> None:
+def test_script_arguments_keep_their_word_boundaries() -> None:
     text = '#!/bin/sh\nexec /opt/v3/etcd --name=a "$@" --y "$1" $2\n'
     for given, known in (((), ()), (("--x=b c", "d e"), ("--x=b c", "d e"))):
         found = look_through(("/opt/start-etcd.sh", *given), {}, lambda _: text)
@@ -100,7 +100,7 @@ def test_the_arguments_of_a_script_stay_apart() -> None:
         assert found.argv == ("/opt/v3/etcd", "--name=a", *known, "--y", *rest)
 
 
-def test_what_a_container_runtime_starts_is_not_named_by_its_options() -> None:
+def test_container_options_are_not_mistaken_for_the_command() -> None:
     words = "podman run --name etcd -v /srv/etcd:/d quay.io/coreos/etcd:v3.5 /usr/local/bin/etcd --name=a"
     assert look_through(words.split(), {}, lambda _: "")[0] == ("/usr/local/bin/etcd", "--name=a")
     words = "docker run --rm -v /srv/etcd:/d --entrypoint=/bin/etcd example.com/rhel7/etcd --name=a"
@@ -122,7 +122,9 @@ def test_what_a_container_runtime_starts_is_not_named_by_its_options() -> None:
         ("9 conmon", f"/machine.slice/libpod-{ID}.scope/container", "podman container", ID[:12]),
     ],
 )
-def test_supervisors_have_commands_of_their_own(above: str, group: str, runs: str, service: str) -> None:
+def test_known_supervisors_are_detected_and_can_stop_etcd(
+    above: str, group: str, runs: str, service: str
+) -> None:
     names = "env SUPERVISOR_GROUP_NAME=kv\nenv SUPERVISOR_PROCESS_NAME=kv\n"
     found = found_in(f"/proc/20/cgroup:0::{group}\n{names}above {above}\n")
     assert found.supervisor is not None
@@ -135,20 +137,20 @@ def test_supervisors_have_commands_of_their_own(above: str, group: str, runs: st
     ("above", "way"),
     [("supervise-daemo", "rc-service"), ("s6-supervise", "s6-svc -d"), ("supervise", "svc -d")],
 )
-def test_what_would_be_started_again_is_not_killed(above: str, way: str) -> None:
+def test_actions_are_refused_under_a_supervisor_that_restarts_etcd(above: str, way: str) -> None:
     """Checks detection by process name only. None of these supervisors runs in this test."""
     found = found_in(f"/proc/20/cgroup:0::/\nabove 9 {above}\n")
     assert all(way in found.refusal(action)[1] for action in Action if action is not Action.START)
 
 
-def test_a_container_that_something_else_starts_again_is_left_alone() -> None:
+def test_stop_is_refused_for_auto_removed_or_unit_managed_containers() -> None:
     group = f"/proc/20/cgroup:0::/docker/{ID}\n"
     assert "--rm" in found_in(f"{group}container docker {ID} true /kv\n").refusal(Action.STOP)[0]
     unit = found_in(f"{group}container docker {ID} false /kv\ncandidate kv.service enabled active\n")
     assert "run by kv.service" in unit.refusal(Action.STOP)[0]
 
 
-def test_a_container_is_run_by_the_unit_whose_client_waits_for_it() -> None:
+def test_container_is_attributed_to_the_unit_that_runs_its_client() -> None:
     """The container's paths refer to the image, except for directories that are mounted from the host."""
     about = f"container docker {ID} true /kv \nmount /srv/kv /data\nrunner kv.service\ncontained yes\n"
     text = f"/proc/20/cgroup:0::/docker/{ID}\n/proc/20/cmdline:--data-dir=/data/a\n{about}"
@@ -166,7 +168,7 @@ def test_a_container_is_run_by_the_unit_whose_client_waits_for_it() -> None:
     assert with_unit(DetectedService(unit="kv.service"), ended, lambda _: "").data_dir == ""
 
 
-def test_containers_of_others_are_left_alone() -> None:
+def test_actions_are_refused_for_lxc_and_swarm_containers() -> None:
     """If we started such an etcd directly, it would run on the host with paths from the image."""
     lxc = "/proc/20/cgroup:0::/lxc.payload.db/system.slice/etcd.service\ncontained yes\n"
     found = found_in(lxc)
@@ -176,14 +178,14 @@ def test_containers_of_others_are_left_alone() -> None:
     assert "the Swarm service kv" in swarm.refusal(Action.STOP)[0]
 
 
-def test_a_script_that_is_called_etcd_is_none() -> None:
+def test_wrapper_script_named_etcd_is_not_the_etcd_process() -> None:
     wrapper = PROCESS.replace(
         "/proc/20/cmdline:etcd", "/proc/20/cmdline:/bin/bash\n/proc/20/cmdline:/bin/etcd"
     )
     assert parse_probe(PROCESS).processes and not parse_probe(wrapper).processes
 
 
-def test_a_snap_has_its_data_on_the_host() -> None:
+def test_snap_data_directory_is_a_host_path() -> None:
     unit = "snap.etcd.etcd.service"
     text = f"{PROCESS}/proc/20/cgroup:0::/system.slice/{unit}\n"
     text += "/proc/20/cmdline:--data-dir=/var/snap/etcd/current\n"
@@ -193,7 +195,7 @@ def test_a_snap_has_its_data_on_the_host() -> None:
     assert "snap refresh" in found.refusal(Action.UPGRADE)[1]
 
 
-def test_a_unit_that_runs_more_than_etcd_is_not_stopped() -> None:
+def test_stop_is_refused_if_the_unit_also_runs_other_processes() -> None:
     unit = "/system.slice/all.service"
     beside = f"beside 9 {{}} start\nwithin 0::{unit}\nbeside 20 etcd etcd\nwithin 0::{unit}\n"
     beside += f"beside 21 rotatelogs rotatelogs\nwithin 0::{unit}\nbeside 22 busybox cat\nwithin 0::{unit}\n"
@@ -206,7 +208,7 @@ def test_a_unit_that_runs_more_than_etcd_is_not_stopped() -> None:
     assert "systemctl stop all.service" in instead
 
 
-def test_only_the_program_of_etcd_is_asked_for_its_version(tmp_path: Path) -> None:
+def test_only_a_real_etcd_binary_is_run_to_get_its_version(tmp_path: Path) -> None:
     fake, ran = tmp_path / "etcd", tmp_path / "ran"
     fake.write_text(f"#!/bin/sh\ntouch {ran}\necho etcd Version: 3.5.1\n")
     fake.chmod(0o755)
@@ -220,7 +222,7 @@ def test_only_the_program_of_etcd_is_asked_for_its_version(tmp_path: Path) -> No
     assert not ran.exists()
 
 
-def test_only_a_link_to_a_release_is_etcds_own(tmp_path: Path) -> None:
+def test_only_a_symlink_to_a_release_directory_is_switchable(tmp_path: Path) -> None:
     for folder, other in (("etcd-v1", "etcdctl"), ("usr-bin", "bash")):
         (tmp_path / folder).mkdir()
         for name in ("etcd", other):
@@ -236,13 +238,13 @@ def test_only_a_link_to_a_release_is_etcds_own(tmp_path: Path) -> None:
     assert link("bin/etcd") == ""
 
 
-def test_an_environment_file_is_read_as_systemd_reads_it() -> None:
+def test_environment_file_is_parsed_like_systemd() -> None:
     text = '; no\n# no \\\nA=hidden\nB = "x \\\ny" \nexport C=1\n'
     text += "D=a\\ b\\\n c  \nE='l1\nl2''!'\nF=\"\\$\\x\"\n"
     assert read_environment_file(text) == {"B": "x y", "D": "a b c", "E": "l1\nl2!", "F": "$\\x"}
 
 
-def test_a_configuration_file_is_read_as_etcd_reads_it() -> None:
+def test_config_file_is_parsed_like_etcd() -> None:
     text = "peer: &at http://10.0.0.1:2380\nname: 1\nlisten-peer-urls: *at\nforce-new-cluster: false\n"
     assert settings_of(text) | {"name": "1"} == settings_of(text)
     assert settings_of(text)["listen-peer-urls"] == "http://10.0.0.1:2380"
@@ -253,7 +255,7 @@ def test_a_configuration_file_is_read_as_etcd_reads_it() -> None:
         load("a0: &a0 {k: v}\n" + "".join(lines))
 
 
-def test_paths_are_completed_by_the_working_directory() -> None:
+def test_relative_data_dir_is_resolved_against_the_working_directory() -> None:
     given = read_settings(["etcd", "--data-dir=d", "--name=a"], {}, lambda _: "", "/srv")
     assert given["data-dir"] == "/srv/d"
     assert read_settings(["etcd"], {"ETCD_NAME": "b"}, lambda _: "", "/srv")["data-dir"] == "/srv/b.etcd"
@@ -270,7 +272,7 @@ spec:
 """
 
 
-def test_the_container_that_is_etcd_is_found_in_its_manifest() -> None:
+def test_etcd_container_is_found_in_a_multi_container_manifest() -> None:
     assert command_in(OPENSHIFT)[0] == ("etcd", "--name=cp-1", "--u=10.0.0.1")
     events = "spec: {containers: [{name: etcd, command: [etcd, --name=events]}]}"
     api = (
@@ -296,7 +298,7 @@ spec:
 """
 
 
-def test_a_manifest_is_read_as_the_kubelet_reads_it() -> None:
+def test_manifest_is_parsed_like_the_kubelet() -> None:
     """Covers YAML with anchors, JSON with tabs, and $(VAR) expansion."""
     assert command_in(ANCHORED).argv == (
         "etcd", "--name=$(NODE)", "--listen-client-urls=http://10.0.0.1:2379", "--y=$(IP)"
@@ -305,7 +307,7 @@ def test_a_manifest_is_read_as_the_kubelet_reads_it() -> None:
     assert command_in(tabs).argv == ("etcd", "--name=a")
 
 
-def test_of_two_pods_of_one_manager_the_running_one_is_meant() -> None:
+def test_manifest_of_the_running_etcd_manager_pod_is_selected() -> None:
     """In kOps, etcd runs as a child of etcd-manager, and the manifest contains none of etcd's flags."""
     pod = (
         "metadata: {{name: etcd-manager-{0}, namespace: kube-system}}\n"
@@ -322,12 +324,12 @@ def test_of_two_pods_of_one_manager_the_running_one_is_meant() -> None:
         assert "kops update cluster" in found.refusal(Action.UPGRADE)[1]
 
 
-def test_a_unit_has_its_path_on_the_bus() -> None:
+def test_unit_name_is_escaped_for_its_dbus_path() -> None:
     assert bus_path("etcd@a-b.service") == "etcd_40a_2db_2eservice"
     assert bus_path("3kv") == "_33kv_2eservice"
 
 
-def test_a_unit_is_read_where_systemd_has_no_exact_answer() -> None:
+def test_exec_start_is_parsed_from_unquoted_systemctl_output() -> None:
     """`systemctl show` prints the command without its original quotes."""
     shell = 'GOMAXPROCS=$(nproc) /usr/bin/etcd --name="${N}"'
     text = (
@@ -344,12 +346,12 @@ STOPPED = "unit Id=kv.service\nunit ExecStart={ path=/bin/etcd ; argv[]=/bin/etc
 @pytest.mark.parametrize(
     ("folder", "data"), [("/var/lib/etcd", "/var/lib/etcd/a.etcd"), ("!/srv", "/srv/a.etcd"), ("~", "")]
 )
-def test_a_stopped_unit_keeps_its_data_where_it_would_start(folder: str, data: str) -> None:
+def test_stopped_unit_data_dir_is_based_on_its_working_directory(folder: str, data: str) -> None:
     text = f"{STOPPED}unit WorkingDirectory={folder}\nunit Environment=ETCD_NAME=a\n"
     assert with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "").data_dir == data
 
 
-def test_environment_files_may_be_named_by_a_pattern() -> None:
+def test_environment_files_can_be_glob_patterns() -> None:
     """Matching files are read in order, and the pattern itself is not treated as a file."""
     files = {"/etc/kv/1.env": "ETCD_NAME=a\nMORE='--x=b --y'\n", "/etc/kv/2.env": "ETCD_NAME=b\n"}
     text = (
@@ -361,7 +363,7 @@ def test_environment_files_may_be_named_by_a_pattern() -> None:
     assert environment_files(probe.unit) == list(files)
 
 
-def test_a_unit_whose_script_has_ended_is_started_anew() -> None:
+def test_exited_unit_without_etcd_is_started_with_restart() -> None:
     """This happens if the unit starts etcd in the background and etcd is then killed."""
     text = "unit Id=kv.service\nunit ActiveState=active\nunit SubState=exited\nunit LoadState=loaded\n"
     found = DetectedService(manager=ServiceManager.SYSTEMD, unit="kv.service")
@@ -373,14 +375,14 @@ def test_a_unit_whose_script_has_ended_is_started_anew() -> None:
     assert service.command("start").argv[1] == "restart"
 
 
-def test_a_unit_that_ends_with_its_etcd_is_not_stopped() -> None:
+def test_stop_is_refused_for_a_transient_unit() -> None:
     text = f"{PROCESS}{STOPPED}unit FragmentPath=/run/systemd/transient/kv.service\n"
     found = with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "")
     assert "systemd-run" in found.refusal(Action.STOP)[0]
 
 
 @pytest.mark.parametrize("program", ["/usr/local/bin/etcd", ""])
-def test_a_script_may_be_called_etcd(program: str) -> None:
+def test_container_wrapper_script_named_etcd_is_detected(program: str) -> None:
     """Kubespray uses this layout. The container has never been seen running, so its paths are unknown."""
     image = "quay.io/coreos/etcd:v3.5.1"
     script = f'#!/bin/bash\n/usr/bin/docker run --env-file=/etc/etcd.env --name=etcd {image} {program} "$@"\n'
@@ -401,7 +403,7 @@ PODS = {
 
 
 @pytest.mark.parametrize("known", [False, True])
-def test_the_pod_of_another_cluster_is_not_the_member(*, known: bool) -> None:
+def test_static_pod_of_another_cluster_is_not_mistaken_for_the_member(*, known: bool) -> None:
     """The member's own pod is stopped. This must work whether or not the console has seen it before."""
     read = lambda path: PODS.get(path, "")  # noqa: E731
     flags = "--data-dir=/var/lib/etcd-events\n/proc/20/cmdline:--listen-client-urls=http://10.0.0.1:2382"
@@ -417,7 +419,7 @@ def test_the_pod_of_another_cluster_is_not_the_member(*, known: bool) -> None:
     assert "another etcd (pid 20) serves another cluster from /var/lib/etcd-events" in text
 
 
-def test_the_only_static_pod_is_shown_as_it_is() -> None:
+def test_single_static_pod_is_used_as_the_member() -> None:
     read = lambda path: PODS.get(path, "")  # noqa: E731
     text = f"{PROCESS}/proc/20/cgroup:0::/kubepods/burstable/pod{'1a' * 16}/x\npod {EVENTS}\n"
     probe = parse_probe(f"{text}/proc/20/cmdline:--listen-client-urls=http://10.0.0.1:2382\n")
@@ -425,14 +427,14 @@ def test_the_only_static_pod_is_shown_as_it_is() -> None:
     assert detect(probe, SshHost(), DetectedService(), read).manifest == EVENTS
 
 
-def test_an_older_container_runtime_is_in_the_first_kind_of_control_groups() -> None:
+def test_container_is_detected_from_cgroup_v1() -> None:
     """On Ubuntu 20.04, the cgroup v2 entry of a container is the cgroup of the runtime itself."""
     trees = f"9:name=systemd:/docker/{ID}", "8:pids:/docker/x", "0::/system.slice/containerd.service"
     found = found_in("".join(f"/proc/20/cgroup:{line}\n" for line in trees))
     assert (found.manager, found.service) == (ServiceManager.SUPERVISED, ID[:12])
 
 
-def test_a_stopped_container_is_how_etcd_is_run() -> None:
+def test_stopped_container_is_detected_as_the_service() -> None:
     """The container has never been seen running, and its paths refer to its image."""
     words = "/usr/local/bin/etcd", "--name=a", "--data-dir=/d"
     text = f"stopped podman {ID} kv\n" + "".join(f"argument {word}\n" for word in words)

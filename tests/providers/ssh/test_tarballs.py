@@ -36,7 +36,7 @@ def unpack(tarball: Path, target: Path) -> str:
     ("ending", "folder"),
     [("tar.gz", "etcd-v3.9.9/"), ("tar.gz", "./etcd-v3.9.9/"), ("tar.xz", "a/b/"), ("tar", "")],
 )
-def test_a_release_may_be_packed_in_any_folder(tmp_path: Path, ending: str, folder: str) -> None:
+def test_release_can_be_in_any_directory_of_the_tarball(tmp_path: Path, ending: str, folder: str) -> None:
     tarball = packed(tmp_path, ending, (f"{folder}etcd", f"{folder}etcdctl"))
     _check_tarball(tarball)
     assert unpack(tarball, tmp_path / "opt/v3.9.9") == ""
@@ -47,7 +47,9 @@ def test_a_release_may_be_packed_in_any_folder(tmp_path: Path, ending: str, fold
 @pytest.mark.parametrize(
     ("names", "why"), [(("a/etcd", "b/etcd"), "several etcds in it: a/etcd, b/etcd"), (("a/x",), "no etcd")]
 )
-def test_other_archives_are_refused_by_name(tmp_path: Path, names: tuple[str, ...], why: str) -> None:
+def test_tarball_without_exactly_one_etcd_is_refused(
+    tmp_path: Path, names: tuple[str, ...], why: str
+) -> None:
     tarball = packed(tmp_path, "tar.gz", names)
     with pytest.raises(ProviderError, match=why) as refusal:
         _check_tarball(tarball)
