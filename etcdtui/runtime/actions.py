@@ -42,17 +42,17 @@ _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-a
 
 
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
-    """Return what a plan changes; titles and checks differ between releases."""
+    """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
     changing = (step for step in plan.steps if step.verb not in _CHECKING)
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
 
 
 class Changes:
-    """The actions of a session.
+    """Plans and runs actions for a session.
 
     Args:
-        lock: keeps other consoles from changing the cluster while a plan runs; None for none.
-        store: keeps plans while they run and when they are interrupted; the user's by default.
+        lock: excludes other consoles while a plan runs; None to run without a lock.
+        store: stores running and interrupted plans; defaults to the user's store.
     """
 
     def __init__(
@@ -72,10 +72,10 @@ class Changes:
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
-        """Return the plan of an action for the latest snapshot. Raises UsageError or GuardRefused.
+        """Plan an action against the latest cluster state. Raises UsageError or GuardRefused.
 
         Args:
-            options: values of the action's fields, as they are or as typed.
+            options: the values of the action's fields, either parsed or as typed.
         """
         action = self._action(action_id)
         if row is not None and row.node is not None and self._session.snapshot().is_foreign(row):
@@ -100,9 +100,9 @@ class Changes:
         return replace(plan, origin=interrupted[-1].id) if interrupted else plan
 
     def _blame_other_console(self, error: EtcdtuiError) -> None:
-        """Raise GuardRefused if another console is changing the cluster, which explains its state.
+        """Raise GuardRefused if another console is changing the cluster, which would explain the error.
 
-        "n2 is not running: start it" would be wrong advice while that console restarts n2.
+        For example, "n2 is not running: start it" is bad advice while that console is restarting n2.
         """
         if self._lock is None:
             return
@@ -111,11 +111,11 @@ class Changes:
             raise GuardRefused(f"{error.message}; {verdict.reason}", "wait for its end") from error
 
     def replan(self, plan: Plan) -> Plan:
-        """Return a new plan for the action and options of a saved one. Blocks for some seconds.
+        """Plan the action of a saved plan again, with the same options. Blocks for a few seconds.
 
         Raises:
-            PlanStale: the cluster, its members or the steps have changed.
-            UsageError: nothing is left to do, or the action is not available.
+            PlanStale: if the cluster, its members or the steps have changed.
+            UsageError: if nothing is left to do or the action is not available.
         """
         snapshot = self._session.snapshot()
         check_plan(plan, snapshot)
@@ -156,15 +156,15 @@ class Changes:
         raise UsageError(f"{action_id} is not available: {why}")
 
     def verdicts(self, plan: Plan) -> tuple[guards.Verdict, ...]:
-        """Return the checks before the first step, failed ones first.
+        """Return the results of the checks before the first step, failures first.
 
-        With a change lock its verdict is among them; asking for it blocks for at most some seconds.
+        These include the change lock, if there is one. Checking it can block for a few seconds.
         """
         found = guards.review(plan, self._session.snapshot())
         if self._lock is None or only_reads(plan.steps):
             return found
         if self._asked != plan.id:
-            # Once for each plan: a review is drawn again with every snapshot, and asking takes time.
+            # Check the lock only once per plan. The check is slow, and the review is redrawn on every poll.
             self._asked, self._lock_verdict = plan.id, engine_lock.check_lock(self._lock, self._session)
         return tuple(sorted((*found, self._lock_verdict), key=lambda v: (v.ok, not v.warning)))
 
@@ -176,7 +176,7 @@ class Changes:
         progress: Callable[[runner.Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        """Run a reviewed plan; blocks until it ends."""
+        """Run a reviewed plan. Blocks until it finishes."""
         session = self._session
         session.note(
             Severity.OK, f"{plan.title}: started" + (" (safety check overridden)" if override else "")
@@ -187,7 +187,7 @@ class Changes:
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
         if plan.clusters or plan.founds is not None:
-            # Listing retires the plans that this restore or recovery has superseded.
+            # As a side effect, listing retires the plans that this restore or recovery has superseded.
             self.interrupted()
         if result.outcome is not Outcome.REFUSED:
             # A refused plan may be run again with an override.
@@ -198,7 +198,7 @@ class Changes:
         return result
 
     def already_done(self, plan: Plan) -> str:
-        """Return why a plan to start or stop nodes is no longer needed; empty if it still is.
+        """Return the reason a plan to start or stop nodes is no longer needed; empty if it is still needed.
 
         systemd or the kubelet may restart etcd between planning and the guards, which then refuse the plan.
         """
@@ -236,7 +236,7 @@ class Changes:
     def _undo_failed(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
     ) -> Result:
-        """Undo what a failed plan has done, where that is possible."""
+        """Undo the completed steps of a failed plan, if possible."""
         try:
             interrupted = next(found for found in self.interrupted() if found.id == plan.id)
             undo = self.undo(interrupted)
@@ -255,11 +255,11 @@ class Changes:
         return plans
 
     def resume(self, plan: InterruptedPlan) -> Plan:
-        """Return a plan for what is still missing. Raises UsageError when nothing is."""
+        """Return a plan for the remaining steps. Raises UsageError if none remain."""
         interrupted = self._current(plan)
         old, snapshot = interrupted.entry.plan, self._session.snapshot()
         if not old.undoes and resume.serves_again(old, snapshot):
-            # More data would be lost by now than that plan said.
+            # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
         if not old.undoes and any(each.id == old.action and each.replanned for each in self.actions()):
             with contextlib.suppress(UsageError):
@@ -275,7 +275,7 @@ class Changes:
 
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
-        # Clients may have written to a new cluster until now.
+        # Poll again, because clients may have written to the new cluster up to this moment.
         interrupted, snapshot = self._current(plan), self._session.fresh(FRESH)
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
@@ -289,7 +289,7 @@ class Changes:
         self._session.note(Severity.WARNING, f"{plan.title}: dismissed, {plan.why}")
 
     def _current(self, plan: InterruptedPlan) -> InterruptedPlan:
-        """Read a plan again: another console may have resumed it."""
+        """Reload a plan, because another console may have resumed it."""
         for found in self.interrupted():
             if found.id == plan.id:
                 return found
