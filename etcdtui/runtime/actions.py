@@ -88,18 +88,18 @@ class Changes:
             request = self._request(row, values, uuid.uuid4().hex[:12])
             plan = action.plan(replace(request, reader=self._session.reader))
         except (UsageError, GuardRefused) as error:
-            self._blame_other_console(error)
+            self._check_other_console(error)
             raise
         public = engine_action.without_secret_values(action, values)
         plan = replace(plan, target="" if row is None else row.key, options=public)
         interrupted = (
-            [each for each in self.interrupted() if each.entry.plan.action == action.id]
+            [candidate for candidate in self.interrupted() if candidate.entry.plan.action == action.id]
             if action.resumable
             else []
         )
         return replace(plan, origin=interrupted[-1].id) if interrupted else plan
 
-    def _blame_other_console(self, error: EtcdtuiError) -> None:
+    def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
 
         For example, "n2 is not running: start it" is bad advice while that console is restarting n2.
@@ -122,11 +122,11 @@ class Changes:
         row = snapshot.row_by_key(plan.target) or snapshot.find(plan.target) if plan.target else None
         if plan.target and row is None:
             raise PlanStale(f"{sanitize(plan.target, 40)} no longer exists", "make a new plan")
-        made = self.prepare(plan.action, row, plan.options)
-        if _outline(made) != _outline(plan):
-            steps = ", ".join(step.title for step in made.steps)
+        new_plan = self.prepare(plan.action, row, plan.options)
+        if _outline(new_plan) != _outline(plan):
+            steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
-        return made
+        return new_plan
 
     def prompts(
         self, action_id: str, row: EndpointRow | None = None, typed: Mapping[str, str] | None = None
@@ -152,21 +152,21 @@ class Changes:
                 return action
         session = self._session
         kind = session.provider.kind
-        why = "read-only mode" if session.read_only else f"not supported for kind {kind}"
-        raise UsageError(f"{action_id} is not available: {why}")
+        reason = "read-only mode" if session.read_only else f"not supported for kind {kind}"
+        raise UsageError(f"{action_id} is not available: {reason}")
 
     def verdicts(self, plan: Plan) -> tuple[guards.Verdict, ...]:
         """Return the results of the checks before the first step, failures first.
 
         These include the change lock, if there is one. Checking it can block for a few seconds.
         """
-        found = guards.review(plan, self._session.snapshot())
+        verdicts_of_guards = guards.review(plan, self._session.snapshot())
         if self._lock is None or only_reads(plan.steps):
-            return found
+            return verdicts_of_guards
         if self._asked != plan.id:
             # Check the lock only once per plan. The check is slow, and the review is redrawn on every poll.
             self._asked, self._lock_verdict = plan.id, engine_lock.check_lock(self._lock, self._session)
-        return tuple(sorted((*found, self._lock_verdict), key=lambda v: (v.ok, not v.warning)))
+        return tuple(sorted((*verdicts_of_guards, self._lock_verdict), key=lambda v: (v.ok, not v.warning)))
 
     def execute(
         self,
@@ -238,12 +238,16 @@ class Changes:
     ) -> Result:
         """Undo the completed steps of a failed plan, if possible."""
         try:
-            interrupted = next(found for found in self.interrupted() if found.id == plan.id)
+            interrupted = next(candidate for candidate in self.interrupted() if candidate.id == plan.id)
             undo = self.undo(interrupted)
         except (StopIteration, UsageError):
             return result
-        done = self._run(undo, None, progress)
-        ending = "everything was undone" if done.outcome is Outcome.DONE else f"{undo.title}: {done.message}"
+        undo_result = self._run(undo, None, progress)
+        ending = (
+            "everything was undone"
+            if undo_result.outcome is Outcome.DONE
+            else f"{undo.title}: {undo_result.message}"
+        )
         return replace(result, message=f"{result.message}; {ending}")
 
     # -- interrupted operations ------------------------------------------------------------
@@ -261,7 +265,7 @@ class Changes:
         if not old.undoes and resume.serves_again(old, snapshot):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
-        if not old.undoes and any(each.id == old.action and each.replanned for each in self.actions()):
+        if not old.undoes and any(action.id == old.action and action.replanned for action in self.actions()):
             with contextlib.suppress(UsageError):
                 return self._prepare_again(interrupted)
         rest = resume.finish_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
@@ -270,8 +274,8 @@ class Changes:
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
         old = interrupted.entry.plan
-        made = self.prepare(old.action, self._session.snapshot().row_by_key(old.target), old.options)
-        return replace(made, title=f"finish: {made.title}", origin=interrupted.id)
+        new_plan = self.prepare(old.action, self._session.snapshot().row_by_key(old.target), old.options)
+        return replace(new_plan, title=f"finish: {new_plan.title}", origin=interrupted.id)
 
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
@@ -290,7 +294,7 @@ class Changes:
 
     def _current(self, plan: InterruptedPlan) -> InterruptedPlan:
         """Reload a plan, because another console may have resumed it."""
-        for found in self.interrupted():
-            if found.id == plan.id:
-                return found
+        for candidate in self.interrupted():
+            if candidate.id == plan.id:
+                return candidate
         raise UsageError(f"plan {plan.id} is no longer interrupted")
