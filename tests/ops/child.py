@@ -1,6 +1,6 @@
-"""A console of its own for one action: ``python -m tests.ops.child DIR STATE VERB ACTION NAME``.
+"""Runs one action in a separate console process: ``python -m tests.ops.child DIR STATE VERB ACTION NAME``.
 
-It ends itself with SIGKILL in the middle of its step with that verb.
+The process kills itself with SIGKILL in the middle of the step with that verb.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from etcdtui.providers.local.demo import attach_demo
 from tests.support.consoles import console, prepare, ready
 
 SOON = 0.003
-"""Seconds after the call was about to be sent: it may be under way or answered by then."""
+"""Seconds from the start of the step to the kill. The request may be in flight or answered by then."""
 
 
 def main(directory: str, state: str, verb: str, action: str, name: str) -> None:

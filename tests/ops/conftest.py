@@ -1,4 +1,4 @@
-"""An order that keeps the processor busy to the end of a run."""
+"""Orders the tests so that the CPUs stay busy until the end of a run."""
 
 from __future__ import annotations
 
@@ -9,10 +9,11 @@ import pytest
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Have half of the workers begin with the tests on etcd processes here, while the others compute.
+    """Start half of the workers on this folder's real-etcd tests while the others run CPU-bound tests.
 
-    These few take a third of a run, most of it waiting for elections. ``--dist worksteal`` gives each worker
-    an equal number of neighbors and divides the longest queue first, so side by side they would come last.
+    These few tests take a third of a run, mostly waiting for elections. ``--dist worksteal`` gives each
+    worker an equal slice of consecutive tests and splits the longest queue first, so if they were adjacent
+    they would finish last.
     """
     workers = getattr(config, "workerinput", {}).get("workercount", 1)
     waiting, here = workers // 2, Path(__file__).parent

@@ -1,4 +1,4 @@
-"""PEM files: what fits is loaded, every mistake names its file."""
+"""Tests loading PEM files, and that every error names the file."""
 
 from __future__ import annotations
 

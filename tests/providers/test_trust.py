@@ -1,4 +1,4 @@
-"""Whom HTTPS trusts: the same CAs as kubectl and curl, whatever the version of Python."""
+"""Tests that HTTPS trusts the same CAs as kubectl and curl, on any Python version."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.support.pki import make_pki
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Answers with JSON, or with a release."""
+    """Responds with JSON or with a release tarball."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -33,7 +33,7 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(RELEASE if self.path.endswith(".tar.gz") else json.dumps({"kind": "List"}).encode())
 
     def log_message(self, *args: object) -> None:
-        """Nothing on the terminal."""
+        """Suppress request logging."""
 
 
 def _release() -> bytes:
@@ -82,7 +82,7 @@ def test_an_api_server(served: tuple[str, TlsFiles], tmp_path: Path) -> None:
 def test_a_server_of_releases(
     served: tuple[str, TlsFiles], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its CA is one of the system's, as that of a company's mirror or proxy is."""
+    """A company's mirror or proxy typically has its CA in the system's trust store."""
     url, pki = served
     digest = hashlib.sha256(RELEASE).hexdigest()
     plan = ReleasePlan("3.5.1", Source.URL, f"{url}/etcd-v3.5.1.tar.gz", digest)

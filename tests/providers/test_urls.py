@@ -1,4 +1,4 @@
-"""Endpoints as people write them."""
+"""Tests parsing endpoints in the forms that users write them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_good_ones(written: str, tls: bool, full: str, address: str) -> None:
     assert normalize(written, tls=tls) == full
     made = target(written, ClientTls(server_name="x") if tls else None, Login(Credentials("u", "p")))
     assert (made.url, made.address) == (full, address)
-    # TLS exactly where the URL says so, with the material given.
+    # TLS is used only if the scheme requires it, and then with the given settings.
     assert (made.tls is not None) == full.startswith(("https", "unixs"))
     assert made.tls is None or not tls or made.tls.server_name == "x"
     assert made.login is not None and made.login.credentials == Credentials("u", "p")

@@ -1,4 +1,4 @@
-"""The audit log on real files, with real writers beside each other."""
+"""Tests the audit log on real files, with concurrent writers."""
 
 from __future__ import annotations
 
@@ -64,12 +64,12 @@ def test_modes(tmp_path: Path) -> None:
 
 
 def test_each_line_is_forced_to_disk(tmp_path: Path) -> None:
-    """Seen from outside, in the system calls of a real process."""
+    """Checked with strace, on the system calls of a real process."""
     strace = shutil.which("strace") or missing("strace", "apt-get install strace")
     path = str(tmp_path / "audit")
     code = "import sys; from pathlib import Path; from etcdtui.ops.engine.audit import AuditLog\n"
     code += "AuditLog(Path(sys.argv[1])).write({'a': 1})"
-    AuditLog(Path(path)).write({"a": 0})  # a new file has its directory synced as well
+    AuditLog(Path(path)).write({"a": 0})  # create the file first, because that also fsyncs its directory
     out = tmp_path / "trace"
     subprocess.run(
         [strace, "-f", "-o", out, "-e", "trace=write,fsync", sys.executable, "-c", code, path], check=True

@@ -1,4 +1,4 @@
-"""A cancelled plan leaves no node stopped that ran before, whenever it is cancelled."""
+"""Tests that cancelling a plan at any point never leaves a previously running node stopped."""
 
 from __future__ import annotations
 
@@ -68,7 +68,9 @@ ENDS = {
     "removal": ("member.remove n1, node.stop n1, node.retire n1", [0, 1, 2, 3], ""),
     "stop": ("node.stop n1, node.stop n2", [0, 1, 2], ""),
 }  # fmt: skip
-"""Steps; after how many a plan ends that is cancelled once 0, 1, ... have begun; what would be down else."""
+"""Per case: the steps; the step count at which the plan stops if cancelled after 0, 1, ... steps have begun;
+and the nodes that would otherwise stay down.
+"""
 
 
 @pytest.mark.parametrize("what", ENDS)

@@ -1,4 +1,4 @@
-"""Which stopped node may start with the data it has."""
+"""Tests the checks that decide whether a stopped node may start with its current data."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ def full(member: int, index: int = 100, term: int = 5, members: int = 3) -> Stor
 
 
 def bootstrapped(member: int) -> StoredData:
-    """What a member has that waits for the others of a new cluster."""
+    """Return the data of a new cluster's member that is still waiting for its peers."""
     return StoredData("/data", CLUSTER, member, 1, 3, 1, members=3)
 
 
 class Disks(PlanningProvider):
-    """Every node's data, by name; a damaged one has None."""
+    """A provider with each node's data by name. None stands for damaged data."""
 
     def __init__(self, **held: StoredData | None) -> None:
         self.held, self.asked = held, list[str]()
@@ -60,13 +60,13 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def unlisted(snapshot: ClusterSnapshot) -> ClusterSnapshot:
-    """Nobody answers, and the console has seen no member list."""
+    """Return the state in which no member responds and no member list was ever read."""
     rows = tuple(replace(row, member=None) for row in snapshot.rows)
     return replace(snapshot, rows=rows, members=(), members_known=False)
 
 
 def never_started(snapshot: ClusterSnapshot) -> ClusterSnapshot:
-    """n3 was added, and has not run yet."""
+    """Return the state in which n3 was added but has never run."""
     added = Member(3, "", (peer(3),))
     rows = tuple(replace(r, member=added) if r.member and r.member.id == 3 else r for r in snapshot.rows)
     return replace(snapshot, rows=rows, members=(*snapshot.members[:2], added))
@@ -84,12 +84,12 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
         (never_started(ONE_DOWN), Disks(n3=EMPTY), "", ["n3"]),
         (simple(3), Disks(), "", []),
         (ALL_DOWN, Disks(n1=full(1), n2=full(2), n3=full(3)), "", ["n3"]),
-        # Too few answer to tell whether a member that has published nothing has run.
+        # Too few members respond to know whether a member without a published name has ever run.
         (never_started(simple(3, down=(2, 3))), Disks(n3=EMPTY), f"{NONE}too few members are running",
          ["n3"]),
         (never_started(simple(5, down=(3, 4))), Disks(n3=EMPTY), "", ["n3"]),
         (never_started(ALL_DOWN), Disks(n1=full(1), n2=full(2), n3=EMPTY), f"{NONE}n1 has some", None),
-        # Nobody answers: what the others hold tells.
+        # No member responds, so the other nodes' data decides.
         (unlisted(ALL_DOWN), Disks(n1=full(1), n2=full(2), n3=EMPTY), f"{NONE}n1 has some: revision 10, raft",
          ["n3", "n1", "n2"]),
         (unlisted(ALL_DOWN), Disks(n1=full(1), n2=full(2, 120), n3=EMPTY), f"{NONE}n2 has some", None),
@@ -120,7 +120,7 @@ def test_a_voter_that_has_lost_its_data_does_not_start(
 
 
 def test_a_node_that_may_hold_data_needs_the_clusters_name() -> None:
-    """It cannot be reached, or is damaged, and nobody else has any data: the cluster may be new, or lost."""
+    """Other nodes are unreachable or damaged and no node has known data, so the cluster may be new or lost."""
     away = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n1" else n for n in ALL_DOWN.nodes)
     shot = replace(unlisted(ALL_DOWN), nodes=away)
     assert "n2 has some" in check_start(Disks(n2=full(2), n3=EMPTY), shot, "n3").problem
@@ -152,7 +152,7 @@ def test_older_data_than_was_seen_needs_the_clusters_name() -> None:
 
 
 def test_a_node_that_was_not_looked_at_in_time_is_checked_too() -> None:
-    """As a slow host, on which etcd may run or not."""
+    """For example a slow host, on which etcd may or may not be running."""
     late = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n3" else n for n in ONE_DOWN.nodes)
     shot = replace(ONE_DOWN, nodes=late)
     assert "n3 has lost its data" in check_start(Disks(n3=EMPTY), shot, "n3").problem
@@ -166,7 +166,7 @@ def test_a_node_that_was_not_looked_at_in_time_is_checked_too() -> None:
 
 
 def read(wall_time: float, index: int, term: int = 5, taken_at: float = 0.0) -> ClusterSnapshot:
-    """All members at this raft index."""
+    """Return a state with all members at this raft index."""
     shot = simple(3)
     answers = [
         replace(
@@ -204,7 +204,7 @@ def test_a_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
         # The leader is at index 99.
         (ONE_DOWN, 99, False),
         (ONE_DOWN, 100, True),
-        # While it answers, both are read at different moments.
+        # While the member responds, allow for it and the leader being polled at different times.
         (simple(3), 99 + TRANSFER_LAG, False),
         (simple(3), 100 + TRANSFER_LAG, True),
         (ALL_DOWN, 10**6, False),
@@ -222,13 +222,13 @@ def test_a_member_that_had_more_than_the_others_is_not_removed_unasked(
         verdict = evaluate(found[0], snapshot)
         assert (verdict.ok, verdict.overridable) == (False, True)
         assert "n3 was at revision 10, and the cluster is at 10 now: if the others" in verdict.reason
-        # It has caught up since the plan was made.
+        # The cluster has caught up since planning.
         assert evaluate(found[0], says(snapshot, raft_index=had)).ok
         assert not evaluate(found[0], ALL_DOWN).ok
 
 
 def test_data_that_was_given_up_is_not_asked_for_again() -> None:
-    """Neither this console nor another one, whose last reading is from before."""
+    """This also holds for another console whose last poll was before the data was accepted."""
     before = read(1.0, 500, taken_at=time.monotonic())
     last_seen.remember(before)
     last_seen.accept("n3", full(3, 40, 1))
@@ -263,7 +263,7 @@ def test_where_nobody_can_look_nothing_is_said() -> None:
 
 
 def test_what_an_earlier_cluster_had_is_no_loss() -> None:
-    """What a leader has agreed on never shrinks, and this one has agreed on less."""
+    """A cluster's commit index never decreases, so a leader with a lower index belongs to a new cluster."""
     far = full(3, 10**6)
     last_seen.accept("n3", far)
     assert check_start(Disks(n3=full(3)), ONE_DOWN, "n3").problem == ""
@@ -292,7 +292,7 @@ OTHER = replace(full(1), cluster_id=7)
         ("node.stop", full(2), ALL_DOWN, {}, ""),
         ("node.retire", full(1), ALL_DOWN, {}, ""),
         ("node.retire", full(2), ALL_DOWN, {}, "n1 now holds the data of member 2, not of 1"),
-        # Where members answer, their list tells whose node it is.
+        # If members respond, the member list shows which member the node belongs to.
         ("node.retire", full(2), ONE_DOWN, {}, ""),
     ],
 )

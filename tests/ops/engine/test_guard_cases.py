@@ -1,4 +1,4 @@
-"""Each guard at its bounds: what it refuses, and whether the cluster's name may override it."""
+"""Tests each guard's boundary cases: when it refuses, and whether the refusal can be overridden."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def changed(snapshot: ClusterSnapshot, **fields: Any) -> ClusterSnapshot:
 
 
 def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None) -> ClusterSnapshot:
-    """Voters with these readings on running nodes, unless said otherwise."""
+    """Return voters with these statuses. Their nodes are running unless `states` overrides that."""
     found = states or {}
     return picture(
         tuple(member(n) for n in readings),
@@ -42,7 +42,7 @@ def test_what_binds_a_plan_to_its_cluster() -> None:
 
     always = ["same-cluster", "member-present"]
     assert names(planned("wait", "member.remove")) == [*always, "same-members"]
-    # Once it has begun the membership changes by its own steps.
+    # Once the plan has started, its own steps change the membership.
     assert names(planned("wait", "member.remove"), 1) == always
     assert names(planned("wait", "node.stop")) == always
     assert names(planned("member.remove", members=None)) == always
@@ -52,7 +52,7 @@ def test_what_binds_a_plan_to_its_cluster() -> None:
 
 
 def test_what_a_later_step_will_refuse_is_known_before_the_first() -> None:
-    """A dry run shows it, and the real run does nothing in vain."""
+    """A dry run then shows the refusal, and a real run does not start at all."""
     older, running = (
         Check("data-is-older", {"node": "n3", "reason": "old"}),
         Check("node-running", {"node": "n3"}),
@@ -97,7 +97,7 @@ STRANGER = picture(
     (node(1), node(3), Node("x", RunState.RUNNING)),
     {url(1): answer(1), url(3): answer(3)},
 )
-"""Nobody can say whether x is where the second member runs."""
+"""A cluster in which it is unknown whether node x runs the second member."""
 
 
 @pytest.mark.parametrize(
@@ -196,17 +196,17 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
         (changed(simple(3, down=(1, 2, 3)), members_error="no answer"), False),
         (seen({1: answer(1), 2: answer(2), 3: silent()}), True),
         (seen({1: answer(1), 2: answer(2), 3: silent()}, {3: RunState.STARTING}), False),
-        # An election: all answer, nobody leads; then one of three has ended, then two.
+        # An election with no leader: first all members respond, then one is stopped, then two.
         (seen({1: answer(1, 0), 2: answer(2, 0), 3: answer(3, 0)}), True),
         (seen({1: answer(1, 0), 2: answer(2, 0), 3: silent()}, {3: OFF}), True),
         (seen({1: answer(1, 0), 2: silent(), 3: silent()}, {2: OFF, 3: OFF}), False),
-        # One is about to come; the third never started, or nobody says how it is.
+        # A member is starting; a member never started; all node states are unknown.
         (seen({1: answer(1, 0), 2: silent(), 3: silent()}, {2: RunState.STARTING, 3: OFF}), True),
         (picture((member(1), UNSTARTED), (node(1),), {url(1): answer(1, 0)}), False),
         (seen({1: silent(), 2: silent(), 3: silent()}, dict.fromkeys((1, 2, 3), RunState.UNKNOWN)), False),
-        # Two have ended, and a learner is about to answer.
+        # Two voters are stopped, and a learner is about to respond.
         (WITH_LEARNER, True),
-        # One has elected n2 already; another answers at the URL of the third.
+        # Some members have already elected n2; a different member responds at the third URL.
         (seen({1: answer(1, 2, 6), 2: answer(2, 2, 6), 3: answer(3, 1, 5)}), True),
         (seen({1: answer(1), 2: answer(2), 3: answer(7, 1, 4)}), False),
     ],

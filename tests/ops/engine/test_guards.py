@@ -1,4 +1,4 @@
-"""The guards: their sentences, and that none of them can be talked into losing quorum."""
+"""Tests the guards' messages, and that no guard allows a loss of quorum."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def make(action: str, snapshot: ClusterSnapshot, node_name: str = "") -> Plan:
     st.data(),
 )
 def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.DataObject) -> None:
-    """Whatever the console sees, a plan that passes without an override leaves a working cluster working."""
+    """For any observed state, a plan that passes without an override keeps a working cluster working."""
     row = data.draw(st.sampled_from(world.snapshot.rows)) if action.scope is Scope.NODE else None
     try:
         plan = action.plan(Request(world.snapshot, PlanningProvider(), row, {}, "p1"))
@@ -69,7 +69,7 @@ def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.D
 @settings(max_examples=200, deadline=None)
 @given(st.integers(1, 7), st.data())
 def test_with_a_clear_view_the_guard_is_exact(count: int, data: st.DataObject) -> None:
-    """Refused if and only if it costs quorum, or takes a living member where quorum is lost already."""
+    """It refuses exactly if quorum would be lost, or a live member is stopped after quorum is lost."""
     numbers = list(range(1, count + 1))
     down = data.draw(st.sets(st.sampled_from(numbers)))
     lost = data.draw(st.sets(st.sampled_from(numbers), min_size=1))
@@ -84,7 +84,7 @@ def test_with_a_clear_view_the_guard_is_exact(count: int, data: st.DataObject) -
         assert figures in verdict.reason
 
 
-# -- quorum, sentence by sentence ----------------------------------------------------------
+# -- quorum messages -----------------------------------------------------------------------
 
 
 def test_the_refusal_has_its_figures() -> None:
@@ -116,20 +116,20 @@ def test_a_refusal_may_pass_where_another_look_may_see_otherwise() -> None:
     members, nodes = tuple(member(n) for n in (1, 2, 3)), tuple(node(n) for n in (1, 2, 3))
     well = {url(n): answer(n) for n in (1, 2, 3)}
     assert not is_temporary(picture(members, nodes, well))
-    # n1 and n2 were read before the election, n3 after it, or a moment before it heard of the leader.
+    # n1 and n2 were polled before the election, and n3 after it or just before it learned the leader.
     for late in (answer(3, 3, 6), answer(3, 0)):
         assert is_temporary(picture(members, nodes, {**well, url(3): late}))
     unread = picture(members, nodes, well, known=False)
     assert is_temporary(replace(unread, members_error="no endpoint answers"))
     assert not is_temporary(replace(unread, members_error="root alone may", members_denied=True))
-    # A foreign endpoint stays what it is, and so does a node that has ended.
+    # An endpoint of another cluster and a stopped node are not temporary conditions.
     assert not is_temporary(picture(members, nodes, {**well, url(3): answer(3, 3, 9, cluster=7)}))
     ended = (*nodes[:2], node(3, RunState.STOPPED))
     assert not is_temporary(picture(members, ended, {**well, url(3): silent()}))
 
 
 def test_an_election_is_no_time_to_stop_anybody() -> None:
-    """All three look unwell for a moment, and each of them is needed."""
+    """All three members briefly look unhealthy, and each running member is needed."""
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1, RunState.STOPPED), node(2), node(3)),
@@ -225,7 +225,7 @@ def test_a_running_node_nobody_can_tie_may_hold_a_vote() -> None:
     assert evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), complete).ok
 
 
-# -- the others ----------------------------------------------------------------------------
+# -- other guards --------------------------------------------------------------------------
 
 
 def test_bindings() -> None:
@@ -298,7 +298,7 @@ def test_a_member_list_that_could_not_be_read_again_is_not_counted_on() -> None:
     verdict = stopping(replace(simple(3), members_error="permission denied"), 2)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert "the member list is outdated" in verdict.reason
-    # With every endpoint silent nobody can give it, and what is out is out all the same.
+    # If no endpoint responds, the list cannot be refreshed, and a stopped member is down regardless.
     assert stopping(replace(simple(3, down=(1, 2, 3)), members_error="no endpoint answers"), 2).ok
 
 
@@ -353,7 +353,7 @@ def test_a_tear_down_names_whoever_it_would_leave() -> None:
 def test_a_bring_up_is_not_taken_back_where_its_cluster_may_serve(
     states: tuple[State | None, ...], listed: bool, ok: bool, leader: int
 ) -> None:
-    """Whoever answers (None) has found its cluster, in an election (no leader) too."""
+    """A member that responds (None) has joined its cluster, even during an election (no leader)."""
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)) if listed else (),
         tuple(node(n) for n in (1, 2, 3)),

@@ -1,4 +1,4 @@
-"""What members were last seen to hold, as later consoles read it."""
+"""Tests storing and loading the last seen status of members."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ def test_any_member_id_comes_back() -> None:
 
 
 def test_a_file_of_an_earlier_version_accepts_no_less_data() -> None:
-    """It does not say when older data was accepted: never."""
+    """Such a file has no `accepted` field, which means that older data was never accepted."""
     remember(simple(3))
     file = paths.state_dir() / FILE
     kept = json.loads(file.read_text())
     for each in kept.values():
         del each["accepted"]
     file.write_text(json.dumps(kept))
-    # Read in the first second after this machine was booted.
+    # Polled in the first second after this machine booted.
     early = says(simple(3), raft_index=120)
     rows = tuple(replace(row, reading=replace(row.reading, answered_at=0.5)) for row in early.rows)
     assert last_seen(CLUSTER, replace(early, rows=rows))[3].raft_index == 120
 
 
 def test_the_last_reading_of_the_same_data_counts() -> None:
-    """So that a message says when a member was last well."""
+    """Messages can then show when a member was last healthy."""
     first = simple(3)
     remember(first)
     before = last_seen(CLUSTER)[2].when

@@ -1,4 +1,4 @@
-"""The change lock: who may change a cluster when leases end, answers are lost and other consoles come."""
+"""Tests the change lock with expiring leases, lost responses and competing consoles."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ ALL = ["lock with lease 1", "stop n2", "start n2", "revoke lease 1"]
 
 
 def taken(cluster: Cluster, owner: store.Owner | None = ELSEWHERE, *, since: float = 0.0) -> Cluster:
-    """Another console takes the lock, whoever has it."""
+    """Let another console take the lock, regardless of its current holder."""
     cluster.leases[99] = cluster.clock.now + TTL
     holder = LockOwner("ops@bastion", owner, "p9", "restart n3", since or cluster.clock.time())
     cluster.write(KEY, holder.encode() if owner else b"mine", 99)
@@ -51,7 +51,7 @@ def expired(cluster: Cluster) -> Cluster:
 
 
 def suspended(cluster: Cluster) -> Cluster:
-    """The machine of this console sleeps for an hour."""
+    """Suspend the console's machine for an hour."""
     cluster.clock.slept += 3600
     return cluster
 
@@ -135,7 +135,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
         f"{UNPROTECTED}: the lock {KEY} cannot be written: permission denied",
     ),
 }  # fmt: skip
-"""What happens: the script, the outcome, what was sent, and what is said or written down."""
+"""Per scenario: the script, the outcome, the requests sent, and the expected message or audit note."""
 
 
 @pytest.mark.parametrize("what", MOMENTS)
@@ -150,7 +150,7 @@ def test_one_event_at_one_moment(cluster: Cluster, what: str) -> None:
 
 
 def test_it_is_asked_for_and_renewed_no_more_often_than_needed(cluster: Cluster) -> None:
-    """Once before the first step, then where a second has passed; renewed three times in its life."""
+    """It is checked before the first step and after a second has passed, and renewed three times per TTL."""
     owner: list[LockOwner] = []
     cluster.on("node.stop", lambda: owner.append(LockOwner.decode(cluster.keys[KEY].value)))
     assert run(planned(cluster), cluster, lock=LOCK).outcome is DONE
@@ -162,7 +162,7 @@ def test_it_is_asked_for_and_renewed_no_more_often_than_needed(cluster: Cluster)
     cluster.on("node.stop", lambda: cluster.wait(10 * TTL - 1))
     assert run(planned(cluster), cluster, lock=LOCK).outcome is DONE
     assert cluster.count("lease_keep_alive") == 29
-    # n3 is silent for some seconds: each look at it is no question about the lock.
+    # While n3 is unresponsive for a few seconds, polling it must not also query the lock each time.
     asked = cluster.count("get")
     cluster.on("node.stop", lambda: cluster.wait(1.5))
     cluster.on("node.stop done", lambda: cluster.fields.update(members_error="no answer"))
@@ -178,7 +178,7 @@ def test_where_the_quorum_is_lost_nobody_is_asked(cluster: Cluster) -> None:
     cluster.fresh(1)
     plan = planned(cluster, "stop-node")
     assert run(plan, cluster, lock=LOCK, override="lab").outcome is DONE
-    # Without a quorum nobody takes a lock back: it ends with its lease.
+    # The lease cannot be revoked without a quorum, so the lock expires instead.
     assert cluster.sent == ["lock with lease 1", "stop n2"]
 
 
@@ -259,7 +259,7 @@ def test_the_review_says_who_holds_the_cluster(
 
 
 def test_a_lock_that_came_with_a_restored_snapshot_binds_nobody(cluster: Cluster) -> None:
-    """In a cluster that the plan makes itself no lock can be older than the plan."""
+    """In a cluster that the plan itself creates, no valid lock can be older than the plan."""
     plan = replace(planned(cluster), founds=cluster.snapshot().cluster_id)
     taken(cluster, since=cluster.clock.time() - 60)
     assert run(plan, cluster, lock=LOCK).outcome is DONE
