@@ -15,7 +15,7 @@ from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.providers.local.demo import attach_demo
 from tests.support.consoles import console, prepare, ready
 
-SOON = 0.003
+KILL_DELAY = 0.003
 """Seconds from the start of the step to the kill. The request may be in flight or answered by then."""
 
 
@@ -26,7 +26,7 @@ def main(directory: str, state: str, verb: str, action: str, name: str) -> None:
 
         def watch(report: Progress) -> None:
             if report.phase is StepPhase.RUN and plan.steps[report.step_index].verb == verb:
-                threading.Timer(SOON, os.kill, (os.getpid(), signal.SIGKILL)).start()
+                threading.Timer(KILL_DELAY, os.kill, (os.getpid(), signal.SIGKILL)).start()
 
         print(session.execute(plan, progress=watch))
 

@@ -20,7 +20,7 @@ def pki(tmp_path_factory: pytest.TempPathFactory) -> TlsFiles:
     return make_pki(tmp_path_factory.mktemp("pki"))
 
 
-def test_loads_what_is_given(pki: TlsFiles) -> None:
+def test_given_files_are_loaded(pki: TlsFiles) -> None:
     tls = load_tls(str(pki.ca), str(pki.client_cert), str(pki.client_key), "etcd.example")
     assert tls.ca == pki.ca.read_bytes()
     assert tls.cert == pki.client_cert.read_bytes()
@@ -30,7 +30,7 @@ def test_loads_what_is_given(pki: TlsFiles) -> None:
     assert load_tls().ca == b""
 
 
-def test_mistakes_name_the_file(pki: TlsFiles, tmp_path: Path) -> None:
+def test_errors_name_the_file(pki: TlsFiles, tmp_path: Path) -> None:
     ca, cert, key = str(pki.ca), str(pki.client_cert), str(pki.client_key)
     text = tmp_path / "notes.txt"
     text.write_text("not PEM")

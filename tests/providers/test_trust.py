@@ -64,7 +64,9 @@ def access(folder: Path, url: str, **cluster: object) -> Access:
     return open_access("c", file, keys=folder)
 
 
-def test_an_api_server(served: tuple[str, TlsFiles], tmp_path: Path) -> None:
+def test_api_server_certificate_is_verified_against_the_kubeconfig_ca(
+    served: tuple[str, TlsFiles], tmp_path: Path
+) -> None:
     url, pki = served
     stranger = make_pki(tmp_path / "stranger")
     for cluster in ({"certificate-authority": str(pki.ca)}, {"insecure-skip-tls-verify": True}):
@@ -79,7 +81,7 @@ def test_an_api_server(served: tuple[str, TlsFiles], tmp_path: Path) -> None:
                 ask()
 
 
-def test_a_server_of_releases(
+def test_release_download_trusts_the_system_cas(
     served: tuple[str, TlsFiles], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A company's mirror or proxy typically has its CA in the system's trust store."""

@@ -23,7 +23,7 @@ from etcdtui.providers.endpoints import normalize, target
         ("unixs:///run/etcd.sock", False, "unixs:///run/etcd.sock", "unix:/run/etcd.sock"),
     ],
 )
-def test_good_ones(written: str, tls: bool, full: str, address: str) -> None:
+def test_valid_endpoints_are_normalized(written: str, tls: bool, full: str, address: str) -> None:
     assert normalize(written, tls=tls) == full
     made = target(written, ClientTls(server_name="x") if tls else None, Login(Credentials("u", "p")))
     assert (made.url, made.address) == (full, address)
@@ -53,14 +53,14 @@ def test_good_ones(written: str, tls: bool, full: str, address: str) -> None:
         ("a\x1b:2379", "invalid host name"),
     ],
 )
-def test_nonsense_is_named(written: str, words: str) -> None:
+def test_invalid_endpoints_get_a_clear_error(written: str, words: str) -> None:
     with pytest.raises(UsageError, match=words) as caught:
         normalize(written)
     assert "\x1b" not in str(caught.value)
     assert caught.value.hint
 
 
-def test_a_password_in_an_endpoint_is_not_repeated() -> None:
+def test_password_in_an_endpoint_is_not_shown_in_the_error() -> None:
     with pytest.raises(UsageError) as caught:
         normalize("https://root:s3cret@host:2379")
     assert "s3cret" not in str(caught.value)

@@ -38,7 +38,7 @@ def record(**changes: object) -> Record:
     return Record(**{**values, **changes})  # type: ignore[arg-type]
 
 
-def test_a_line_says_everything(tmp_path: Path) -> None:
+def test_record_contains_all_fields(tmp_path: Path) -> None:
     log = AuditLog(tmp_path / "state" / "audit.jsonl")
     log.write(record(phase=Phase.END, outcome="done", result="stopped", duration=1.23456))
     (line,) = log.read()
@@ -52,7 +52,7 @@ def test_a_line_says_everything(tmp_path: Path) -> None:
     assert "@" in line["who"]["user"]
 
 
-def test_modes(tmp_path: Path) -> None:
+def test_log_and_its_directory_are_private(tmp_path: Path) -> None:
     log = AuditLog(tmp_path / "state" / "audit.jsonl")
     before = os.umask(0)
     try:
@@ -63,7 +63,7 @@ def test_modes(tmp_path: Path) -> None:
     assert log.path.parent.stat().st_mode & 0o777 == 0o700
 
 
-def test_each_line_is_forced_to_disk(tmp_path: Path) -> None:
+def test_each_line_is_fsynced(tmp_path: Path) -> None:
     """Checked with strace, on the system calls of a real process."""
     strace = shutil.which("strace") or missing("strace", "apt-get install strace")
     path = str(tmp_path / "audit")
@@ -80,7 +80,7 @@ def test_each_line_is_forced_to_disk(tmp_path: Path) -> None:
     assert f"fsync({written[1]})" in trace[written.end() :]
 
 
-def test_a_torn_last_line_is_skipped_and_not_glued_to_the_next(tmp_path: Path) -> None:
+def test_torn_last_line_is_skipped_and_not_joined_to_the_next(tmp_path: Path) -> None:
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write({"n": 1})
     with log.path.open("ab") as file:
@@ -90,7 +90,7 @@ def test_a_torn_last_line_is_skipped_and_not_glued_to_the_next(tmp_path: Path) -
     assert [r["n"] for r in log.read()] == [1, 3]
 
 
-def test_a_file_that_is_not_there_has_no_records(tmp_path: Path) -> None:
+def test_missing_file_has_no_records(tmp_path: Path) -> None:
     assert list(AuditLog(tmp_path / "none").read()) == []
 
 
@@ -120,7 +120,7 @@ def test_many_writers_never_mix_their_lines(tmp_path: Path) -> None:
         assert [line["n"] for line in lines if line["who"] == name] == list(range(25))
 
 
-def test_a_log_that_cannot_be_written_is_one_clear_line(tmp_path: Path) -> None:
+def test_unwritable_log_gives_a_one_line_error(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(AuditError) as caught:
         AuditLog(tmp_path / "file" / "audit.jsonl").write({})
@@ -129,12 +129,12 @@ def test_a_log_that_cannot_be_written_is_one_clear_line(tmp_path: Path) -> None:
     assert "\n" not in text
 
 
-def test_a_full_disk_leaves_no_half_line() -> None:
+def test_full_disk_raises_an_audit_error() -> None:
     with pytest.raises(AuditError, match="No space left"):
         AuditLog(Path("/dev/full")).write({"n": 1})
 
 
-def test_a_held_lock_is_not_waited_for_without_end(tmp_path: Path) -> None:
+def test_waiting_for_the_file_lock_times_out(tmp_path: Path) -> None:
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write({"n": 1})
     with log.path.open("ab") as other:
@@ -158,13 +158,13 @@ def test_a_held_lock_is_not_waited_for_without_end(tmp_path: Path) -> None:
         '"Authorization": "Basic hunter2hunter2="',
     ],
 )
-def test_secrets_do_not_pass(tmp_path: Path, text: str) -> None:
+def test_secrets_are_redacted(tmp_path: Path, text: str) -> None:
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write(record(call=text, result=text))
     assert "hunter2" not in log.path.read_text()
 
 
-def test_control_sequences_of_a_cluster_stay_escaped(tmp_path: Path) -> None:
+def test_control_sequences_from_the_cluster_are_escaped(tmp_path: Path) -> None:
     snapshot = ClusterSnapshot("lab", members=(Member(1, "\x1b[31mred\n{}"),), members_known=True)
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write(record(members_before=members_of(snapshot)))
@@ -173,7 +173,7 @@ def test_control_sequences_of_a_cluster_stay_escaped(tmp_path: Path) -> None:
     assert raw.count(b"\n") == 1
 
 
-def test_who_comes_from_the_login() -> None:
+def test_user_identity_comes_from_the_login_environment() -> None:
     code = "import json; from etcdtui.ops.engine.audit import who; print(json.dumps(who()))"
     env = {**os.environ, "SUDO_USER": "ada", "SSH_CONNECTION": "192.0.2.7 50000 192.0.2.1 22"}
     done = subprocess.run([sys.executable, "-c", code], env=env, capture_output=True, check=True)

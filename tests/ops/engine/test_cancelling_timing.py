@@ -24,7 +24,9 @@ def running(snapshot: ClusterSnapshot) -> set[str]:
 
 
 @pytest.mark.parametrize(("action", "apart"), [("restart-node", 1), ("rolling-restart", 7)])
-def test_no_moment_leaves_a_node_stopped(clock: Clock, tmp_path: Path, action: str, apart: int) -> None:
+def test_cancelling_at_any_point_leaves_no_node_stopped(
+    clock: Clock, tmp_path: Path, action: str, apart: int
+) -> None:
     outcomes: list[Outcome] = []
     for moment in range(1, 10_000, apart):
         world = World([Seat(n, n) for n in (1, 2, 3)], "3.6.17", leader=1)
@@ -74,7 +76,7 @@ and the nodes that would otherwise stay down.
 
 
 @pytest.mark.parametrize("what", ENDS)
-def test_where_a_cancelled_plan_ends(what: str) -> None:
+def test_cancelled_plan_continues_to_the_next_safe_step(what: str) -> None:
     text, ends, down = ENDS[what]
     verbs = [step.split(" ") for step in text.split(", ")]
     steps = tuple(Step(verb, {"node": node[0]} if node else {}, verb, verb) for verb, *node in verbs)
@@ -88,6 +90,6 @@ def test_where_a_cancelled_plan_ends(what: str) -> None:
     ("verbs", "ends"),
     [("node.start wait", True), ("wait", True), ("node.start", False), ("node.stop node.start wait", False)],
 )
-def test_only_a_wait_for_nothing_that_was_stopped_ends_at_once(verbs: str, ends: bool) -> None:
+def test_wait_is_cancelled_immediately_only_if_no_node_was_stopped(verbs: str, ends: bool) -> None:
     steps = tuple(Step(verb, {"node": "n1"}, verb, "") for verb in verbs.split())
     assert can_end_wait(Plan("p", "test", "test", "lab", 1, steps), len(steps) - 1) is ends

@@ -106,7 +106,7 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
         (ALL_DOWN, Disks(n1=EMPTY, n2=None, n3=EMPTY), f"{LOST}member 3 has run", None),
     ],
 )  # fmt: skip
-def test_a_voter_that_has_lost_its_data_does_not_start(
+def test_voter_that_lost_its_data_does_not_start(
     snapshot: ClusterSnapshot, site: Disks, problem: str, asked: list[str] | None
 ) -> None:
     found = check_start(site, snapshot, "n3")
@@ -119,7 +119,7 @@ def test_a_voter_that_has_lost_its_data_does_not_start(
         assert found.guards() == ()
 
 
-def test_a_node_that_may_hold_data_needs_the_clusters_name() -> None:
+def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
     """Other nodes are unreachable or damaged and no node has known data, so the cluster may be new or lost."""
     away = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n1" else n for n in ALL_DOWN.nodes)
     shot = replace(unlisted(ALL_DOWN), nodes=away)
@@ -133,7 +133,7 @@ def test_a_node_that_may_hold_data_needs_the_clusters_name() -> None:
     assert found.accepted() == {"raft_index": 0}
 
 
-def test_older_data_than_was_seen_needs_the_clusters_name() -> None:
+def test_data_older_than_last_seen_needs_override() -> None:
     assert check_start(Disks(n3=full(3, 5)), ONE_DOWN, "n3") == StartCheck("n3", full(3, 5))
     # The console has seen n3 at index 99.
     last_seen.remember(simple(3))
@@ -151,7 +151,7 @@ def test_older_data_than_was_seen_needs_the_clusters_name() -> None:
     assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").sentence()) == ({}, {}, "")
 
 
-def test_a_node_that_was_not_looked_at_in_time_is_checked_too() -> None:
+def test_node_with_unknown_state_is_checked_too() -> None:
     """For example a slow host, on which etcd may or may not be running."""
     late = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n3" else n for n in ONE_DOWN.nodes)
     shot = replace(ONE_DOWN, nodes=late)
@@ -181,7 +181,7 @@ def read(wall_time: float, index: int, term: int = 5, taken_at: float = 0.0) -> 
     return replace(shot, wall_time=wall_time, taken_at=taken_at or shot.taken_at, rows=rows)
 
 
-def test_the_newer_of_two_readings_of_one_second_is_kept() -> None:
+def test_newer_of_two_statuses_in_the_same_second_is_kept() -> None:
     """A member may start, take some writes and stop within a second."""
     for wall_time, index in ((100.1, 99), (100.2, 120), (100.1, 110)):
         last_seen.remember(read(wall_time, index))
@@ -210,7 +210,7 @@ def test_a_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
         (ALL_DOWN, 10**6, False),
     ],
 )
-def test_a_member_that_had_more_than_the_others_is_not_removed_unasked(
+def test_removing_a_member_that_had_newer_data_needs_override(
     snapshot: ClusterSnapshot, had: int, asked: bool
 ) -> None:
     row = snapshot.row_of_node("n3")
@@ -227,7 +227,7 @@ def test_a_member_that_had_more_than_the_others_is_not_removed_unasked(
         assert not evaluate(found[0], ALL_DOWN).ok
 
 
-def test_data_that_was_given_up_is_not_asked_for_again() -> None:
+def test_accepted_older_data_is_not_reported_again() -> None:
     """This also holds for another console whose last poll was before the data was accepted."""
     before = read(1.0, 500, taken_at=time.monotonic())
     last_seen.remember(before)
@@ -239,7 +239,7 @@ def test_data_that_was_given_up_is_not_asked_for_again() -> None:
     assert last_seen.last_seen(CLUSTER)[2].raft_index == 500
 
 
-def test_a_damaged_or_newer_record_stops_nothing(tmp_path: Path) -> None:
+def test_damaged_or_newer_record_is_tolerated(tmp_path: Path) -> None:
     last_seen.remember(simple(3))
     (file,) = tmp_path.rglob("*.json")
     stored = json.loads(file.read_text())
@@ -257,12 +257,12 @@ def test_damaged_data_does_not_start() -> None:
         check_start(Disks(n3=None), ONE_DOWN, "n3")
 
 
-def test_where_nobody_can_look_nothing_is_said() -> None:
+def test_start_check_is_skipped_if_the_data_cannot_be_inspected() -> None:
     assert check_start(PlanningProvider(), ONE_DOWN, "n3") == StartCheck("n3")
     assert check_start(Disks(), ONE_DOWN, "n9") == StartCheck("n9")
 
 
-def test_what_an_earlier_cluster_had_is_no_loss() -> None:
+def test_higher_index_of_an_earlier_cluster_is_not_data_loss() -> None:
     """A cluster's commit index never decreases, so a leader with a lower index belongs to a new cluster."""
     far = full(3, 10**6)
     last_seen.accept("n3", far)
@@ -296,7 +296,7 @@ OTHER = replace(full(1), cluster_id=7)
         ("node.retire", full(2), ONE_DOWN, {}, ""),
     ],
 )
-def test_data_of_others_is_not_moved(
+def test_data_of_another_cluster_or_member_is_not_moved(
     verb: str, held: StoredData | None, snapshot: ClusterSnapshot, fields: dict[str, Any], problem: str
 ) -> None:
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)

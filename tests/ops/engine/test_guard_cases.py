@@ -36,7 +36,7 @@ def planned(*verbs: str, members: tuple[int, ...] | None = (1, 2, 3)) -> Plan:
     return Plan("p1", "test", "test", "lab", CLUSTER, steps, member_ids=(2, 3), members=members)
 
 
-def test_what_binds_a_plan_to_its_cluster() -> None:
+def test_cluster_checks_depend_on_steps_and_progress() -> None:
     def names(plan: Plan, done: int = 0) -> list[str]:
         return [check.name for check in guards.cluster_checks(plan, done)]
 
@@ -51,7 +51,7 @@ def test_what_binds_a_plan_to_its_cluster() -> None:
     assert expected == [[2, 3], [2]]
 
 
-def test_what_a_later_step_will_refuse_is_known_before_the_first() -> None:
+def test_refusal_of_a_later_step_is_reported_before_the_first() -> None:
     """A dry run then shows the refusal, and a real run does not start at all."""
     older, running = (
         Check("data-is-older", {"node": "n3", "reason": "old"}),
@@ -64,7 +64,7 @@ def test_what_a_later_step_will_refuse_is_known_before_the_first() -> None:
     assert guards.step_checks(plan, 1) == (running, older)
 
 
-def test_a_warning_stands_before_what_is_well(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_review_lists_refusals_then_warnings_then_passes(monkeypatch: pytest.MonkeyPatch) -> None:
     verdicts = {
         "fine": Verdict(Check("fine"), True, "fine"),
         "warned": Verdict(Check("warned"), True, "warned", warning=True),
@@ -145,7 +145,7 @@ STRANGER = picture(
             for r in STRANGER.rows)), True, False, "no voter is affected"),
     ],
 )  # fmt: skip
-def test_a_guard_at_its_bounds(
+def test_guard_boundary_cases(
     check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(check, snapshot)
@@ -171,7 +171,7 @@ OFF, RUNS = RunState.STOPPED, RunState.RUNNING
         (seen({1: silent(), 2: silent(), 3: silent(State.UNKNOWN)}, {1: OFF, 2: OFF}), False),
     ],
 )
-def test_who_certainly_does_not_vote(snapshot: ClusterSnapshot, down: bool) -> None:
+def test_voter_is_down_only_if_it_certainly_cannot_vote(snapshot: ClusterSnapshot, down: bool) -> None:
     row = snapshot.row_of_member(3)
     assert row is not None
     assert is_down(snapshot, row) is down
@@ -211,5 +211,5 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
         (seen({1: answer(1), 2: answer(2), 3: answer(7, 1, 4)}), False),
     ],
 )
-def test_which_refusals_may_pass(snapshot: ClusterSnapshot, temporary: bool) -> None:
+def test_temporary_refusals_are_recognized(snapshot: ClusterSnapshot, temporary: bool) -> None:
     assert is_temporary(snapshot) is temporary

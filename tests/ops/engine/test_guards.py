@@ -87,14 +87,14 @@ def test_with_a_clear_view_the_guard_is_exact(count: int, data: st.DataObject) -
 # -- quorum messages -----------------------------------------------------------------------
 
 
-def test_the_refusal_has_its_figures() -> None:
+def test_refusal_includes_the_voter_counts() -> None:
     verdict = stopping(simple(3, down=(3,)), 2)
     assert not verdict.ok
     assert verdict.overridable
     assert verdict.reason == "stopping n2 would leave 1 of 3 voters healthy, quorum is 2"
 
 
-def test_what_remains_is_said_when_it_is_safe() -> None:
+def test_safe_stop_reports_the_remaining_voters() -> None:
     verdict = stopping(simple(3), 2)
     assert (verdict.ok, verdict.reason) == (
         True,
@@ -102,17 +102,17 @@ def test_what_remains_is_said_when_it_is_safe() -> None:
     )
 
 
-def test_with_quorum_lost_a_living_member_is_not_stopped() -> None:
+def test_live_member_is_not_stopped_after_quorum_is_lost() -> None:
     verdict = stopping(simple(3, down=(2, 3)), 1)
     assert not verdict.ok
     assert "already lost: 0 of 3" in verdict.reason
 
 
-def test_a_member_that_is_down_costs_nothing() -> None:
+def test_member_that_is_already_down_may_be_stopped() -> None:
     assert stopping(simple(3, down=(2, 3)), 2).ok
 
 
-def test_a_refusal_may_pass_where_another_look_may_see_otherwise() -> None:
+def test_refusal_is_temporary_if_the_next_poll_may_differ() -> None:
     members, nodes = tuple(member(n) for n in (1, 2, 3)), tuple(node(n) for n in (1, 2, 3))
     well = {url(n): answer(n) for n in (1, 2, 3)}
     assert not is_temporary(picture(members, nodes, well))
@@ -128,7 +128,7 @@ def test_a_refusal_may_pass_where_another_look_may_see_otherwise() -> None:
     assert not is_temporary(picture(members, ended, {**well, url(3): silent()}))
 
 
-def test_an_election_is_no_time_to_stop_anybody() -> None:
+def test_no_member_is_stopped_during_an_election() -> None:
     """All three members briefly look unhealthy, and each running member is needed."""
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
@@ -138,7 +138,7 @@ def test_an_election_is_no_time_to_stop_anybody() -> None:
     assert not stopping(snapshot, 2).ok
 
 
-def test_a_console_that_is_cut_off_stops_nobody() -> None:
+def test_no_member_is_stopped_if_the_console_is_cut_off() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n) for n in (1, 2, 3)),
@@ -149,7 +149,7 @@ def test_a_console_that_is_cut_off_stops_nobody() -> None:
     assert "n2 is down but may still vote" in verdict.reason
 
 
-def test_a_silent_member_may_be_about_to_elect_the_one_that_knows_no_leader() -> None:
+def test_unresponsive_running_member_may_still_vote() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2), node(3, RunState.STOPPED)),
@@ -160,7 +160,7 @@ def test_a_silent_member_may_be_about_to_elect_the_one_that_knows_no_leader() ->
     assert "n2 is down but may still vote" in verdict.reason
 
 
-def test_a_waiting_first_member_may_be_stopped_again() -> None:
+def test_first_member_waiting_for_its_peers_may_be_stopped() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED)),
@@ -169,7 +169,7 @@ def test_a_waiting_first_member_may_be_stopped_again() -> None:
     assert stopping(snapshot, 1).ok
 
 
-def test_a_frozen_member_is_out() -> None:
+def test_frozen_member_counts_as_down() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2, RunState.FROZEN), node(3, RunState.STOPPED)),
@@ -179,7 +179,7 @@ def test_a_frozen_member_is_out() -> None:
     assert not stopping(snapshot, 1).ok
 
 
-def test_members_that_may_not_be_read_are_not_taken_for_lost() -> None:
+def test_members_that_deny_access_are_not_counted_as_down() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n) for n in (1, 2, 3)),
@@ -188,13 +188,13 @@ def test_members_that_may_not_be_read_are_not_taken_for_lost() -> None:
     assert not stopping(snapshot, 1).ok
 
 
-def test_the_only_member_needs_the_override() -> None:
+def test_stopping_the_only_member_needs_override() -> None:
     verdict = stopping(simple(1), 1)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert verdict.reason == "stopping n1 would leave 0 of 1 voters healthy, quorum is 1"
 
 
-def test_a_learner_costs_no_vote() -> None:
+def test_stopping_a_learner_does_not_affect_quorum() -> None:
     listed = (member(1), member(2, learner=True))
     snapshot = picture(listed, (node(1), node(2)), {url(1): answer(1), url(2): answer(2, learner=True)})
     assert stopping(snapshot, 2).ok
@@ -209,14 +209,14 @@ def test_without_a_member_list_nothing_is_allowed() -> None:
 
 
 @pytest.mark.parametrize("paused", [True, False])
-def test_old_readings_prove_nothing(paused: bool) -> None:
+def test_stale_statuses_are_refused(paused: bool) -> None:
     verdict = stopping(replace(simple(3), taken_at=NOW + 30, paused=paused), 2)
     assert (verdict.ok, verdict.overridable) == (False, False)
     assert "30 s old" in verdict.reason
     assert ("paused" in verdict.reason) == paused
 
 
-def test_a_running_node_nobody_can_tie_may_hold_a_vote() -> None:
+def test_running_node_with_unknown_member_may_be_a_voter() -> None:
     stranger = replace(node(9), peer_urls=(), client_urls=(), member_name="?")
     listed = tuple(member(n) for n in (1, 2, 3))
     snapshot = picture(listed, (node(1), node(2), stranger), {url(n): answer(n) for n in (1, 2, 3)})
@@ -228,7 +228,7 @@ def test_a_running_node_nobody_can_tie_may_hold_a_vote() -> None:
 # -- other guards --------------------------------------------------------------------------
 
 
-def test_bindings() -> None:
+def test_plan_is_bound_to_its_cluster_and_members() -> None:
     plan = make("stop-node", simple(3), "n2")
     assert all(v.ok for v in review(plan, simple(3)))
     foreign = picture((member(2),), (), {url(2): answer(2, 2, cluster=0xF0)})
@@ -259,7 +259,7 @@ def test_node_guards(name: str, state: RunState, ok: bool) -> None:
     assert not evaluate(Check(name, {"node": "n7"}), snapshot).ok
 
 
-def test_a_provider_that_cannot_list_its_nodes_is_quoted() -> None:
+def test_node_listing_error_is_quoted_and_sanitized() -> None:
     snapshot = ClusterSnapshot("lab", provider_error="no route\x1b[0m to host")
     verdict = evaluate(Check("node-running", {"node": "n1"}), snapshot)
     assert "no route" in verdict.reason
@@ -270,21 +270,21 @@ def test_an_unknown_guard_refuses() -> None:
     assert not evaluate(Check("no-such-guard"), simple(3)).ok
 
 
-def test_a_member_name_cannot_paint_the_reason() -> None:
+def test_member_name_is_sanitized_in_the_reason() -> None:
     listed = (Member(1, "\x1b[31mred", (), (url(1),)),)
     verdict = stopping(picture(listed, (), {url(1): answer(1)}), 1)
     assert not verdict.ok
     assert "\x1b" not in verdict.reason
 
 
-def test_a_member_that_answers_is_not_out_whatever_the_node_list_says() -> None:
+def test_responding_member_is_not_down_even_if_its_node_is_listed_as_stopped() -> None:
     listed = tuple(member(n) for n in (1, 2, 3))
     nodes = tuple(node(n, RunState.STOPPED) for n in (1, 2, 3))
     snapshot = picture(listed, nodes, {url(1): answer(1), url(2): answer(2), url(3): silent()})
     assert not stopping(snapshot, 2).ok
 
 
-def test_what_the_provider_said_before_it_failed_is_no_proof_that_a_process_ended() -> None:
+def test_node_states_are_not_trusted_after_a_provider_error() -> None:
     snapshot = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n, RunState.STOPPED) for n in (1, 2, 3)),
@@ -294,7 +294,7 @@ def test_what_the_provider_said_before_it_failed_is_no_proof_that_a_process_ende
     assert not stopping(replace(snapshot, provider_error="no route to host"), 1).ok
 
 
-def test_a_member_list_that_could_not_be_read_again_is_not_counted_on() -> None:
+def test_outdated_member_list_is_not_trusted() -> None:
     verdict = stopping(replace(simple(3), members_error="permission denied"), 2)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert "the member list is outdated" in verdict.reason
@@ -302,7 +302,7 @@ def test_a_member_list_that_could_not_be_read_again_is_not_counted_on() -> None:
     assert stopping(replace(simple(3, down=(1, 2, 3)), members_error="no endpoint answers"), 2).ok
 
 
-def test_a_tear_down_names_whoever_it_would_leave() -> None:
+def test_teardown_names_the_members_it_would_leave_behind() -> None:
     three = [build.member(number) for number in (1, 2, 3)]
     peers = [each.peer_urls[0] for each in three]
     running = [build.node(1), build.node(2)]
@@ -350,7 +350,7 @@ def test_a_tear_down_names_whoever_it_would_leave() -> None:
     ],
 )
 @pytest.mark.parametrize("leader", [0, 1])
-def test_a_bring_up_is_not_taken_back_where_its_cluster_may_serve(
+def test_bootstrap_is_not_undone_if_its_cluster_may_be_serving(
     states: tuple[State | None, ...], listed: bool, ok: bool, leader: int
 ) -> None:
     """A member that responds (None) has joined its cluster, even during an election (no leader)."""

@@ -14,13 +14,13 @@ from tests.ops.worlds import CLUSTER, simple
 FILE = f"members/{CLUSTER:x}.json"
 
 
-def test_any_member_id_comes_back() -> None:
+def test_large_member_id_round_trips() -> None:
     accept("n9", replace(full(9), member_id=0x8E9E05C52164694D))
     assert last_seen(CLUSTER)[0x8E9E05C52164694D].name == "n9"
     assert (paths.state_dir() / "members").stat().st_mode & 0o777 == 0o700
 
 
-def test_a_file_of_an_earlier_version_accepts_no_less_data() -> None:
+def test_file_from_an_older_version_has_no_accepted_time() -> None:
     """Such a file has no `accepted` field, which means that older data was never accepted."""
     remember(simple(3))
     file = paths.state_dir() / FILE
@@ -34,7 +34,7 @@ def test_a_file_of_an_earlier_version_accepts_no_less_data() -> None:
     assert last_seen(CLUSTER, replace(early, rows=rows))[3].raft_index == 120
 
 
-def test_the_last_reading_of_the_same_data_counts() -> None:
+def test_latest_poll_time_is_kept_for_unchanged_data() -> None:
     """Messages can then show when a member was last healthy."""
     first = simple(3)
     remember(first)

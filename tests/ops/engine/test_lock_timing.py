@@ -139,7 +139,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
 
 
 @pytest.mark.parametrize("what", MOMENTS)
-def test_one_event_at_one_moment(cluster: Cluster, what: str) -> None:
+def test_plan_outcome_for_each_lock_scenario(cluster: Cluster, what: str) -> None:
     script, outcome, sent, said = MOMENTS[what]
     script(cluster)
     result = run(planned(cluster), cluster, lock=LOCK)
@@ -149,7 +149,7 @@ def test_one_event_at_one_moment(cluster: Cluster, what: str) -> None:
     assert not any(thread.name == "etcdtui-lock" for thread in threading.enumerate())
 
 
-def test_it_is_asked_for_and_renewed_no_more_often_than_needed(cluster: Cluster) -> None:
+def test_lock_is_checked_and_renewed_only_as_often_as_needed(cluster: Cluster) -> None:
     """It is checked before the first step and after a second has passed, and renewed three times per TTL."""
     owner: list[LockOwner] = []
     cluster.on("node.stop", lambda: owner.append(LockOwner.decode(cluster.keys[KEY].value)))
@@ -173,7 +173,7 @@ def test_it_is_asked_for_and_renewed_no_more_often_than_needed(cluster: Cluster)
     assert cluster.count("get") - asked < 12
 
 
-def test_where_the_quorum_is_lost_nobody_is_asked(cluster: Cluster) -> None:
+def test_lock_is_not_revoked_after_quorum_is_lost(cluster: Cluster) -> None:
     cluster.crash(3)
     cluster.fresh(1)
     plan = planned(cluster, "stop-node")
@@ -186,7 +186,7 @@ def test_where_the_quorum_is_lost_nobody_is_asked(cluster: Cluster) -> None:
     ("lock", "notes"),
     [(None, []), (ChangeLock(enabled=False), [f"{UNPROTECTED}: the change lock is switched off"])],
 )
-def test_without_a_lock_that_is_written_down(
+def test_disabled_lock_is_noted_in_the_audit_log(
     cluster: Cluster, lock: ChangeLock | None, notes: list[str]
 ) -> None:
     assert run(planned(cluster), cluster, lock=lock).outcome is DONE
@@ -196,7 +196,7 @@ def test_without_a_lock_that_is_written_down(
     assert (off.ok, off.warning, cluster.count("get")) == (True, True, 0)
 
 
-def test_an_election_is_waited_for_and_not_for_ever(cluster: Cluster) -> None:
+def test_lock_check_waits_a_limited_time_for_an_election(cluster: Cluster) -> None:
     cluster.world.leader = 0
     cluster.fresh(1)
     began = cluster.clock.now
@@ -208,7 +208,7 @@ def test_an_election_is_waited_for_and_not_for_ever(cluster: Cluster) -> None:
     assert 4 < cluster.clock.now - began < 7
 
 
-def test_the_clusters_name_lets_a_plan_pass_whose_lock_nobody_can_tell(cluster: Cluster) -> None:
+def test_unknown_lock_status_can_be_overridden(cluster: Cluster) -> None:
     cluster.fail("get", BUSY, times=999)
     verdict = check_lock(LOCK, cluster)
     assert (verdict.ok, verdict.overridable) == (False, True)
@@ -219,7 +219,7 @@ def test_the_clusters_name_lets_a_plan_pass_whose_lock_nobody_can_tell(cluster: 
     assert notes == [f"{UNPROTECTED}: status of the change lock unknown: too many requests"]
 
 
-def test_without_a_quorum_a_plan_that_repairs_it_runs_unprotected(cluster: Cluster) -> None:
+def test_plan_that_restores_quorum_runs_without_the_lock(cluster: Cluster) -> None:
     cluster.crash(2)
     cluster.crash(3)
     cluster.fresh(1)
@@ -231,7 +231,7 @@ def test_without_a_quorum_a_plan_that_repairs_it_runs_unprotected(cluster: Clust
     assert cluster.sent == ["start n2"]
 
 
-def test_without_space_the_lock_cannot_be_written(cluster: Cluster) -> None:
+def test_lock_cannot_be_written_during_a_nospace_alarm(cluster: Cluster) -> None:
     cluster.fields["alarms"] = (Alarm(1, "NOSPACE"),)
     cluster.fresh(1)
     assert "run out of space" in check_lock(LOCK, cluster).reason
@@ -248,9 +248,7 @@ def test_without_space_the_lock_cannot_be_written(cluster: Cluster) -> None:
         (lambda c: c.fail("get", DENIED), True, "other consoles can make changes .*: permission denied"),
     ],
 )
-def test_the_review_says_who_holds_the_cluster(
-    cluster: Cluster, script: Script, ok: bool, reason: str
-) -> None:
+def test_review_shows_the_lock_holder(cluster: Cluster, script: Script, ok: bool, reason: str) -> None:
     script(cluster)
     verdict = check_lock(LOCK, cluster)
     assert verdict.ok is ok
@@ -258,7 +256,7 @@ def test_the_review_says_who_holds_the_cluster(
     assert cluster.sent == []
 
 
-def test_a_lock_that_came_with_a_restored_snapshot_binds_nobody(cluster: Cluster) -> None:
+def test_lock_restored_from_a_snapshot_is_ignored(cluster: Cluster) -> None:
     """In a cluster that the plan itself creates, no valid lock can be older than the plan."""
     plan = replace(planned(cluster), founds=cluster.snapshot().cluster_id)
     taken(cluster, since=cluster.clock.time() - 60)
