@@ -120,7 +120,9 @@ def test_voter_that_lost_its_data_does_not_start(
 
 
 def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
-    """Other nodes are unreachable or damaged and no node has known data, so the cluster may be new or lost."""
+    """Other nodes are unreachable or damaged and no node has known data, so the cluster may be new
+    or lost.
+    """
     away = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n1" else n for n in ALL_DOWN.nodes)
     shot = replace(unlisted(ALL_DOWN), nodes=away)
     assert "n2 has some" in check_start(Disks(n2=full(2), n3=EMPTY), shot, "n3").problem
