@@ -1,4 +1,4 @@
-"""The release that `make demo` fetches, from a server on the loopback address."""
+"""The etcd download of `make demo`, tested against a loopback server."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ NAME = f"etcd-v{download.RELEASE}-linux-amd64"
 
 @contextmanager
 def serving(body: bytes, hang: threading.Event | None = None) -> Iterator[str]:
-    """Serve one archive; yield the URL of the releases.
+    """Serve one archive and yield the base URL of the releases.
 
     Args:
-        hang: wait for it after half of the archive.
+        hang: if given, the server stalls after half of the archive until this event is set.
     """
 
     class Handler(BaseHTTPRequestHandler):
@@ -59,7 +59,7 @@ def serving(body: bytes, hang: threading.Event | None = None) -> Iterator[str]:
 
 
 def archive(program: Path) -> bytes:
-    """Pack a program as etcd's releases are packed."""
+    """Pack a binary into a tarball with the layout of an etcd release."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz", compresslevel=0) as tar:
         for each in download.PROGRAMS:
@@ -69,7 +69,7 @@ def archive(program: Path) -> bytes:
 
 @pytest.fixture(autouse=True)
 def cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A machine without an etcd."""
+    """Use an empty cache directory, as on a machine without etcd."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     return tmp_path / "etcdtui" / "etcd"
 
@@ -98,7 +98,7 @@ def test_a_release_that_cannot_be_had_leaves_nothing(cache: Path, why: str) -> N
 
 
 def test_it_runs_before_anything_is_installed() -> None:
-    """Nothing but Python is there when `make demo` starts it."""
+    """`make demo` runs the module before any dependency is installed."""
     code = "import sys, etcdtui.providers.local.download; print(*sys.modules, sep='\\n')"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     roots = {name.partition(".")[0] for name in done.stdout.split()}

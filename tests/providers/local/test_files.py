@@ -1,4 +1,4 @@
-"""The files of a local cluster and their lock; its logs; the etcd binaries and ports it finds."""
+"""A local cluster's files, directory lock and logs, and the search for etcd binaries and ports."""
 
 from __future__ import annotations
 
@@ -117,7 +117,7 @@ def test_follow_survives_a_rotation(tmp_path: Path) -> None:
     later = iter(["one\ntw"])
 
     def stop() -> bool:
-        # It begins at the end of the file as it is when first asked, and asks this from then on.
+        # `follow` seeks to the end of the file before its first `stop` call, so this text counts as new.
         with log.open("a") as stream:
             stream.write(next(later, ""))
         return False

@@ -1,4 +1,4 @@
-"""The life of a local cluster, on real etcd processes."""
+"""Starting, stopping and adopting a local cluster, with real etcd processes."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from tests.support.patience import patience
 from tests.support.tools import OLD_TOO, etcd, release
 
 ENDS = 30.0
-"""Seconds that an etcd which cannot run may take to end; it is waited for no longer than until it has."""
+"""Timeout in seconds for an etcd that cannot start to exit. The wait ends as soon as it exits."""
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
@@ -99,7 +99,7 @@ def test_offers_what_the_protocols_ask_for(tmp_path: Path) -> None:
 
 
 def test_a_killed_node_starts_again_at_once(tmp_path: Path) -> None:
-    """Its ports are free as soon as the kill is reported."""
+    """The node's ports are free as soon as the kill is reported."""
     with demo(tmp_path, 3) as provider:
         wait_healthy(provider)
         for _ in range(3):
@@ -125,13 +125,13 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
         second = open_demo(tmp_path, nodes=3)
         assert pids(second) == pids(provider)
         assert second.started_here == ()
-        # What ran when it was opened stays adopted, also when it is started anew by the second one.
+        # A node that was running at open time stays adopted, even after the second provider restarts it.
         second.kill_node("n2")
         second.start_node("n2")
         assert second.started_here == ()
         second.close(stop=True)
         assert len(pids(provider)) == 3
-        # The first one launched the cluster: it stops n2 too, whoever restarted it.
+        # The first provider launched the cluster, so it also stops n2, regardless of who restarted it.
         assert provider.started_here == ("n1", "n2", "n3")
         provider.close(stop=True)
         assert left_over(tmp_path) == []
@@ -139,7 +139,7 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
 
 def test_second_open_stops_only_what_it_started(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
-        wait_healthy(provider)  # a node without data is not started
+        wait_healthy(provider)  # wait for data, because an empty node is not restarted
         provider.kill_node("n2")
         second = open_demo(tmp_path)
         assert second.started_here == ("n2",)
@@ -197,7 +197,7 @@ def test_recycled_pid_is_not_taken_for_ours(tmp_path: Path) -> None:
 
 
 def test_a_child_that_ended_does_not_speak_for_a_later_process_of_its_pid(tmp_path: Path) -> None:
-    """An etcd started by another console may get that pid: it must not count as ended."""
+    """Another console's etcd may reuse the pid, and must not be reported as exited."""
     child, created = local_node.spawn(["false"], tmp_path / "n1.log", tmp_path / "n1")
     child.wait(patience(10))
     assert local_node.exit_code(local_node.Run(child.pid, created, "3.5.1", 0)) == 1
@@ -205,7 +205,7 @@ def test_a_child_that_ended_does_not_speak_for_a_later_process_of_its_pid(tmp_pa
 
 
 def test_a_clock_that_was_set_does_not_lose_the_process(tmp_path: Path) -> None:
-    """The creation time shifts with the clock; the command line still tells whose process it is."""
+    """The creation time shifts with the clock, but the command line still identifies the process."""
     with demo(tmp_path, 1) as provider:
         run = json.loads((tmp_path / "n1.run.json").read_text())
         run["created"] += 7200
@@ -215,7 +215,7 @@ def test_a_clock_that_was_set_does_not_lose_the_process(tmp_path: Path) -> None:
 
 
 def test_a_process_nobody_wrote_down_is_adopted(tmp_path: Path) -> None:
-    """A console killed between starting etcd and writing its run file leaves this."""
+    """This happens if a console is killed between starting etcd and writing the run file."""
     with demo(tmp_path, 1) as provider:
         pid = node(provider, "n1").pid
         (tmp_path / "n1.run.json").unlink()
@@ -225,13 +225,13 @@ def test_a_process_nobody_wrote_down_is_adopted(tmp_path: Path) -> None:
 
 
 def test_a_process_nobody_wrote_down_is_adopted_before_it_listens(tmp_path: Path) -> None:
-    """The next console may come so soon that the one etcd has not opened its ports yet."""
+    """The next console may start before etcd has opened its ports."""
     with demo(tmp_path, 1) as provider:
         wait_healthy(provider)
         own = node(provider, "n1")
         argv = shlex.split(provider.describe_start("n1"))
         provider.stop_node("n1", 10)
-        # Before anything else etcd reads its configuration: from this pipe, once somebody writes there.
+        # etcd reads its configuration first, so a FIFO blocks it until the test writes the file.
         flags = argv[1 : -len(QUICK)]
         settings = json.dumps({flag[2:]: value for flag, value in zip(flags[::2], flags[1::2], strict=True)})
         pipe = tmp_path / "configuration"
@@ -242,7 +242,7 @@ def test_a_process_nobody_wrote_down_is_adopted_before_it_listens(tmp_path: Path
         assert node(provider, "n1").pid == child.pid
         with pipe.open("w") as stream:
             stream.write(settings)
-            # It reads them twice.
+            # etcd reads the file twice.
             pipe.unlink()
             pipe.write_text(settings)
         wait_healthy(provider)
@@ -270,11 +270,11 @@ def test_death_by_itself_is_failed_with_its_reason_for_every_console(tmp_path: P
         wait_until(lambda: node(provider, "n1").run_state is RunState.FAILED, "failed")
         assert node(provider, "n1").detail == "terminated by SIGKILL"
         assert [size > free for free, size in node(provider, "n1").disks] == [True]
-        # Written down, so that other processes know it too.
+        # The exit code is saved in the run file for other processes.
         assert json.loads((tmp_path / "n1.run.json").read_text())["exit_code"] == -signal.SIGKILL
-        # The disk's free space changes between two looks.
+        # Ignore the free disk space, which changes between two polls.
         assert replace(node(other, "n1"), disks=()) == replace(node(provider, "n1"), disks=())
-        # Ended from outside as a service manager would: not a failure, as systemd sees it.
+        # Like systemd, treat an external SIGTERM as a clean stop.
         os.kill(victims["n2"], signal.SIGTERM)
         wait_until(lambda: node(provider, "n2").run_state is RunState.STOPPED, "stopped")
         assert node(provider, "n2").detail == "terminated by SIGTERM"
@@ -285,7 +285,7 @@ def test_taken_port_names_port_pid_and_way_out(tmp_path: Path, version: str) -> 
     with demo(tmp_path, 1, version, launch=False) as provider:
         port = port_of(provider.seeds()[0])
         with socket.socket() as squatter:
-            squatter.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # of others' ended connections
+            squatter.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # ignore connections in TIME_WAIT
             squatter.bind(("0.0.0.0", port))
             squatter.listen()
             wanted = (
@@ -302,7 +302,7 @@ def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
         with pytest.raises(NodeError, match=r"n2: .*n2: the data directory is a file"):
             provider.launch()
         assert left_over(tmp_path) == []
-        # It may be mended and tried again.
+        # The launch succeeds once the problem is fixed.
         (tmp_path / "n2").unlink()
         provider.launch()
         assert len(pids(provider)) == 3
@@ -397,7 +397,7 @@ def test_damaged_run_file_is_an_error_but_does_not_keep_the_process_alive(tmp_pa
 def test_a_deleted_directory_does_not_keep_the_processes_alive(tmp_path: Path) -> None:
     root = tmp_path / "demo"
     with demo(root) as provider:
-        # etcd ends by itself when its files go while it makes them.
+        # Wait first, because etcd exits if its files disappear while it is creating them.
         wait_healthy(provider)
         assert len(pids(provider)) == 3
         root.rename(tmp_path / "elsewhere")

@@ -1,4 +1,4 @@
-"""Which nodes of a local cluster start together after disks were set back."""
+"""Selection of the local nodes that may start together after disks were rolled back."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from tests.ops.test_start_all import disks
     ("held", "run", "left"),
     [
         (disks(100, 700, 700), "", {}),
-        # The one that has all writes leads a quorum.
+        # The node with all writes starts first with a bare quorum, so it becomes the leader.
         (disks(100, 90, 700), "", {"n2": "start it once there is a leader"}),
         (disks(100, 90, 700), "n2", {"n1": "start it once there is a leader"}),
-        # It cannot lead: others have held an election since.
+        # n3 cannot win an election, because the others have a higher term.
         (disks(100, 90, 700, term=4), "", dict.fromkeys(("n1", "n2"), "recover the quorum from n3")),
         ({**disks(100, 90), "n3": None}, "", {}),
     ],

@@ -1,4 +1,4 @@
-"""Directories of local clusters that were copied, or whose data lies on another disk."""
+"""Local cluster directories that were copied, or whose data is on another disk."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_a_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None
 
 
 def test_data_behind_a_relative_link_stays_on_its_disk(tmp_path: Path) -> None:
-    """Archived for a restore, undone, and archived when the node is replaced."""
+    """Covers archiving, unarchiving and a full restore."""
     disk = tmp_path / "disk"
     disk.mkdir()
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:

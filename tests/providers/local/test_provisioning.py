@@ -1,4 +1,4 @@
-"""Growing and shrinking a local cluster: places proposed, prepared, given up, on real etcd."""
+"""Proposing, preparing and decommissioning local nodes, with real etcd."""
 
 from __future__ import annotations
 
@@ -30,20 +30,20 @@ from tests.support.tools import OLD_TOO, etcd
 
 
 def members(provider: LocalProvider) -> dict[str, str]:
-    """Peer URL by name, as etcd lists them."""
+    """Return the peer URLs by member name, from etcd's member list."""
     listed = json.loads(etcdctl(provider, "member", "list", "-w", "json"))["members"]
     return {member["name"]: member["peerURLs"][0] for member in listed if member.get("name")}
 
 
 def identity(provider: LocalProvider, name: str) -> str:
-    """ID of a member as etcdctl takes it; one asked just after a join may not know the name yet."""
+    """Return a member's hex ID. Waits, because the name may not be listed right after a join."""
     wait_until(lambda: name in members(provider), f"{name} is listed")
     listed = json.loads(etcdctl(provider, "member", "list", "-w", "json"))["members"]
     return next(f"{member['ID']:x}" for member in listed if member["peerURLs"] == [members(provider)[name]])
 
 
 def join(provider: LocalProvider, place: NewNode) -> None:
-    """What a plan does: member first, then its node."""
+    """Add the member and then start its node, as a plan would."""
     before = members(provider)
     change_members(partial(etcdctl, provider), "add", place.name, f"--peer-urls={place.peer_url}")
     provider.prepare_node(place, {**before, place.name: place.peer_url})
@@ -102,7 +102,7 @@ def test_a_lost_node_joins_anew_with_its_data_aside(tmp_path: Path) -> None:
         assert provider.archive_old_data("n3") == "n3: has no data directory"
         join(provider, place)
         assert set(members(provider)) == {"n1", "n2", "n3"}
-        # Done again, as after a crash of the console: it is recognized.
+        # Repeating the step, as after a console crash, is a no-op.
         assert "prepared before and is running" in provider.prepare_node(
             place, {"n1": members(provider)["n1"], "n2": members(provider)["n2"], "n3": place.peer_url}
         )
@@ -112,7 +112,7 @@ NOT_TOLD = "2026-11-26 13:48:40.593530 C | etcdmain: incompatible with current r
 
 
 def test_a_node_is_started_again_while_no_peer_tells_it_the_clusters_version(tmp_path: Path) -> None:
-    """Its first four etcds here are none: they exit as it does then, with the same message and leftovers."""
+    """A wrapper script fakes the first four starts with etcd's real error message and leftover files."""
     root, tries = tmp_path / "c", tmp_path / "tries"
     program = tmp_path / "bin" / "etcd"
     program.parent.mkdir()
@@ -164,7 +164,7 @@ def test_what_was_prepared_is_written_down_for_every_console(tmp_path: Path) -> 
 
 
 def test_a_launch_leaves_alone_what_is_prepared_and_not_joined(tmp_path: Path) -> None:
-    """Its member may not be there: etcd would end, and the whole launch with it."""
+    """The member may not exist yet. etcd would exit and make the whole launch fail."""
     provider = open_demo(tmp_path, nodes=1, options=QUICK, binary=etcd(), launch=False)
     (place,) = provider.propose_nodes(1)
     provider.prepare_node(place, {"n1": provider.nodes()[0].peer_urls[0], "n2": place.peer_url})

@@ -1,4 +1,4 @@
-"""Which etcd a local node is started with, where several are on the machine: real ones, and one that goes."""
+"""Selection of the etcd binary for a local node when several versions are installed or one is removed."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.tools import etcd, missing, release
 
 
 def test_no_restart_and_no_restore_changes_the_release(tmp_path: Path) -> None:
-    """A newer etcd is there, and every console is a new one, which was told of none."""
+    """A newer etcd is installed, and each step uses a new provider without an explicit binary."""
     old, newer = release("3.5"), release("3.6")
     assert find_etcd(tmp_path).version >= newer
     with demo(tmp_path / "c", 3, version="3.5") as provider:
@@ -31,7 +31,7 @@ def test_no_restart_and_no_restore_changes_the_release(tmp_path: Path) -> None:
         etcdctl(provider, "put", "color", "blue")
         members = {n.name: n.peer_urls[0] for n in provider.nodes()}
         api = provider.dial(provider.seeds()[0])
-        # A follower may still have to apply what the others agreed on: it has, once it answers this.
+        # A linearizable read ensures that this member has applied all committed writes.
         assert api.get(b"color", 10)
         (tmp_path / "saved.db").write_bytes(b"".join(api.snapshot(10)))
         api.close()
@@ -58,7 +58,7 @@ def test_no_restart_and_no_restore_changes_the_release(tmp_path: Path) -> None:
 
 
 def test_the_demo_of_an_older_etcdtui_goes_on(tmp_path: Path) -> None:
-    """Its file names no release by node, and its etcd lay in a virtual environment that was made anew."""
+    """The old file has no per-node version, and its etcd path is in a virtualenv that no longer exists."""
     with demo(tmp_path, 3, version="3.5.1") as provider:
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
@@ -136,7 +136,7 @@ def test_data_is_given_to_no_etcd_that_cannot_read_it(
         provider.stop_node("n1", 10)
         with pytest.raises(NodeError, match=words):
             provider.switch_release("n1", release(other))
-        # An etcd that was given by name is one to upgrade to, and no more than that.
+        # An explicit binary is only an upgrade candidate. The existing node keeps its version.
         given = LocalProvider(tmp_path, binary=etcd(other))
         given.start_node("n1")
         assert node(given, "n1").etcd_version == release(data)
@@ -172,11 +172,11 @@ def test_a_demo_on_a_release_with_known_faults_says_how_to_get_a_newer_one(
         assert provider.findings(ClusterSnapshot("")) == ()
     with demo(tmp_path / "old", 1, version="3.5.1") as provider:
         fault = "etcd 3.5.1 can corrupt its data when killed under load (fixed in 3.5.3): "
-        # Only the health check tells it: the demo begins with its tour.
+        # Only the health check reports the defect, so that the demo can start with its tour.
         assert provider.notes == ()
         (found,) = provider.findings(ClusterSnapshot(""))
         assert found.message.startswith(f"{fault}{release('3.5')}, ") and found.remedy == "upgrade"
-        # A machine with nothing but what pip brings.
+        # Simulate a machine that only has the etcd installed by pip.
         monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
         monkeypatch.setattr(paths, "programs", lambda *_: iter([old]))
         monkeypatch.setattr(paths, "CHECKOUT", None)

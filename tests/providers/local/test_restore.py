@@ -23,7 +23,7 @@ from tests.support.tools import OLD_TOO, etcd, release
 def snapshot_of(provider: LocalProvider, path: Path) -> str:
     api = provider.dial(provider.seeds()[0])
     try:
-        # A linearizable read: this member has applied what was written by way of another.
+        # A linearizable read ensures that this member has applied writes made through other members.
         assert api.get(b"color", 20) is not None
         path.write_bytes(b"".join(api.snapshot(10)))
     finally:
@@ -70,8 +70,8 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
     with demo(tmp_path, 3, version=version) as provider:
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
-        # etcd drops what its WAL does not say is committed, and that is only flushed with the next entry:
-        # the very last acknowledged write may go.
+        # etcd drops WAL entries that are not marked as committed, and the commit index is only flushed with
+        # the next entry. Write more keys so that "color" is safe.
         for number in range(3):
             etcdctl(provider, "put", "later", str(number))
         _read_from(provider, "n1")
@@ -106,7 +106,7 @@ def _content(directory: Path) -> dict[str, bytes]:
 
 
 def _read_from(provider: LocalProvider, name: str) -> None:
-    """A linearizable read there: the member has applied every write from before."""
+    """Do a linearizable read, which ensures that the member has applied all earlier writes."""
     api = provider.dial(node(provider, name).client_urls[0])
     try:
         assert api.get(b"color", 20) is not None
@@ -163,7 +163,7 @@ def test_the_releases_of_this_machine_are_listed_oldest_first(tmp_path: Path) ->
 
 
 def test_a_restart_beside_running_nodes_is_no_upgrade(tmp_path: Path) -> None:
-    """A newer etcd is on this machine; a console that is opened later must not start it by the way."""
+    """A newer etcd is installed, but a console opened later must not upgrade the node by accident."""
     etcd()
     with demo(tmp_path, 3, version="3.4") as provider:
         wait_healthy(provider)

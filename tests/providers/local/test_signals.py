@@ -1,4 +1,4 @@
-"""Whatever ends a console, what it started is gone; only SIGKILL leaves processes, and they are adopted."""
+"""A console stops the nodes it started on every signal except SIGKILL, after which they are adopted."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def test_ending_signals_leave_no_process(tmp_path: Path, number: signal.Signals)
         process.send_signal(number)
         code = process.wait(patience(15))
         assert left_over(tmp_path) == []
-        # Python ends itself with SIGINT again after a KeyboardInterrupt.
+        # After an unhandled KeyboardInterrupt, Python kills itself with SIGINT.
         assert code == (-number if number is signal.SIGINT else 128 + number)
 
 
@@ -89,7 +89,7 @@ def test_ending_signals_leave_no_process(tmp_path: Path, number: signal.Signals)
 def test_a_signal_in_the_middle_of_the_launch_leaves_no_process(tmp_path: Path, delay_ms: int) -> None:
     with console(tmp_path) as process:
         until(process, "opening")
-        # The moment is the point here: each delay meets the launch at another place.
+        # The sleep is intentional: each delay interrupts the launch at a different point.
         time.sleep(delay_ms / 1000)
         process.send_signal(signal.SIGTERM)
         code = process.wait(patience(15))
@@ -124,7 +124,7 @@ def test_a_zombie_of_another_console_is_not_shown_as_running(tmp_path: Path) -> 
         assert pid is not None
         os.kill(pid, signal.SIGKILL)
         wait_until(lambda: node(provider, "n1").run_state is RunState.FAILED, "failed")
-        # Its parent sleeps and has not reaped it.
+        # The parent is sleeping and has not reaped the process.
         assert psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
         assert node(provider, "n1").detail == "exited unexpectedly: no reason in its log"
 

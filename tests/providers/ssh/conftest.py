@@ -1,4 +1,4 @@
-"""Hosts for bootstraps: names of this machine behind real sshds, with nothing on them."""
+"""Fixtures for bootstrap tests: empty hosts that are aliases of this machine behind real sshds."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.tools import etcd as etcd_binary
 
 @pytest.fixture(scope="session")
 def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A tarball as etcd's releases are; its etcd calls the real one, whose size only the labs' hosts copy."""
+    """A tarball with the layout of an etcd release. To keep it small, its etcd is a wrapper script."""
     folder = tmp_path_factory.mktemp("release")
     program, path = folder / "etcd", folder / f"etcd-v{VERSION}-linux-amd64.tar.gz"
     program.write_text(f'#!/bin/bash\nexec -a "$0" {etcd_binary()} "$@"\n')

@@ -1,4 +1,4 @@
-"""A cluster to be brought up over real sshds of this machine, as plain processes."""
+"""Test environment for bootstrapping a cluster of plain processes through real local sshds."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ from tests.support.tools import release
 
 VERSION = release()
 SOON = 0.1
-"""Seconds after a step has begun: its commands are on their way by then."""
+"""Delay in seconds after a step starts, by which time its commands are in flight."""
 ADDRESSES = tuple(f"127.0.0.{number}" for number in range(11, 16))
-"""Of this machine, beside the usual one."""
+"""Additional loopback addresses of this machine."""
 
 
 class Stage:
-    """Five names of one machine, and what is brought up there."""
+    """Five SSH aliases of this machine, and the cluster that is bootstrapped on them."""
 
     def __init__(self, root: Path, release: Path, ports: list[int], key: Path) -> None:
         self.root = root
@@ -62,7 +62,7 @@ class Stage:
         )
 
     def session(self, boot: HostsBootstrap, later: tuple[MemberPlan, ...] = (), **more: Any) -> Session:
-        """A new console on it, whose profile may have hosts that came later."""
+        """Open a new session. `later` adds hosts to the profile that are not in the member table."""
         if later:
             files = {m.host: SshHost(pid_file=f"{etcd_config.data_dir(boot, m)}.pid") for m in later}
             more["host_settings"] = files
@@ -85,7 +85,7 @@ class Stage:
         return [int((self.root / f"data/{m.name}.pid").read_text()) for m in self.members]
 
     def killed_in(self, step: int) -> int:
-        """How a bootstrap from the command line ended that was killed a moment after a step had begun."""
+        """Run a bootstrap from the CLI, kill it shortly after a step starts, and return its exit code."""
         cli = Cli(self.root / "cli", {"HOME": str(self.root), "XDG_DATA_HOME": str(self.root / "xdg")})
         lines = [{"host": m.host, "name": m.name, "address": m.address, "client_port": m.client_port,
                   "peer_port": m.peer_port} for m in self.members]  # fmt: skip
@@ -118,7 +118,7 @@ class Stage:
         return process.wait(patience(10))
 
     def spread(self) -> None:
-        """Give every host an address of its own."""
+        """Give every host its own address."""
         known, ways = self.root / "known_hosts", self.root / "ssh_config"
         lines = known.read_text()
         known.write_text("".join(lines.replace("127.0.0.1", address) for address in ADDRESSES))
@@ -127,7 +127,7 @@ class Stage:
         ways.write_text(first + "".join(f"HostName {address}\n{rest}" for address, rest in pairs))
 
     def running(self) -> list[int]:
-        """The members that run, whoever started them."""
+        """Return the pids of all running members, regardless of who started them."""
         found = psutil.process_iter(["pid", "name", "cmdline", "status"])
         etcds = [p.info for p in found if p.info["name"] == "etcd" and p.info["status"] != "zombie"]
         return [i["pid"] for i in etcds if any(str(self.root) in word for word in i["cmdline"] or ())]
@@ -139,7 +139,7 @@ class Stage:
 
 
 def run_to_its_end(session: Session) -> Result:
-    """Carry it out, again where a machine under load was too slow to be looked at."""
+    """Run the bootstrap to completion, retrying if a probe times out on a loaded machine."""
     for _ in range(3):
         result = bring_up(session)
         if result.outcome is Outcome.DONE:

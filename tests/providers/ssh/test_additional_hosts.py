@@ -1,4 +1,4 @@
-"""A cluster that was brought up over real sshds: it grows, shrinks, and is torn down with what came later."""
+"""Growing, shrinking and tearing down a cluster bootstrapped through real sshds, including added hosts."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from tests.support.tools import etcd as etcd_binary
 
 @pytest.fixture(scope="module")
 def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """One with etcd itself: a member that joins gets the release of the others, which nothing else tells."""
+    """A release with the real etcd binary, because a joining member's release is detected from its siblings."""
     path = tmp_path_factory.mktemp("release") / f"etcd-v{VERSION}-linux-amd64.tar.gz"
     with tarfile.open(path, "w:gz", compresslevel=1) as tar:
         tar.add(etcd_binary(), f"etcd-v{VERSION}-linux-amd64/etcd")
@@ -36,7 +36,7 @@ def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @contextlib.contextmanager
 def grown(stage: Stage, session: Session) -> Iterator[MemberPlan]:
-    """A member more on a host that the member table does not have, started by hand."""
+    """Add a manually started member on a host that is not in the member table."""
     later = stage.many[3]
     url = etcd_config.peer_url(stage.boot, later)
     plan = session.prepare("add-member", None, {"peer_urls": url, "voter": True})
@@ -56,7 +56,7 @@ def grown(stage: Stage, session: Session) -> Iterator[MemberPlan]:
 
 
 def seen(session: Session, answering: int = 4) -> None:
-    """Until all hosts were looked at, and so many members answer."""
+    """Wait until the additional host is detected and `answering` members respond."""
     provider = session.provider
     assert isinstance(provider, Bootstrappable)
     wait_until(lambda: provider.additional_nodes() == ("n3",), "the further host is known", 30)
@@ -70,7 +70,7 @@ def test_a_member_that_came_later_is_torn_down_with_the_others_or_nobody_is(stag
     run_to_its_end(session)
     with grown(stage, session) as later:
         wait_until(lambda: "m3" in {m.name for m in session.snapshot().members}, "it has joined", 30)
-        # A profile that has not heard of it: it would be left alone, so nobody is stopped.
+        # This profile lacks the added host. Its member would be left running, so the teardown is refused.
         with pytest.raises(GuardRefused, match=r"m3 \(.*not managed by.*without a quorum: remove it"):
             session.prepare("destroy")
         session.close()
@@ -83,14 +83,14 @@ def test_a_member_that_came_later_is_torn_down_with_the_others_or_nobody_is(stag
         )
         assert [step.args["piece"].partition(" also ")[2] for step in plan.steps] == ["n3"] * 3
         assert f"n3: {etcd_config.data_dir(stage.boot, later)}" in plan.steps[1].call
-        # One host is not reached: those that are go on.
+        # If one host is unreachable, no member is stopped.
         stage.servers[1].stop()
         result = session.execute(plan, override="new")
         assert result.outcome is Outcome.FAILED and "n1" in result.message, result.message
         assert len(stage.running()) == 4
         session.close()
         stage.servers[1].start()
-        # Another console goes on, and is cut off once all members have ended.
+        # Another console runs the teardown and is interrupted after all members have stopped.
         session = stage.session(stage.boot, (later,))
         seen(session)
         cut_off(session, session.prepare("destroy", None, {"data": "delete"}), 1, override="new")
@@ -107,7 +107,7 @@ def test_a_member_that_came_later_is_torn_down_with_the_others_or_nobody_is(stag
 @pytest.mark.long
 @pytest.mark.timeout(180)
 def test_it_shrinks_and_grows_again_as_it_was_planned(stage: Stage) -> None:
-    """A member is killed and started, then one gives its place up and takes it again, by the plan's ports."""
+    """Kill and restart a member, then remove one and add it again with the planned ports."""
     session = stage.session(stage.boot)
     run_to_its_end(session)
     assert isinstance(session.provider, Bootstrappable)
@@ -122,7 +122,7 @@ def test_it_shrinks_and_grows_again_as_it_was_planned(stage: Stage) -> None:
     assert {m.name: m.peer_urls[0] for m in shot.members} == dict(
         zip(session.provider.member_names(), session.provider.peer_urls(), strict=True)
     )
-    # The bootstrap knows all of it as its own.
+    # Running the bootstrap again recognizes all members and restarts none.
     pids = stage.pids()
     run_to_its_end(session)
     assert stage.pids() == pids
@@ -134,7 +134,7 @@ def test_it_shrinks_and_grows_again_as_it_was_planned(stage: Stage) -> None:
 @pytest.mark.long
 @pytest.mark.timeout(180)
 def test_a_further_host_is_set_up_as_the_bring_up_did(stage: Stage) -> None:
-    """Certificates of the cluster's CA and a configuration of its own; a teardown takes all of it away."""
+    """The host gets certificates from the cluster's CA and its own configuration. Teardown removes both."""
     stage.spread()
     client, peer = free_ports(2)
     members = tuple(MemberPlan(f"n{n}", f"m{n}", ADDRESSES[n], client, peer) for n in range(4))

@@ -1,4 +1,4 @@
-"""Where ssh itself gets on real sshds, and where the console gets with the same configuration: the same."""
+"""With the same ssh_config, etcdtui must reach exactly the same real sshds as OpenSSH's ssh."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ CARRY = "bash -c 'exec 3<>/dev/tcp/%h/%p; cat <&3 & exec cat >&3'"
 
 
 class World:
-    """Three servers, an agent, and keys of which each server takes one and some certificates."""
+    """Three servers, an agent and several keys. Each server accepts one key and some certificates."""
 
     def __init__(self, root: Path, servers: list[Sshd], agent: Path) -> None:
         self.root, self.servers, self.agent = root, servers, agent
@@ -46,7 +46,7 @@ class World:
                 f"MaxAuthTries {3 + number}"
             )
             server.start()
-        # Their public halves alone, for keys that only the agent has.
+        # Copies of only the public keys, to select keys that are in the agent.
         for key in self.keys:
             (root / f"{key.name}-half.pub").write_text(Path(f"{key}.pub").read_text())
 
@@ -57,12 +57,12 @@ class World:
         process = subprocess.Popen(argv, stdin=quiet, stdout=quiet, stderr=quiet, start_new_session=True)
         code = process.wait(patience(60))
         with contextlib.suppress(ProcessLookupError):
-            # A ProxyCommand may outlive it.
+            # A ProxyCommand may outlive ssh.
             os.killpg(process.pid, signal.SIGTERM)
         return self._result(before) if code == 0 else None
 
     def console(self, config: Path, host: str) -> tuple[object, str]:
-        """Connect as the console does; also return why it did not."""
+        """Connect with etcdtui's client. Returns the result and the error message, if any."""
         before, link, secrets = self._logged(), None, Secrets(NoPrompter())
         try:
             for hop in Route(SshProfile(name="x", hosts=(host,), ssh_config=config)).hops(host):
@@ -77,7 +77,7 @@ class World:
                 each.close()
 
     def _logged(self) -> list[tuple[int, list[str]]]:
-        """Return how many connections each server has had, and with which keys it was entered."""
+        """Return each server's connection count and the keys it has accepted."""
         logs = [server.log.split("\n") for server in self.servers]
         return [
             (sum(line.startswith("Connection from ") for line in log),
@@ -86,7 +86,7 @@ class World:
         ]  # fmt: skip
 
     def _result(self, before: list[tuple[int, list[str]]]) -> list[list[str]]:
-        """Return with which key each server was entered since; sshd may log it a moment later."""
+        """Return the keys that each server has accepted since `before`. Waits for sshd to log them."""
         deadline = time.monotonic() + patience(WAIT)
         while True:
             pairs = list(zip(before, self._logged(), strict=True))
@@ -118,7 +118,7 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
     with sshds(root, 3) as servers, agent_with(root) as sock:
         made = World(root, servers, sock)
         environ = {**os.environ, "SSH_AUTH_SOCK": str(sock)}
-        # Strangers first: more than the servers' MaxAuthTries.
+        # Load unrelated keys first, enough to reach the servers' MaxAuthTries.
         strangers = [keygen(root / f"stranger{number}") for number in range(3)]
         loaded = [str(key) for key in (*strangers, made.keys[1], made.keys[3])]
         subprocess.run(["ssh-add", "-q", *loaded], env=environ, check=True)
@@ -126,7 +126,7 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
 
 
 def write_config(world: World, chance: random.Random, file: Path) -> str:
-    """Write an ssh_config as people do, with whatever ssh allows; return the host to connect to."""
+    """Write a random ssh_config with realistic options, and return the host to connect to."""
     pick = chance.choice
     blocks = []
     for number, server in enumerate(world.servers):
@@ -170,7 +170,7 @@ def write_config(world: World, chance: random.Random, file: Path) -> str:
 
 
 def known_hosts(world: World, chance: random.Random, number: int) -> str:
-    """Return entries for a server: right ones, wrong ones, at other ports, hashed, certified, revoked."""
+    """Return random known_hosts entries for a server: valid, wrong, other port, hashed, CA or revoked."""
     server, other = world.servers[number], world.servers[(number + 1) % 3]
     right, wrong = (each.known_hosts_line.partition(" ")[2] for each in (server, other))
     here, usual, named = f"[127.0.0.1]:{server.port}", "127.0.0.1", "known"
@@ -181,7 +181,7 @@ def known_hosts(world: World, chance: random.Random, number: int) -> str:
         f"@cert-authority {here},{named} {authority}",
         f"@cert-authority {usual} {authority}", f"@revoked {here} {right}", f"@revoked * {authority}", "",
     ]  # fmt: skip
-    # The first three are right, so that most hosts are reached.
+    # The first three entries are valid, so that most hosts are reachable.
     some = (
         chance.sample(lines, chance.choice([1, 2, 3]))
         if chance.random() < 0.4
@@ -201,12 +201,12 @@ def known_hosts(world: World, chance: random.Random, number: int) -> str:
 def test_the_console_gets_where_ssh_gets(
     world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The same way, with the same keys; and nowhere else."""
+    """Both clients must take the same route with the same keys, or both must fail."""
     monkeypatch.setenv("SSH_AUTH_SOCK", str(world.agent))
     reached = 0
     for seed in range(SEEDS):
         configs = [tmp_path / f"{seed}-{who}" for who in ("ssh", "console")]
-        # Two equal ones: either adds keys to its own known_hosts.
+        # Use two identical configurations, because each client adds keys to its own known_hosts.
         host, _ = [write_config(world, random.Random(seed), file) for file in configs]
         theirs = world.ssh(configs[0], host)
         ours, why = world.console(configs[1], host)
