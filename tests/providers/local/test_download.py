@@ -74,7 +74,7 @@ def cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "etcdtui" / "etcd"
 
 
-def test_the_release_is_checked_and_found_by_the_demo(
+def test_downloaded_release_is_verified_and_found_by_the_demo(
     cache: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     packed = archive(etcd("3.6"))
@@ -86,7 +86,7 @@ def test_the_release_is_checked_and_found_by_the_demo(
 
 
 @pytest.mark.parametrize("why", ["SHA-256", "too slow", "Not Found", "no download is available for riscv64"])
-def test_a_release_that_cannot_be_had_leaves_nothing(cache: Path, why: str) -> None:
+def test_failed_download_leaves_no_files(cache: Path, why: str) -> None:
     hang = threading.Event() if why == "too slow" else None
     with serving(b"no archive" * 10_000, hang) as url:
         where = f"{url}/elsewhere" if why == "Not Found" else url
@@ -97,7 +97,7 @@ def test_a_release_that_cannot_be_had_leaves_nothing(cache: Path, why: str) -> N
         download.fetch(url, "x86_64")
 
 
-def test_it_runs_before_anything_is_installed() -> None:
+def test_download_module_imports_no_third_party_package() -> None:
     """`make demo` runs the module before any dependency is installed."""
     code = "import sys, etcdtui.providers.local.download; print(*sys.modules, sep='\\n')"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)

@@ -33,7 +33,7 @@ def test_json_file_is_parsed_only_when_it_changed(tmp_path: Path) -> None:
         write_json(tmp_path / "nowhere" / "a.json", {})
 
 
-def test_lock_excludes_other_threads_and_says_so(tmp_path: Path) -> None:
+def test_directory_lock_excludes_other_threads(tmp_path: Path) -> None:
     inside = threading.Event()
     leave = threading.Event()
 
@@ -62,7 +62,7 @@ def test_ports_are_different_and_outside_the_ephemeral_range() -> None:
     assert set(ports) <= set(port_range(os.environ))
 
 
-def test_clusters_beside_each_other_can_be_given_ports_of_their_own() -> None:
+def test_port_range_can_be_set_in_the_environment() -> None:
     assert port_range({}) == range(20000, 32000)
     assert port_range({"ETCDTUI_PORTS": "21500-22999"}) == range(21500, 23000)
     for given in ("21500", "2-1", "0-9", "1-65536", "a-b", "1-2-3"):
@@ -70,7 +70,7 @@ def test_clusters_beside_each_other_can_be_given_ports_of_their_own() -> None:
             port_range({"ETCDTUI_PORTS": given})
 
 
-def test_newest_binary_wins_and_launchers_do_not_count(tmp_path: Path) -> None:
+def test_newest_binary_is_chosen_and_launcher_scripts_are_ignored(tmp_path: Path) -> None:
     old = etcd("3.4")
     launcher = tmp_path / "bin" / "etcd"
     launcher.parent.mkdir()
@@ -84,7 +84,7 @@ def test_newest_binary_wins_and_launchers_do_not_count(tmp_path: Path) -> None:
     assert str(launcher) not in cached
 
 
-def test_versions_are_cached_by_the_binary_s_time(tmp_path: Path) -> None:
+def test_version_cache_is_invalidated_by_mtime(tmp_path: Path) -> None:
     path = str(etcd("3.4"))
     find_etcd(tmp_path, str(Path(path).parent))
     cache = tmp_path / "etcd-versions.json"
@@ -142,13 +142,13 @@ REASONS = [
 
 
 @pytest.mark.parametrize(("text", "reason"), REASONS)
-def test_why_ended(tmp_path: Path, text: str, reason: str) -> None:
+def test_exit_reason_is_extracted_from_the_log(tmp_path: Path, text: str, reason: str) -> None:
     log = tmp_path / "n1.log"
     log.write_text('{"level":"fatal","msg":"of an earlier run"}\n' + text)
     assert logs.reason_for_exit(log, 44) == reason
 
 
-def test_why_ended_without_exit_code_takes_no_mere_warning(tmp_path: Path) -> None:
+def test_exit_reason_ignores_warnings_with_fatal_only(tmp_path: Path) -> None:
     log = tmp_path / "n1.log"
     log.write_text('{"level":"warn","msg":"lost the peer","error":"EOF"}\n')
     assert logs.reason_for_exit(log, 0) == "lost the peer: EOF"

@@ -37,12 +37,12 @@ from tests.providers.local.support import (
 from tests.support.patience import patience
 from tests.support.tools import OLD_TOO, etcd, release
 
-ENDS = 30.0
+EXIT_TIMEOUT = 30.0
 """Timeout in seconds for an etcd that cannot start to exit. The wait ends as soon as it exits."""
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_bootstrap_stop_kill_restart_and_data_that_survives(tmp_path: Path, version: str) -> None:
+def test_data_survives_stop_kill_and_restart(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, version=version) as provider:
         assert [n.run_state for n in provider.nodes()] == [RunState.RUNNING] * 3
         assert all(n.etcd_version.startswith(version) for n in provider.nodes())
@@ -76,7 +76,7 @@ def test_bootstrap_stop_kill_restart_and_data_that_survives(tmp_path: Path, vers
     assert left_over(tmp_path) == []
 
 
-def test_reads_through_its_own_dial(tmp_path: Path) -> None:
+def test_dial_returns_a_working_client(tmp_path: Path) -> None:
     with demo(tmp_path, 1) as provider:
         wait_healthy(provider)
         api = provider.dial(provider.seeds()[0])
@@ -89,7 +89,7 @@ def test_reads_through_its_own_dial(tmp_path: Path) -> None:
             provider.dial("nonsense://")
 
 
-def test_offers_what_the_protocols_ask_for(tmp_path: Path) -> None:
+def test_provider_implements_the_protocols(tmp_path: Path) -> None:
     with demo(tmp_path, 1, launch=False) as provider:
         for protocol in (Provider, HasNodes, StartStop, Killable, Logged):
             assert isinstance(provider, protocol)
@@ -137,7 +137,7 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
         assert left_over(tmp_path) == []
 
 
-def test_second_open_stops_only_what_it_started(tmp_path: Path) -> None:
+def test_second_open_stops_only_the_nodes_it_started(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
         wait_healthy(provider)  # wait for data, because an empty node is not restarted
         provider.kill_node("n2")
@@ -181,7 +181,7 @@ def test_attach_starts_nothing(tmp_path: Path) -> None:
         assert left_over(tmp_path) == []
 
 
-def test_recycled_pid_is_not_taken_for_ours(tmp_path: Path) -> None:
+def test_reused_pid_is_not_mistaken_for_the_node(tmp_path: Path) -> None:
     stranger = subprocess.Popen(["sleep", "60"])
     with stranger, demo(tmp_path, 1) as provider:
         provider.kill_node("n1")
@@ -196,7 +196,7 @@ def test_recycled_pid_is_not_taken_for_ours(tmp_path: Path) -> None:
         stranger.kill()
 
 
-def test_a_child_that_ended_does_not_speak_for_a_later_process_of_its_pid(tmp_path: Path) -> None:
+def test_exit_code_is_not_applied_to_a_later_process_with_the_same_pid(tmp_path: Path) -> None:
     """Another console's etcd may reuse the pid, and must not be reported as exited."""
     child, created = local_node.spawn(["false"], tmp_path / "n1.log", tmp_path / "n1")
     child.wait(patience(10))
@@ -204,7 +204,7 @@ def test_a_child_that_ended_does_not_speak_for_a_later_process_of_its_pid(tmp_pa
     assert local_node.exit_code(local_node.Run(child.pid, created + 60, "3.5.1", 0)) is None
 
 
-def test_a_clock_that_was_set_does_not_lose_the_process(tmp_path: Path) -> None:
+def test_process_is_still_found_after_a_clock_change(tmp_path: Path) -> None:
     """The creation time shifts with the clock, but the command line still identifies the process."""
     with demo(tmp_path, 1) as provider:
         run = json.loads((tmp_path / "n1.run.json").read_text())
@@ -214,7 +214,7 @@ def test_a_clock_that_was_set_does_not_lose_the_process(tmp_path: Path) -> None:
         assert node(provider, "n1").pid == run["pid"]
 
 
-def test_a_process_nobody_wrote_down_is_adopted(tmp_path: Path) -> None:
+def test_process_without_a_run_file_is_adopted(tmp_path: Path) -> None:
     """This happens if a console is killed between starting etcd and writing the run file."""
     with demo(tmp_path, 1) as provider:
         pid = node(provider, "n1").pid
@@ -224,7 +224,7 @@ def test_a_process_nobody_wrote_down_is_adopted(tmp_path: Path) -> None:
         assert other.started_here == ()
 
 
-def test_a_process_nobody_wrote_down_is_adopted_before_it_listens(tmp_path: Path) -> None:
+def test_process_without_a_run_file_is_adopted_before_it_listens(tmp_path: Path) -> None:
     """The next console may start before etcd has opened its ports."""
     with demo(tmp_path, 1) as provider:
         wait_healthy(provider)
@@ -248,7 +248,7 @@ def test_a_process_nobody_wrote_down_is_adopted_before_it_listens(tmp_path: Path
         wait_healthy(provider)
 
 
-def test_frozen_is_shown_and_can_be_stopped(tmp_path: Path) -> None:
+def test_frozen_node_is_reported_and_can_be_stopped(tmp_path: Path) -> None:
     with demo(tmp_path, 1) as provider:
         wait_healthy(provider)
         pid = node(provider, "n1").pid
@@ -260,7 +260,7 @@ def test_frozen_is_shown_and_can_be_stopped(tmp_path: Path) -> None:
         assert provider.stop_node("n1", 10).startswith("n1: stopped")
 
 
-def test_death_by_itself_is_failed_with_its_reason_for_every_console(tmp_path: Path) -> None:
+def test_crash_is_reported_with_its_reason_in_every_console(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
         wait_healthy(provider)
         other = attach_demo(tmp_path)
@@ -281,7 +281,7 @@ def test_death_by_itself_is_failed_with_its_reason_for_every_console(tmp_path: P
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_taken_port_names_port_pid_and_way_out(tmp_path: Path, version: str) -> None:
+def test_port_in_use_error_has_the_port_the_pid_and_a_hint(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, 1, version, launch=False) as provider:
         port = port_of(provider.seeds()[0])
         with socket.socket() as squatter:
@@ -315,31 +315,31 @@ def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_damaged_data_is_reported_with_etcds_own_words(tmp_path: Path, version: str) -> None:
+def test_damaged_data_is_reported_with_the_etcd_error(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, 1, version, launch=False) as provider:
         for name in ("wal/0000000000000000-0000000000000000.wal", "snap/db"):
             file = tmp_path / "n1" / "member" / name
             file.parent.mkdir(parents=True)
             file.write_text("garbage")
         with pytest.raises(NodeError, match=r"^n1: etcd exited with \d: .*invalid database"):
-            provider.launch(ENDS)
+            provider.launch(EXIT_TIMEOUT)
         assert node(provider, "n1").run_state is RunState.FAILED
         assert "invalid database" in node(provider, "n1").detail
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_bad_flag_is_reported_with_etcds_own_words(tmp_path: Path, version: str) -> None:
+def test_bad_flag_is_reported_with_the_etcd_error(tmp_path: Path, version: str) -> None:
     for flag, words in (
         ("--nonsense", "flag provided but not defined"),
         ("--election-timeout=10", "5 times"),
     ):
         root = tmp_path / flag[2:6]
         with pytest.raises(NodeError, match=rf"^n1: etcd exited with \d: .*{words}.*its log is"):
-            open_demo(root, nodes=1, binary=etcd(version), options=[flag], settle=ENDS)
+            open_demo(root, nodes=1, binary=etcd(version), options=[flag], settle=EXIT_TIMEOUT)
         assert left_over(root) == []
 
 
-def test_binary_that_is_gone(tmp_path: Path) -> None:
+def test_missing_binary_is_reported(tmp_path: Path) -> None:
     binary = tmp_path / "etcd"
     binary.write_bytes(etcd().read_bytes())
     binary.chmod(0o755)
@@ -349,7 +349,7 @@ def test_binary_that_is_gone(tmp_path: Path) -> None:
         provider.start_node("n1")
 
 
-def test_wrong_sizes(tmp_path: Path) -> None:
+def test_invalid_node_counts_are_rejected(tmp_path: Path) -> None:
     for count in (0, 10):
         with pytest.raises(UsageError, match=f"--nodes {count}: a demo has 1 to 9 nodes"):
             open_demo(tmp_path, nodes=count, launch=False)
@@ -360,7 +360,7 @@ def test_wrong_sizes(tmp_path: Path) -> None:
     assert even.notes == ("4 voters tolerate no more failures than 3: an odd number is better",)
 
 
-def test_damaged_and_foreign_files_are_named(tmp_path: Path) -> None:
+def test_damaged_and_foreign_files_are_reported(tmp_path: Path) -> None:
     cluster = tmp_path / "cluster.json"
     for content, words in (
         ("{", "not valid JSON"),
@@ -379,7 +379,7 @@ def test_damaged_and_foreign_files_are_named(tmp_path: Path) -> None:
         open_demo(Path("/dev/null/demo"), launch=False)
 
 
-def test_damaged_run_file_is_an_error_but_does_not_keep_the_process_alive(tmp_path: Path) -> None:
+def test_damaged_run_file_is_an_error_but_shutdown_still_works(tmp_path: Path) -> None:
     with demo(tmp_path, 1) as provider:
         pid, file = node(provider, "n1").pid, tmp_path / "n1.run.json"
         file.write_text(file.read_text().replace("{", '{"format": 1,', 1))
@@ -394,7 +394,7 @@ def test_damaged_run_file_is_an_error_but_does_not_keep_the_process_alive(tmp_pa
         assert left_over(tmp_path) == []
 
 
-def test_a_deleted_directory_does_not_keep_the_processes_alive(tmp_path: Path) -> None:
+def test_shutdown_works_after_the_directory_is_removed(tmp_path: Path) -> None:
     root = tmp_path / "demo"
     with demo(root) as provider:
         # Wait first, because etcd exits if its files disappear while it is creating them.

@@ -25,7 +25,7 @@ from tests.ops.test_start_all import disks
         ({**disks(100, 90), "n3": None}, "", {}),
     ],
 )
-def test_old_disks_are_no_quorum(
+def test_rolled_back_nodes_are_not_started_as_a_quorum(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     held: dict[str, StoredData | None],

@@ -30,7 +30,7 @@ def test_a_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None
             assert len(ready(session).members) == 3
 
 
-def test_data_behind_a_relative_link_stays_on_its_disk(tmp_path: Path) -> None:
+def test_symlinked_data_dir_stays_on_its_disk(tmp_path: Path) -> None:
     """Covers archiving, unarchiving and a full restore."""
     disk = tmp_path / "disk"
     disk.mkdir()

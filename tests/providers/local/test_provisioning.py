@@ -52,7 +52,7 @@ def join(provider: LocalProvider, place: NewNode) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_cluster_grows_by_a_node_and_gives_it_up_again(tmp_path: Path, version: str) -> None:
+def test_node_is_added_and_decommissioned(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, 1, version=version) as provider:
         assert isinstance(provider, Growable)
         wait_healthy(provider)
@@ -87,7 +87,7 @@ def test_a_cluster_grows_by_a_node_and_gives_it_up_again(tmp_path: Path, version
     assert left_over(tmp_path) == []
 
 
-def test_a_lost_node_joins_anew_with_its_data_aside(tmp_path: Path) -> None:
+def test_failed_node_rejoins_after_its_data_is_archived(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
         wait_healthy(provider)
         spec = provider.nodes()[2]
@@ -108,10 +108,10 @@ def test_a_lost_node_joins_anew_with_its_data_aside(tmp_path: Path) -> None:
         )
 
 
-NOT_TOLD = "2026-11-26 13:48:40.593530 C | etcdmain: incompatible with current running cluster"
+INCOMPATIBLE_LOG_LINE = "2026-11-26 13:48:40.593530 C | etcdmain: incompatible with current running cluster"
 
 
-def test_a_node_is_started_again_while_no_peer_tells_it_the_clusters_version(tmp_path: Path) -> None:
+def test_start_is_retried_while_the_cluster_version_is_unavailable(tmp_path: Path) -> None:
     """A wrapper script fakes the first four starts with etcd's real error message and leftover files."""
     root, tries = tmp_path / "c", tmp_path / "tries"
     program = tmp_path / "bin" / "etcd"
@@ -120,7 +120,7 @@ def test_a_node_is_started_again_while_no_peer_tells_it_the_clusters_version(tmp
         f'''#!/bin/sh
 case "$*" in *"--name n2"*)
     echo >>{tries}; mkdir -p {root}/n2/member/snap
-    [ $(wc -l <{tries}) -gt 4 ] || {{ echo "{NOT_TOLD}"; exit 1; }}
+    [ $(wc -l <{tries}) -gt 4 ] || {{ echo "{INCOMPATIBLE_LOG_LINE}"; exit 1; }}
 esac
 exec {etcd()} "$@"
 '''
@@ -131,13 +131,13 @@ exec {etcd()} "$@"
         wait_healthy(provider)
         (place,) = provider.propose_nodes(1)
         join(provider, place)
-        assert (root / "n2.log").read_text().count(NOT_TOLD) == 4
+        assert (root / "n2.log").read_text().count(INCOMPATIBLE_LOG_LINE) == 4
     finally:
         provider.shutdown(everything=True)
     assert left_over(root) == []
 
 
-def test_proposals_share_no_port_and_no_listed_name(tmp_path: Path) -> None:
+def test_proposed_nodes_get_unused_ports_and_names(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=3, launch=False)
     first, second = provider.propose_nodes(2), provider.propose_nodes(2)
     assert [place.name for place in first] == ["n4", "n5"]
@@ -150,7 +150,7 @@ def test_proposals_share_no_port_and_no_listed_name(tmp_path: Path) -> None:
     assert [place.name for place in provider.propose_nodes(2)] == ["n6", "n7"]
 
 
-def test_what_was_prepared_is_written_down_for_every_console(tmp_path: Path) -> None:
+def test_prepared_node_is_visible_to_other_consoles(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=1, launch=False)
     other = attach_demo(tmp_path)
     (place,) = provider.propose_nodes(1)
@@ -163,7 +163,7 @@ def test_what_was_prepared_is_written_down_for_every_console(tmp_path: Path) -> 
         provider.decommission_node("n1")
 
 
-def test_a_launch_leaves_alone_what_is_prepared_and_not_joined(tmp_path: Path) -> None:
+def test_launch_skips_a_prepared_node_that_has_not_joined(tmp_path: Path) -> None:
     """The member may not exist yet. etcd would exit and make the whole launch fail."""
     provider = open_demo(tmp_path, nodes=1, options=QUICK, binary=etcd(), launch=False)
     (place,) = provider.propose_nodes(1)
@@ -173,7 +173,7 @@ def test_a_launch_leaves_alone_what_is_prepared_and_not_joined(tmp_path: Path) -
         assert again.started_here == ("n1",)
 
 
-def test_older_files_stay_readable_and_newer_ones_stay_small(tmp_path: Path) -> None:
+def test_cluster_file_omits_optional_node_fields(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=1, launch=False)
     raw = json.loads((tmp_path / "cluster.json").read_text())
     assert set(raw["nodes"][0]) == {
@@ -182,7 +182,7 @@ def test_older_files_stay_readable_and_newer_ones_stay_small(tmp_path: Path) -> 
     assert replace(provider._cluster.spec).nodes[0].etcd_path == ""
 
 
-def test_a_directory_that_cannot_be_moved_is_named(tmp_path: Path) -> None:
+def test_archive_failure_is_reported_and_keeps_the_data(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=2, launch=False)
     (tmp_path / "n2").mkdir()
     (tmp_path / "aside").write_text("in the way")

@@ -22,7 +22,7 @@ from tests.support.consoles import console, prepare, ready
 from tests.support.tools import etcd, missing, release
 
 
-def test_no_restart_and_no_restore_changes_the_release(tmp_path: Path) -> None:
+def test_restart_and_restore_keep_the_etcd_version(tmp_path: Path) -> None:
     """A newer etcd is installed, and each step uses a new provider without an explicit binary."""
     old, newer = release("3.5"), release("3.6")
     assert find_etcd(tmp_path).version >= newer
@@ -57,7 +57,7 @@ def test_no_restart_and_no_restore_changes_the_release(tmp_path: Path) -> None:
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
 
 
-def test_the_demo_of_an_older_etcdtui_goes_on(tmp_path: Path) -> None:
+def test_demo_created_by_an_older_etcdtui_still_starts(tmp_path: Path) -> None:
     """The old file has no per-node version, and its etcd path is in a virtualenv that no longer exists."""
     with demo(tmp_path, 3, version="3.5.1") as provider:
         wait_healthy(provider)
@@ -74,7 +74,7 @@ def test_the_demo_of_an_older_etcdtui_goes_on(tmp_path: Path) -> None:
         assert etcdctl(again, "get", "color", "--print-value-only").strip() == "blue"
 
 
-def test_a_release_that_is_gone_is_named_and_another_is_chosen_by_an_upgrade(tmp_path: Path) -> None:
+def test_uninstalled_version_is_reported_and_upgrade_replaces_it(tmp_path: Path) -> None:
     mine = tmp_path / "bin" / "etcd"
     mine.parent.mkdir()
     mine.write_text(
@@ -104,7 +104,7 @@ def test_a_release_that_is_gone_is_named_and_another_is_chosen_by_an_upgrade(tmp
         provider.shutdown(everything=True)
 
 
-def test_a_package_that_brought_the_next_patch_release_is_no_obstacle(tmp_path: Path) -> None:
+def test_node_starts_after_an_in_place_patch_update(tmp_path: Path) -> None:
     mine = tmp_path / "etcd"
     mine.write_text(
         f'#!/bin/sh\n[ "$1" = --version ] && exec echo etcd Version: 3.6.0\nexec {etcd("3.6")} "$@"\n'
@@ -128,7 +128,7 @@ def test_a_package_that_brought_the_next_patch_release_is_no_obstacle(tmp_path: 
     ("3.5", "3.7", r"by etcd 3\.5\.\d+, and 3\.7\.\d+ skips a minor version \(upgrade to etcd 3\.6 first"),
     ("3.5", "3.4", r"by etcd 3\.5\.\d+, and the cluster now runs that version"),
 ])  # fmt: skip
-def test_data_is_given_to_no_etcd_that_cannot_read_it(
+def test_switch_to_a_version_that_cannot_read_the_data_is_refused(
     tmp_path: Path, data: str, other: str, words: str
 ) -> None:
     with demo(tmp_path, 1, version=data) as provider:
@@ -142,7 +142,7 @@ def test_data_is_given_to_no_etcd_that_cannot_read_it(
         assert node(given, "n1").etcd_version == release(data)
 
 
-def test_releases_of_the_cache_are_found_whatever_their_folder_is_called(
+def test_cached_releases_are_found_under_any_directory_name(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     program = etcd("3.7")
@@ -154,7 +154,7 @@ def test_releases_of_the_cache_are_found_whatever_their_folder_is_called(
     assert list(paths.programs("etcdutl", "")) != [unpacked / "etcdutl"]
 
 
-def test_a_demo_without_an_etcd_says_so_before_the_console_opens(
+def test_missing_etcd_is_reported_before_the_console_opens(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(paths, "programs", lambda *_: iter(()))
@@ -162,7 +162,7 @@ def test_a_demo_without_an_etcd_says_so_before_the_console_opens(
         open_for_console(LocalProfile(name="demo", directory=tmp_path))
 
 
-def test_a_demo_on_a_release_with_known_faults_says_how_to_get_a_newer_one(
+def test_version_with_known_defects_gets_an_upgrade_hint(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = etcd("3.5.1")

@@ -124,7 +124,7 @@ def _until_alone(api: EtcdReader) -> None:
     wait_until(alone, "a cluster of one")
 
 
-def test_a_damaged_snapshot_leaves_no_data_and_says_why(tmp_path: Path) -> None:
+def test_damaged_snapshot_is_reported_and_leaves_no_data(tmp_path: Path) -> None:
     file = tmp_path / "bad.db"
     file.write_bytes(b"no snapshot at all" * 100)
     with demo(tmp_path / "c", 1, launch=False) as provider:
@@ -138,7 +138,7 @@ def test_a_damaged_snapshot_leaves_no_data_and_says_why(tmp_path: Path) -> None:
         assert not list((tmp_path / "c").glob(".restore-*"))
 
 
-def test_a_release_without_its_tool_is_named(tmp_path: Path) -> None:
+def test_missing_restore_tool_is_reported(tmp_path: Path) -> None:
     alone = tmp_path / "etcd"
     alone.symlink_to(etcd())
     open_demo(tmp_path / "c", nodes=1, launch=False)
@@ -147,7 +147,7 @@ def test_a_release_without_its_tool_is_named(tmp_path: Path) -> None:
         provider.restore_node("n1", "x.db", {"n1": "http://127.0.0.1:1"}, "t")
 
 
-def test_the_releases_of_this_machine_are_listed_oldest_first(tmp_path: Path) -> None:
+def test_installed_versions_are_listed_oldest_first(tmp_path: Path) -> None:
     old, new = etcd("3.4"), etcd("3.6")
     open_demo(tmp_path, nodes=1, launch=False)
     provider = LocalProvider(tmp_path, binary=old, offered=(str(tmp_path / "gone"),))
@@ -162,7 +162,7 @@ def test_the_releases_of_this_machine_are_listed_oldest_first(tmp_path: Path) ->
     assert provider.switch_release("n1", version_of(old)).startswith("n1: starts with etcd 3.4")
 
 
-def test_a_restart_beside_running_nodes_is_no_upgrade(tmp_path: Path) -> None:
+def test_restart_from_another_console_keeps_the_version(tmp_path: Path) -> None:
     """A newer etcd is installed, but a console opened later must not upgrade the node by accident."""
     etcd()
     with demo(tmp_path, 3, version="3.4") as provider:

@@ -74,7 +74,7 @@ def until(process: subprocess.Popen[str], word: str) -> None:
         *(pytest.param(each, marks=pytest.mark.long) for each in (signal.SIGTERM, signal.SIGINT)),
     ],
 )
-def test_ending_signals_leave_no_process(tmp_path: Path, number: signal.Signals) -> None:
+def test_termination_signals_leave_no_process(tmp_path: Path, number: signal.Signals) -> None:
     with console(tmp_path) as process:
         until(process, "running")
         assert len(left_over(tmp_path)) == 3
@@ -97,7 +97,7 @@ def test_a_signal_in_the_middle_of_the_launch_leaves_no_process(tmp_path: Path, 
         assert left_over(tmp_path) == []
 
 
-def test_impatience_does_not_cut_the_clean_up_short(tmp_path: Path) -> None:
+def test_repeated_signals_do_not_interrupt_the_cleanup(tmp_path: Path) -> None:
     with console(tmp_path) as process:
         until(process, "running")
         for number in (signal.SIGTERM, signal.SIGTERM, signal.SIGHUP):
@@ -129,7 +129,7 @@ def test_a_zombie_of_another_console_is_not_shown_as_running(tmp_path: Path) -> 
         assert node(provider, "n1").detail == "exited unexpectedly: no reason in its log"
 
 
-def test_keep_leaves_the_cluster(tmp_path: Path) -> None:
+def test_keep_leaves_the_cluster_running(tmp_path: Path) -> None:
     with console(tmp_path, keep=True) as process:
         until(process, "running")
         process.send_signal(signal.SIGTERM)
@@ -138,7 +138,7 @@ def test_keep_leaves_the_cluster(tmp_path: Path) -> None:
         assert attach_demo(tmp_path).shutdown(everything=True) == ("n1", "n2", "n3")
 
 
-def test_after_sigkill_the_next_opening_adopts(tmp_path: Path) -> None:
+def test_nodes_are_adopted_after_the_console_is_killed(tmp_path: Path) -> None:
     with console(tmp_path) as process:
         until(process, "running")
         before = left_over(tmp_path)

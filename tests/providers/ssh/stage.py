@@ -31,7 +31,7 @@ from tests.support.sshd import USER, Sshd
 from tests.support.tools import release
 
 VERSION = release()
-SOON = 0.1
+KILL_DELAY = 0.1
 """Delay in seconds after a step starts, by which time its commands are in flight."""
 ADDRESSES = tuple(f"127.0.0.{number}" for number in range(11, 16))
 """Additional loopback addresses of this machine."""
@@ -112,7 +112,7 @@ class Stage:
         try:
             wait_until(begun, f"step {step} begins", 60)
             with contextlib.suppress(subprocess.TimeoutExpired):
-                process.wait(SOON)
+                process.wait(KILL_DELAY)
         finally:
             process.kill()
         return process.wait(patience(10))

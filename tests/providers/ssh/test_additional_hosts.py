@@ -65,7 +65,7 @@ def seen(session: Session, answering: int = 4) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(180)
-def test_a_member_that_came_later_is_torn_down_with_the_others_or_nobody_is(stage: Stage) -> None:
+def test_teardown_includes_an_added_member_or_is_refused(stage: Stage) -> None:
     session = stage.session(stage.boot)
     run_to_its_end(session)
     with grown(stage, session) as later:
@@ -106,7 +106,7 @@ def test_a_member_that_came_later_is_torn_down_with_the_others_or_nobody_is(stag
 
 @pytest.mark.long
 @pytest.mark.timeout(180)
-def test_it_shrinks_and_grows_again_as_it_was_planned(stage: Stage) -> None:
+def test_cluster_shrinks_and_regrows_with_the_planned_urls(stage: Stage) -> None:
     """Kill and restart a member, then remove one and add it again with the planned ports."""
     session = stage.session(stage.boot)
     run_to_its_end(session)
@@ -133,7 +133,7 @@ def test_it_shrinks_and_grows_again_as_it_was_planned(stage: Stage) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(180)
-def test_a_further_host_is_set_up_as_the_bring_up_did(stage: Stage) -> None:
+def test_additional_host_is_set_up_like_the_bootstrapped_hosts(stage: Stage) -> None:
     """The host gets certificates from the cluster's CA and its own configuration. Teardown removes both."""
     stage.spread()
     client, peer = free_ports(2)

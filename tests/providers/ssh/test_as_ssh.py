@@ -198,7 +198,7 @@ def known_hosts(world: World, chance: random.Random, number: int) -> str:
 
 @pytest.mark.timeout(300)
 @pytest.mark.slow
-def test_the_console_gets_where_ssh_gets(
+def test_client_reaches_the_same_hosts_as_openssh(
     world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Both clients must take the same route with the same keys, or both must fail."""
