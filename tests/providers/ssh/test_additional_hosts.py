@@ -27,7 +27,7 @@ from tests.support.tools import etcd as etcd_binary
 
 @pytest.fixture(scope="module")
 def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A release with the real etcd binary, because a joining member's release is detected from its siblings."""
+    """Contains the real etcd binary, because a new member's release is detected from its siblings."""
     path = tmp_path_factory.mktemp("release") / f"etcd-v{VERSION}-linux-amd64.tar.gz"
     with tarfile.open(path, "w:gz", compresslevel=1) as tar:
         tar.add(etcd_binary(), f"etcd-v{VERSION}-linux-amd64/etcd")
