@@ -1,4 +1,4 @@
-"""The lock on the nodes, which holds while etcd cannot: between processes, on real members."""
+"""The node lock, which works while etcd is down. Tested across processes with real members."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ LocalProvider(Path(sys.argv[1])).lock_nodes(holder_of(plan).encode().decode())
 print("held", flush=True)
 time.sleep(60)
 """
-"""Another console in the middle of a restore."""
+"""Script that acts as another console in the middle of a restore."""
 
 
 @pytest.mark.timeout(60)
@@ -63,7 +63,7 @@ def test_without_a_quorum_the_nodes_are_locked_until_their_console_is_gone(tmp_p
 def test_a_lock_that_a_stopped_cluster_brings_back_does_not_end_the_plan_that_starts_it(
     tmp_path: Path,
 ) -> None:
-    """Whoever stopped all members could not delete it, and its lease begins anew with the next leader."""
+    """The plan that stopped all members could not delete the key, and a new leader renews its lease."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         elsewhere = Owner("bastion", "another boot", 1, "1")

@@ -1,4 +1,4 @@
-"""The lock on the nodes when others hold it, take it, or it cannot be asked for."""
+"""The node lock when another console holds it or takes it over, or when it cannot be queried."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ LOCK = ChangeLock(ttl=TTL)
 
 @dataclass
 class Nodes(Cluster):
-    """A cluster whose nodes can be locked; ``lock_nodes`` and ``unlock_nodes`` are moments."""
+    """A fake cluster with a node lock. Scripts can hook into ``lock_nodes`` and ``unlock_nodes``."""
 
     holder: str = ""
     forcible: bool = False
@@ -51,7 +51,7 @@ class Nodes(Cluster):
 
 @dataclass
 class Held:
-    """The lock in the hands of the plan."""
+    """The node lock while the plan holds it."""
 
     nodes: Nodes
 
@@ -60,7 +60,7 @@ class Held:
 
     def release(self) -> None:
         with self.nodes.call("unlock_nodes", "unlock the nodes"):
-            # What another console holds by now is its own.
+            # Do not release a lock that another console has taken over.
             self.nodes.holder = "" if self.nodes.holder == "us" else self.nodes.holder
 
 
@@ -116,7 +116,7 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
         f"{UNPROTECTED}: {NO_QUORUM}; the nodes cannot be locked: no permission",
     ),
 }  # fmt: skip
-"""What happens: the action on n2, the script, what was typed, the outcome, what was sent, what is said."""
+"""Scenarios: action on n2, script, typed override, outcome, calls sent, start of the expected message."""
 
 
 @pytest.mark.parametrize("what", MOMENTS)

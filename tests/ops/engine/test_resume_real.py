@@ -1,4 +1,7 @@
-"""Plans that were interrupted, and what came after them: on real etcd, with several consoles."""
+"""Resuming and undoing interrupted plans after the cluster has changed.
+
+Uses real etcd and several consoles.
+"""
 
 from __future__ import annotations
 
@@ -23,14 +26,14 @@ from tests.support.etcd import etcdctl
 
 @contextmanager
 def lab(root: Path, nodes: int, *options: str) -> Iterator[Session]:
-    """A local cluster and a console on it."""
+    """Yield a session on a healthy local cluster."""
     with cluster(root / "c", nodes, options=options) as provider, console(provider, root) as session:
         ready(session, nodes)
         yield session
 
 
 def serves(session: Session, names: list[str]) -> None:
-    """All of these are voters and healthy, and their nodes run."""
+    """Assert that exactly these members are healthy voters with running nodes."""
     shot = ready(session, len(names))
     assert members(session) == names
     assert {node.name: node.run_state for node in shot.nodes} == dict.fromkeys(names, RunState.RUNNING)
@@ -38,7 +41,7 @@ def serves(session: Session, names: list[str]) -> None:
 
 @pytest.mark.timeout(90)
 def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Path) -> None:
-    """The new n2 has the name, and where its ports are free again the peer URL, of the first one."""
+    """The new n2 has the same name as the first one, and possibly the same peer URL."""
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "add-member"), 4)
         (left,) = session.interrupted()
@@ -48,14 +51,14 @@ def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Pa
         serves(session, ["n1", "n2"])
         with pytest.raises(UsageError, match="which was added as n2, has been removed since"):
             session.resume(left)
-        # This one was made before, and waited for its "y".
+        # This undo was planned before the change and was still waiting for confirmation.
         with pytest.raises(PlanStale, match="the membership has changed since"):
             session.execute(undo)
         done(session.execute(session.undo(left)))
         assert session.interrupted() == ()
         with pytest.raises(PlanStale, match="another console has already resumed, undone or dismissed it"):
             session.execute(replace(undo, members=None))
-        # Whatever let it pass: the executors compare as well.
+        # Even if the staleness checks are bypassed, the executors compare the member ID.
         result = session.execute(replace(undo, members=None, origin=""))
         assert result.outcome is Outcome.FAILED
         assert "n2 belongs to member n2" in result.message
@@ -81,7 +84,7 @@ def test_an_old_scaling_leaves_no_other_number_of_voters(tmp_path: Path) -> None
 
 @pytest.mark.timeout(60)
 def test_plans_of_another_cluster_with_the_same_name_are_not_offered(tmp_path: Path) -> None:
-    """While its members are down nothing but the place tells it from the other."""
+    """While the members are down, only the provider's `place` distinguishes the two clusters."""
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "restart-node", "n1"), 1, override="demo")
         (left,) = session.interrupted()
@@ -117,7 +120,7 @@ def test_freeing_space_begins_again_where_it_has_filled_up_since(tmp_path: Path)
 
 @pytest.mark.timeout(120)
 def test_an_old_restore_leaves_the_cluster_of_a_later_one_alone(tmp_path: Path) -> None:
-    """While all are down, only their data tells that they belong to another cluster by now."""
+    """While all nodes are down, only their data shows that they now belong to another cluster."""
     with cluster(tmp_path / "c", 1) as provider:
         with console(provider, tmp_path) as session:
             ready(session, 1)
@@ -135,7 +138,7 @@ def test_an_old_restore_leaves_the_cluster_of_a_later_one_alone(tmp_path: Path) 
             refused = session.execute(session.undo(left), override="demo")
             assert refused.outcome is Outcome.REFUSED
             assert "n1 now holds the data of another cluster" in refused.message
-            # Nor is it taken for the member whose node an old plan gives up.
+            # An old plan must not decommission the node either, because it holds another member's data.
             step = Step("node.retire", {"node": "n1", "member": 1}, "decommission n1", "")
             assert "n1 now holds the data of member" in foreign_data(provider, plan, step, session.snapshot())
             done(do(session, "start-node", "n1"))
@@ -153,7 +156,7 @@ def test_a_restore_is_planned_again_where_the_old_cluster_serves_again(tmp_path:
         etcdctl([url], "put", "later", "x")
         ready(session, 1)
         (left,) = session.interrupted()
-        # What that costs is told as it is now.
+        # The review shows the data loss as of now.
         now = max(status.revision for status in session.snapshot().answers)
         assert any(f"the cluster is at {now}" in text for text in session.resume(left).consequences)
         assert not any(f"the cluster is at {now}" in text for text in plan.consequences)
@@ -162,7 +165,7 @@ def test_a_restore_is_planned_again_where_the_old_cluster_serves_again(tmp_path:
 @pytest.mark.timeout(120)
 @pytest.mark.slow
 def test_an_old_recovery_takes_no_cluster_back_that_serves(tmp_path: Path) -> None:
-    """Neither the old one, whose copy of a member's data has moved on, nor the recovered one."""
+    """Covers both the old cluster after it was restarted and the recovered cluster."""
     with lab(tmp_path, 3) as session:
         for name in ("n2", "n3"):
             done(do(session, "stop-node", name, override="demo"))
@@ -170,7 +173,7 @@ def test_an_old_recovery_takes_no_cluster_back_that_serves(tmp_path: Path) -> No
         verbs = [step.verb for step in plan.steps]
         cut_off(session, plan, verbs.index("data.copy") + 1, override="demo")
         (left,) = session.interrupted()
-        # Earlier versions copied the data back as it was.
+        # Earlier etcdtui versions copied the data back unchanged.
         shutil.rmtree(tmp_path / "c/n1")
         shutil.copytree(tmp_path / f"c/aside/n1-{plan.id}/n1", tmp_path / "c/n1")
         done(do(session, "start-all"))

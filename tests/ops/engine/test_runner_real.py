@@ -1,4 +1,4 @@
-"""The runner on real etcd processes: what an operator does, and what must not happen."""
+"""The plan runner with real etcd processes: normal operations, refusals and failures."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ BY_ID = {a.id: a for a in ACTIONS}
 
 @dataclass
 class Lab:
-    """A running cluster, a context on it and what an operator does with both."""
+    """A running cluster and a context, with helpers that plan and run actions."""
 
     cluster: EtcdCluster
     context: DirectContext
@@ -175,7 +175,7 @@ def test_what_happens_between_review_and_run_is_seen(lab: Lab) -> None:
 
 
 def test_what_happens_between_two_steps_is_seen(lab: Lab) -> None:
-    """Two stops in one plan are both allowed when planned; after the first the second is not."""
+    """Each stop is allowed at planning time, but the second is refused after the first has run."""
     first, second = lab.followers()
     one, two = lab.plan("stop-node", first), lab.plan("stop-node", second)
     result = run(replace(one, steps=one.steps + two.steps), lab.context)
@@ -321,7 +321,7 @@ def test_one_change_at_a_time(lab: Lab) -> None:
 
 
 def test_a_change_without_an_answer_is_unknown_and_sent_once(lab: Lab) -> None:
-    """The server accepts and never answers: whether the change happened cannot be told."""
+    """The server accepts the connection but never responds."""
     with socket.create_server(("127.0.0.1", 0)) as silent:
         address = f"127.0.0.1:{silent.getsockname()[1]}"
         from etcdtui.etcd.rpc import dial

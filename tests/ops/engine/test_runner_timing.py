@@ -1,4 +1,4 @@
-"""What the runner sends when something happens at one exact moment of a plan."""
+"""The runner's behavior when an event occurs at an exact point in a plan. Uses a fake cluster and clock."""
 
 from __future__ import annotations
 
@@ -31,19 +31,19 @@ WAIT = Step("wait", {}, "wait", "wait")
 
 
 def planned(cluster: Cluster, action: str = "restart-node", node: str = "n2") -> Plan:
-    """Restarting takes two steps: stop n2, start n2."""
+    """Plan an action. The default, a restart of n2, has two steps: stop and start."""
     row = cluster.snapshot().row_of_node(node)
     chosen = next(a for a in ACTIONS if a.id == action)
     return chosen.plan(Request(cluster.snapshot(), cluster, row, {}, "p1"))
 
 
 class Cancel(Signal):
-    """What an operator who cancels sets."""
+    """The cancellation flag."""
 
 
 Script = Callable[[Cluster, Cancel], object]
 
-# A restart reads the cluster four times: before the stop, after it, before the start, after that.
+# A restart polls the cluster four times: before and after the stop, and before and after the start.
 MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
     "nothing": (lambda c, stop: None, DONE, "", [STOP, START], "agrees on the leader"),
     "cancelled before": (lambda c, stop: stop.set(), CANCELLED, "", [], "before step 1 of 2: stop n2"),
@@ -116,7 +116,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
         FAILED, "done failed", [STOP, START], "60 s later: n2 does not answer yet",
     ),
 }  # fmt: skip
-"""What happens: the script, the outcome, what is stored of the steps, what was sent, part of the message."""
+"""Scenarios: script, outcome, stored step states, calls sent, part of the expected message."""
 
 
 def other_cluster(cluster: Cluster) -> None:
@@ -144,7 +144,7 @@ def test_one_event_at_one_moment(cluster: Cluster, clock: Clock, tmp_path: Path,
     lines = list(cluster.audit.read())
     ends = [record["outcome"] for record in lines if record["phase"] == "end"]
     assert ends[: result.steps_done] == ["done"] * result.steps_done
-    # Whatever ended the plan is written down, and said as it is written.
+    # The result message includes the reason that was written to the audit log.
     assert lines[-1]["result"] in result.message
     assert (lines[0]["phase"], lines[0]["call"]) == ("plan", "restart n2")
     if what == "cancelled before":
@@ -187,7 +187,7 @@ def test_a_plan_that_was_overtaken_is_not_begun(cluster: Cluster, change: Callab
 
 @pytest.mark.parametrize(("step", "outcome"), [("node.stop", REFUSED), ("node.start", FAILED)])
 def test_a_plan_that_is_overtaken_on_its_way_has_begun(cluster: Cluster, step: str, outcome: Outcome) -> None:
-    """Nothing was done, and nothing is left to resume, only where it is the first step that finds out."""
+    """Only if the first step detects it has nothing been changed, leaving nothing to resume."""
     cluster.fail(step, PlanStale("the cluster is another one by now"))
     assert run(planned(cluster), cluster).outcome is outcome
 
@@ -196,7 +196,7 @@ def test_a_plan_that_is_overtaken_on_its_way_has_begun(cluster: Cluster, step: s
 def test_only_what_is_known_to_be_the_plans_own_work_is_taken_back(
     cluster: Cluster, tmp_path: Path, said: str
 ) -> None:
-    """A switch that anybody may turn, as that of authentication."""
+    """Models a setting that someone else may already have enabled, such as authentication."""
     own = isinstance(said, Changed)
     switch = Step(
         "switch", {"own": False}, "switch it on", "on", undo=Step("off", {}, "switch it off", "off")
@@ -235,7 +235,7 @@ def _fails(_args: Any, _context: Any) -> str:
     raise NodeError("it fails")
 
 
-# -- how long a refusal is believed ----------------------------------------------------------
+# -- how long a failing guard is retried -------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -244,7 +244,7 @@ def _fails(_args: Any, _context: Any) -> str:
 def test_a_silent_member_is_given_time(
     cluster: Cluster, clock: Clock, before: tuple[Step, ...], override: str | None, patience: float
 ) -> None:
-    """Before the first step for as long as an election takes, in the middle of a plan for longer."""
+    """The wait covers one election before the first step, and is longer in the middle of a plan."""
     plan, began = planned(cluster, "stop-node"), clock.now
     cluster.crash(3, RunState.RUNNING)
     result = run(replace(plan, steps=(*before, *plan.steps)), cluster, override=override)
@@ -271,7 +271,6 @@ def test_a_refusal_that_passes_lets_the_step_through_once(cluster: Cluster, cloc
 def test_the_override(
     cluster: Cluster, override: str | None, state: RunState | None, sent: list[str], overridable: bool
 ) -> None:
-    """The cluster's name to the letter, and against a guard that can be overridden."""
     plan = planned(cluster, "stop-node")
     cluster.crash(3 if state else 2)
     result = run(plan, cluster, override=override)
@@ -279,13 +278,13 @@ def test_the_override(
     assert result.outcome is (DONE if sent else REFUSED)
 
 
-# -- how long an effect is awaited -----------------------------------------------------------
+# -- how long a verification waits -------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
     ("seen", "outcome", "seconds"),
     [
-        # (seconds from which it holds, done, lost, how long it must hold)
+        # (start time in seconds, done, lost, required stable time)
         ([(0, True, False, 0)], DONE, 0),
         ([(0, True, False, 2)], DONE, 2),
         ([(0, True, False, 2), (1, False, False, 0), (1.5, True, False, 2)], DONE, 3.5),
@@ -316,7 +315,7 @@ def test_an_effect_must_hold(
     assert clock.now - began == pytest.approx(seconds, abs=0.15)
 
 
-# -- nothing is done that is not written down ------------------------------------------------
+# -- no step runs without an audit record ------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -339,7 +338,7 @@ def test_a_full_disk_ends_the_plan(
     else:
         result = run(plan, cluster)
         assert (result.outcome, message in result.message) == (FAILED, True), result.message
-        # It cannot be started without the log either.
+        # n2 stays stopped, because starting it also requires an audit record.
         assert result.message.endswith("; n2 is stopped now")
     assert cluster.sent == sent
 

@@ -1,4 +1,4 @@
-"""The store of plans in the hands of several consoles."""
+"""The plan store when several consoles share it."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_an_undo_that_was_stored_before_plans_said_so_is_still_one() -> None:
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root to mount /proc")
 @pytest.mark.parametrize("hidepid", [1, 2])
 def test_a_process_that_proc_hides_is_not_taken_for_dead(hidepid: int) -> None:
-    """As on hardened jump hosts: a lock that another account holds would be taken over."""
+    """Hardened jump hosts use hidepid. Another account's lock must not be taken over there."""
     root = store.current().to_json()
     gone = {**root, "pid": 2**22 - 1}
     script = f"""

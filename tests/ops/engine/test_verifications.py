@@ -1,4 +1,4 @@
-"""The verifications on snapshots."""
+"""Step verifications, evaluated on hand-built snapshots."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def see(name: str, snapshot: ClusterSnapshot, **args: Any) -> CheckResult:
 
 
 def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) -> ClusterSnapshot:
-    """Nodes in these states; the members in `answers` answer and name that leader."""
+    """Build three nodes in these states. `answers` maps each responding member to the leader it reports."""
     numbers = (1, 2, 3)
     return picture(
         tuple(member(n) for n in numbers),
@@ -91,7 +91,7 @@ def test_nobody_waits_for_nodes_that_somebody_else_starts_again() -> None:
         for name, args in (("member-down", {"node": "n2", "member": 2, "pid": None}), ("nodes-down", {})):
             found = see(name, snapshot, **args)
             assert (found.done, found.lost) == (False, True) and "n2: set to 3 by Argo" in found.text
-    # Whoever kills a process expects it back.
+    # After a kill, a restart by the controller is expected.
     killed = see("member-down", replace(up, nodes=nodes), node="n2", member=2, pid=None, run="a")
     assert not killed.lost
 

@@ -1,4 +1,4 @@
-"""A snapshot of a real member."""
+"""Fixture with a snapshot of a real member."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 @pytest.fixture(scope="session")
 def saved(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return what etcdctl saved of a member with 40 keys; that member's database is beside it."""
+    """Return an etcdctl snapshot of a member with 40 keys. A copy of its database is next to it."""
     root = tmp_path_factory.mktemp("saved")
     for name in ("saved.db", "copy.db"):
         (root / name).write_bytes(lzma.decompress(Path(__file__).with_name(f"{name}.xz").read_bytes()))
