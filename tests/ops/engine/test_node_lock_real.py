@@ -35,7 +35,7 @@ time.sleep(60)
 
 
 @pytest.mark.timeout(60)
-def test_without_a_quorum_the_nodes_are_locked_until_their_console_is_gone(tmp_path: Path) -> None:
+def test_node_lock_blocks_plans_without_quorum_until_its_holder_exits(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
         ready(session, 3)
         done(do(session, "stop-all", override="demo"))
@@ -60,7 +60,7 @@ def test_without_a_quorum_the_nodes_are_locked_until_their_console_is_gone(tmp_p
 
 
 @pytest.mark.timeout(60)
-def test_a_lock_that_a_stopped_cluster_brings_back_does_not_end_the_plan_that_starts_it(
+def test_stale_lock_key_in_a_stopped_cluster_does_not_abort_start_all(
     tmp_path: Path,
 ) -> None:
     """The plan that stopped all members could not delete the key, and a new leader renews its lease."""

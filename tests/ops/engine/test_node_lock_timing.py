@@ -120,7 +120,7 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
 
 
 @pytest.mark.parametrize("what", MOMENTS)
-def test_one_event_at_one_moment(nodes: Nodes, what: str) -> None:
+def test_node_lock_scenario(nodes: Nodes, what: str) -> None:
     action, script, typed, outcome, sent, said = MOMENTS[what]
     script(nodes)
     result = run(planned(nodes, action), nodes, lock=LOCK, override=typed)
@@ -130,7 +130,7 @@ def test_one_event_at_one_moment(nodes: Nodes, what: str) -> None:
     assert result.overridable is (what == "somebody may have lost them")
 
 
-def test_the_review_says_who_has_the_nodes_where_etcd_cannot(nodes: Nodes) -> None:
+def test_review_shows_the_node_lock_holder_without_a_quorum(nodes: Nodes) -> None:
     assert check_lock(LOCK, without_quorum(nodes)).reason == "no other console is changing the nodes"
     verdict = check_lock(LOCK, taken(nodes, True))
     assert (verdict.ok, verdict.overridable) == (False, True)
@@ -140,7 +140,7 @@ def test_the_review_says_who_has_the_nodes_where_etcd_cannot(nodes: Nodes) -> No
     assert verdict.reason.endswith("(wait until it finishes)")
 
 
-def test_whoever_takes_the_nodes_in_mid_plan_ends_it(nodes: Nodes) -> None:
+def test_plan_fails_if_the_node_lock_is_taken_over(nodes: Nodes) -> None:
     plan = planned(without_quorum(nodes), "start-node")
     unseen = replace(plan.steps[0], verify=None)
     again = replace(plan, steps=(unseen, unseen))

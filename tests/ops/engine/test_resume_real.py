@@ -40,7 +40,7 @@ def serves(session: Session, names: list[str]) -> None:
 
 
 @pytest.mark.timeout(90)
-def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Path) -> None:
+def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> None:
     """The new n2 has the same name as the first one, and possibly the same peer URL."""
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "add-member"), 4)
@@ -67,7 +67,7 @@ def test_an_old_addition_leaves_the_member_that_came_after_it_alone(tmp_path: Pa
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_an_old_scaling_leaves_no_other_number_of_voters(tmp_path: Path) -> None:
+def test_resumed_scale_is_refused_if_the_voter_count_has_changed(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as session:
         plan = prepare(session, "scale", options={"voters": 1})
         removals = [n for n, step in enumerate(plan.steps) if step.verb == "node.retire"]
@@ -103,7 +103,7 @@ def test_plans_of_another_cluster_with_the_same_name_are_not_offered(tmp_path: P
 
 
 @pytest.mark.timeout(60)
-def test_freeing_space_begins_again_where_it_has_filled_up_since(tmp_path: Path) -> None:
+def test_resumed_free_space_starts_over_if_the_database_is_full_again(tmp_path: Path) -> None:
     with lab(tmp_path, 1, "--quota-backend-bytes=16000000") as session:
         fill(session.provider, 100, until_full=True)
         wait_until(lambda: bool(session.fresh(5).alarms), "the alarm")
@@ -119,7 +119,7 @@ def test_freeing_space_begins_again_where_it_has_filled_up_since(tmp_path: Path)
 
 
 @pytest.mark.timeout(120)
-def test_an_old_restore_leaves_the_cluster_of_a_later_one_alone(tmp_path: Path) -> None:
+def test_undo_of_a_stale_restore_does_not_touch_a_later_restore(tmp_path: Path) -> None:
     """While all nodes are down, only their data shows that they now belong to another cluster."""
     with cluster(tmp_path / "c", 1) as provider:
         with console(provider, tmp_path) as session:
@@ -146,7 +146,7 @@ def test_an_old_restore_leaves_the_cluster_of_a_later_one_alone(tmp_path: Path) 
 
 
 @pytest.mark.timeout(90)
-def test_a_restore_is_planned_again_where_the_old_cluster_serves_again(tmp_path: Path) -> None:
+def test_resumed_restore_is_replanned_if_the_old_cluster_is_serving(tmp_path: Path) -> None:
     with lab(tmp_path, 1) as session:
         url = session.snapshot().nodes[0].client_urls[0]
         etcdctl([url], "snapshot", "save", str(tmp_path / "snapshot.db"))
@@ -164,7 +164,7 @@ def test_a_restore_is_planned_again_where_the_old_cluster_serves_again(tmp_path:
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_an_old_recovery_takes_no_cluster_back_that_serves(tmp_path: Path) -> None:
+def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> None:
     """Covers both the old cluster after it was restarted and the recovered cluster."""
     with lab(tmp_path, 3) as session:
         for name in ("n2", "n3"):

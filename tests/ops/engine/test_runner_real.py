@@ -66,7 +66,7 @@ both_versions = pytest.mark.parametrize("lab", OLD_TOO, indirect=True)
 
 
 @both_versions
-def test_stop_a_follower_be_refused_a_second_and_start_again(lab: Lab) -> None:
+def test_one_follower_can_be_stopped_but_not_two(lab: Lab) -> None:
     first, second = lab.followers()
     result = lab.do("stop-node", first)
     assert (result.outcome, result.steps_done) == (Outcome.DONE, 1), result.message
@@ -89,7 +89,7 @@ def test_stop_a_follower_be_refused_a_second_and_start_again(lab: Lab) -> None:
     wait_until(lambda: quorum_status(lab.context.fresh(5)).healthy == 3, "all are healthy")
 
 
-def test_the_override_is_the_clusters_name_to_the_letter_and_written_down(lab: Lab) -> None:
+def test_override_requires_the_exact_cluster_name_and_is_audited(lab: Lab) -> None:
     first, second = lab.followers()
     lab.do("stop-node", first)
     for wrong in ("", "Lab", "lab ", "yes"):
@@ -104,7 +104,7 @@ def test_the_override_is_the_clusters_name_to_the_letter_and_written_down(lab: L
     assert "quorum is 2" in line["result"]
 
 
-def test_restart_the_leader_hands_leadership_over(lab: Lab) -> None:
+def test_restarting_the_leader_transfers_leadership(lab: Lab) -> None:
     leader = lab.cluster.leader()
     pid, seen = leader.pid, list[Progress]()
     result = run(lab.plan("restart-node", leader.name), lab.context, progress=seen.append)
@@ -118,7 +118,7 @@ def test_restart_the_leader_hands_leadership_over(lab: Lab) -> None:
 
 
 @both_versions
-def test_kill_the_leader_and_see_another(lab: Lab) -> None:
+def test_killing_the_leader_elects_a_new_one(lab: Lab) -> None:
     leader = lab.cluster.leader()
     result = lab.do("kill-node", leader.name)
     assert result.outcome is Outcome.DONE, result.message
@@ -146,7 +146,7 @@ def test_stop_all_and_start_all(lab: Lab) -> None:
     wait_until(lambda: quorum_status(lab.context.fresh(5)).healthy == 3, "all are healthy")
 
 
-def test_the_first_of_three_starts_without_its_peers(lab: Lab) -> None:
+def test_first_node_starts_without_waiting_for_its_peers(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     result = lab.do("start-node", "n1")
     assert result.outcome is Outcome.DONE, result.message
@@ -156,7 +156,7 @@ def test_the_first_of_three_starts_without_its_peers(lab: Lab) -> None:
     assert "answers and agrees on the leader" in result.message
 
 
-def test_a_console_that_never_saw_the_cluster_starts_it(lab: Lab) -> None:
+def test_start_all_works_without_a_known_cluster_id(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     lab.context = DirectContext(lab.context.provider, lab.context.audit)
     plan = lab.plan("start-all")
@@ -165,7 +165,7 @@ def test_a_console_that_never_saw_the_cluster_starts_it(lab: Lab) -> None:
     lab.context.close()
 
 
-def test_what_happens_between_review_and_run_is_seen(lab: Lab) -> None:
+def test_guards_catch_a_failure_between_review_and_run(lab: Lab) -> None:
     first, second = lab.followers()
     plan = lab.plan("stop-node", first)
     lab.proc(second).kill()
@@ -174,7 +174,7 @@ def test_what_happens_between_review_and_run_is_seen(lab: Lab) -> None:
     assert lab.proc(first).alive()
 
 
-def test_what_happens_between_two_steps_is_seen(lab: Lab) -> None:
+def test_guards_are_evaluated_again_before_each_step(lab: Lab) -> None:
     """Each stop is allowed at planning time, but the second is refused after the first has run."""
     first, second = lab.followers()
     one, two = lab.plan("stop-node", first), lab.plan("stop-node", second)
@@ -227,7 +227,7 @@ def test_cancel_before_and_between_steps(lab: Lab) -> None:
     assert lab.lines()[-1] == ("cancelled", 3, None)
 
 
-def test_waiting_for_others_can_be_cancelled_at_once(lab: Lab) -> None:
+def test_wait_step_can_be_cancelled_immediately(lab: Lab) -> None:
     cancel = threading.Event()
     plan = lab.plan("stop-node", "n1")
     never = Check("node-run-state", {"node": "n1", "member": None, "states": ["frozen"]})
@@ -243,7 +243,7 @@ def test_waiting_for_others_can_be_cancelled_at_once(lab: Lab) -> None:
     assert lab.lines()[-1] == ("end", 1, "cancelled")
 
 
-def test_a_verification_out_of_time_is_a_failure(lab: Lab) -> None:
+def test_verification_timeout_fails_the_plan(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
     never = Check("node-run-state", {"node": "n1", "member": None, "states": ["running"]})
     plan = replace(plan, steps=(replace(plan.steps[0], verify=never, verify_timeout=0.3),))
@@ -252,7 +252,7 @@ def test_a_verification_out_of_time_is_a_failure(lab: Lab) -> None:
     assert "0.3 s later: n1 is stopped" in result.message
 
 
-def test_a_start_that_fails_says_what_state_the_node_is_left_in(lab: Lab) -> None:
+def test_failed_start_reports_the_state_of_the_node(lab: Lab) -> None:
     lab.proc("n1").argv[0] = "/no/such/etcd"
     result = lab.do("restart-node", "n1")
     assert (result.outcome, result.steps_done) == (Outcome.FAILED, 1)
@@ -260,7 +260,7 @@ def test_a_start_that_fails_says_what_state_the_node_is_left_in(lab: Lab) -> Non
     assert "No such file" in result.message
 
 
-def test_a_process_that_ends_at_once_is_not_waited_for(lab: Lab) -> None:
+def test_start_fails_early_if_the_process_exits_immediately(lab: Lab) -> None:
     lab.do("stop-node", "n1")
     lab.proc("n1").argv.append("--no-such-flag")
     result = lab.do("start-node", "n1")
@@ -275,7 +275,7 @@ def test_a_lone_process_must_stay_up_to_count_as_started(lab: Lab) -> None:
     assert result.outcome is Outcome.FAILED, result.message
 
 
-def test_the_override_lets_nothing_pass_that_cannot_be_overridden(lab: Lab) -> None:
+def test_override_has_no_effect_on_a_hard_guard(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
     lab.proc("n1").kill()
     result = run(plan, lab.context, override="lab")
@@ -297,7 +297,7 @@ def test_a_provider_without_the_capability_fails_before_anything_happens(lab: La
     assert NotOffered.exit_code == 2
 
 
-def test_without_an_audit_log_nothing_is_done(lab: Lab, tmp_path: Path) -> None:
+def test_unwritable_audit_log_prevents_any_change(lab: Lab, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     plan = lab.plan("stop-node", "n1")
     lab.context.audit = AuditLog(tmp_path / "file" / "audit.jsonl")
@@ -306,7 +306,7 @@ def test_without_an_audit_log_nothing_is_done(lab: Lab, tmp_path: Path) -> None:
     assert lab.proc("n1").alive()
 
 
-def test_one_change_at_a_time(lab: Lab) -> None:
+def test_second_concurrent_plan_is_refused(lab: Lab) -> None:
     plan = lab.plan("stop-node", lab.followers()[0])
     inner: list[Result] = []
 
@@ -320,7 +320,7 @@ def test_one_change_at_a_time(lab: Lab) -> None:
     assert not inner[0].overridable
 
 
-def test_a_change_without_an_answer_is_unknown_and_sent_once(lab: Lab) -> None:
+def test_write_without_a_response_is_unknown_and_not_retried(lab: Lab) -> None:
     """The server accepts the connection but never responds."""
     with socket.create_server(("127.0.0.1", 0)) as silent:
         address = f"127.0.0.1:{silent.getsockname()[1]}"
@@ -359,7 +359,7 @@ def test_a_frozen_member_is_restarted(lab: Lab) -> None:
     assert result.outcome is Outcome.DONE, result.message
 
 
-def test_the_only_member_is_stopped_only_with_the_name_typed(tmp_path: Path) -> None:
+def test_stopping_the_only_member_requires_an_override(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:
         lab = Lab(cluster, DirectContext(ProcProvider(cluster), AuditLog(tmp_path / "audit.jsonl")))
         assert lab.do("stop-node", "n1").outcome is Outcome.REFUSED
@@ -368,7 +368,7 @@ def test_the_only_member_is_stopped_only_with_the_name_typed(tmp_path: Path) -> 
         lab.context.close()
 
 
-def test_a_cluster_that_was_never_started(tmp_path: Path) -> None:
+def test_start_all_starts_a_cluster_that_has_never_run(tmp_path: Path) -> None:
     cluster = make_cluster(tmp_path, 3)
     lab = Lab(cluster, DirectContext(ProcProvider(cluster), AuditLog(tmp_path / "audit.jsonl")))
     try:

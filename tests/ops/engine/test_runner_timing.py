@@ -131,7 +131,7 @@ def other_cluster(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("what", MOMENTS)
-def test_one_event_at_one_moment(cluster: Cluster, clock: Clock, tmp_path: Path, what: str) -> None:
+def test_restart_scenario(cluster: Cluster, clock: Clock, tmp_path: Path, what: str) -> None:
     script, outcome, stored, sent, message = MOMENTS[what]
     plan, store, stop = planned(cluster), PlanStore(tmp_path / "plans"), Cancel(clock)
     script(cluster, stop)
@@ -151,7 +151,7 @@ def test_one_event_at_one_moment(cluster: Cluster, clock: Clock, tmp_path: Path,
         assert cluster.count("fresh") == 0
 
 
-def test_each_line_of_the_audit_log(cluster: Cluster) -> None:
+def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:
     cluster.on("node.stop", lambda: cluster.wait(2)).on("node.start", lambda: cluster.wait(3))
     plan = replace(planned(cluster), cluster_id=None, place="")
     assert run(plan, cluster).outcome is DONE
@@ -162,7 +162,7 @@ def test_each_line_of_the_audit_log(cluster: Cluster) -> None:
     assert {r["cluster_id"] for r in cluster.audit.read()} == {f"{cluster.snapshot().cluster_id:x}"}
 
 
-def test_a_plan_that_finishes_another_puts_it_away(cluster: Cluster, tmp_path: Path) -> None:
+def test_successful_resume_retires_the_interrupted_plan(cluster: Cluster, tmp_path: Path) -> None:
     store, plan = PlanStore(tmp_path / "plans"), planned(cluster)
     cluster.fail("node.start", NodeError("no route"))
     assert run(plan, cluster, store=store).outcome is FAILED
@@ -177,7 +177,7 @@ def test_a_plan_that_finishes_another_puts_it_away(cluster: Cluster, tmp_path: P
 
 
 @pytest.mark.parametrize("change", [lambda c: other_cluster(c), lambda c: c.world.seats.remove(c.seat(2))])
-def test_a_plan_that_was_overtaken_is_not_begun(cluster: Cluster, change: Callable[[Cluster], None]) -> None:
+def test_stale_plan_is_not_started(cluster: Cluster, change: Callable[[Cluster], None]) -> None:
     plan = planned(cluster)
     change(cluster)
     with pytest.raises(PlanStale):
@@ -186,14 +186,16 @@ def test_a_plan_that_was_overtaken_is_not_begun(cluster: Cluster, change: Callab
 
 
 @pytest.mark.parametrize(("step", "outcome"), [("node.stop", REFUSED), ("node.start", FAILED)])
-def test_a_plan_that_is_overtaken_on_its_way_has_begun(cluster: Cluster, step: str, outcome: Outcome) -> None:
+def test_stale_plan_is_refused_at_the_first_step_and_fails_later(
+    cluster: Cluster, step: str, outcome: Outcome
+) -> None:
     """Only if the first step detects it has nothing been changed, leaving nothing to resume."""
     cluster.fail(step, PlanStale("the cluster is another one by now"))
     assert run(planned(cluster), cluster).outcome is outcome
 
 
 @pytest.mark.parametrize("said", [Changed("switched on"), "it was on already"])
-def test_only_what_is_known_to_be_the_plans_own_work_is_taken_back(
+def test_undo_only_covers_changes_that_the_plan_made_itself(
     cluster: Cluster, tmp_path: Path, said: str
 ) -> None:
     """Models a setting that someone else may already have enabled, such as authentication."""
@@ -210,7 +212,7 @@ def test_only_what_is_known_to_be_the_plans_own_work_is_taken_back(
     assert kept is not None and kept.plan.steps[0].args == {"own": own}
 
 
-def test_data_of_others_ends_the_plan(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_data_of_another_cluster_aborts_the_plan(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     def foreign(_provider: Any, _plan: Any, step: Step, _snapshot: Any) -> str:
         return "the data is another cluster's" if step.title == START else ""
 
@@ -221,7 +223,7 @@ def test_data_of_others_ends_the_plan(cluster: Cluster, monkeypatch: pytest.Monk
 
 
 @pytest.mark.parametrize(("verb", "outcome"), [("hash.compare", FAILED), ("switch", UNKNOWN)])
-def test_a_lost_answer_matters_only_where_something_was_to_change(
+def test_lost_response_is_unknown_only_for_a_mutating_step(
     cluster: Cluster, verb: str, outcome: Outcome
 ) -> None:
     def silent(_args: Any, _context: Any) -> str:
@@ -241,7 +243,7 @@ def _fails(_args: Any, _context: Any) -> str:
 @pytest.mark.parametrize(
     ("before", "override", "patience"), [((), None, 8.0), ((WAIT,), None, 30.0), ((), "lab", 0.0)]
 )
-def test_a_silent_member_is_given_time(
+def test_guard_waits_for_an_unresponsive_member(
     cluster: Cluster, clock: Clock, before: tuple[Step, ...], override: str | None, patience: float
 ) -> None:
     """The wait covers one election before the first step, and is longer in the middle of a plan."""
@@ -255,7 +257,7 @@ def test_a_silent_member_is_given_time(
     assert phases.count("override") == bool(override)
 
 
-def test_a_refusal_that_passes_lets_the_step_through_once(cluster: Cluster, clock: Clock) -> None:
+def test_step_runs_once_after_a_temporary_refusal(cluster: Cluster, clock: Clock) -> None:
     plan = planned(cluster, "stop-node")
     cluster.crash(3, RunState.RUNNING)
     clock.at(clock.now + 7, lambda: cluster.recover(3))
@@ -268,7 +270,7 @@ def test_a_refusal_that_passes_lets_the_step_through_once(cluster: Cluster, cloc
     [("lab", RunState.FAILED, [STOP], False), ("Lab", RunState.FAILED, [], True),
      ("", RunState.FAILED, [], True), (None, RunState.FAILED, [], True), ("lab", None, [], False)],
 )  # fmt: skip
-def test_the_override(
+def test_override_needs_the_exact_name_and_an_overridable_guard(
     cluster: Cluster, override: str | None, state: RunState | None, sent: list[str], overridable: bool
 ) -> None:
     plan = planned(cluster, "stop-node")
@@ -294,7 +296,7 @@ def test_the_override(
         ([(0, False, False, 0)], FAILED, 10),
     ],
 )
-def test_an_effect_must_hold(
+def test_verification_result_must_be_stable(
     cluster: Cluster,
     clock: Clock,
     monkeypatch: pytest.MonkeyPatch,
@@ -326,7 +328,7 @@ def test_an_effect_must_hold(
         ("fresh", 3, [STOP], "stopped before step 2 of 2: the audit log"),
     ],
 )
-def test_a_full_disk_ends_the_plan(
+def test_audit_log_failure_aborts_the_plan(
     cluster: Cluster, tmp_path: Path, moment: str, nth: int, sent: list[str], message: str
 ) -> None:
     (tmp_path / "full").touch()
@@ -343,7 +345,7 @@ def test_a_full_disk_ends_the_plan(
     assert cluster.sent == sent
 
 
-def test_one_plan_holds_a_cluster_by_its_name_and_by_its_id(cluster: Cluster) -> None:
+def test_running_plan_blocks_plans_with_the_same_cluster_name_or_id(cluster: Cluster) -> None:
     plan = planned(cluster, "stop-node")
     others = (replace(plan, cluster_id=7), replace(plan, cluster_name="same"))
     inner: list[Result] = []
@@ -356,7 +358,7 @@ def test_one_plan_holds_a_cluster_by_its_name_and_by_its_id(cluster: Cluster) ->
         """Both are free again."""
 
 
-def test_who_watches_is_told_each_phase(cluster: Cluster) -> None:
+def test_progress_is_reported_for_each_phase(cluster: Cluster) -> None:
     seen: list[Progress] = []
     run(planned(cluster), cluster, progress=seen.append)
     assert [(p.step_index, p.phase) for p in seen] == [
@@ -367,7 +369,7 @@ def test_who_watches_is_told_each_phase(cluster: Cluster) -> None:
     assert {p.total for p in seen} == {2}
 
 
-def test_a_step_of_a_newer_version_is_refused_before_the_first(cluster: Cluster) -> None:
+def test_plan_with_an_unknown_verb_is_refused_before_its_first_step(cluster: Cluster) -> None:
     plan = planned(cluster)
     plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], verb="node.teleport")))
     assert run(plan, cluster).outcome is REFUSED

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.store import MAX_FINISHED, PlanStore
 
 
-def test_consoles_that_put_plans_away_at_once_do_not_disturb_each_other(tmp_path: Path) -> None:
+def test_plans_can_be_retired_concurrently(tmp_path: Path) -> None:
     finished = tmp_path / "finished"
     finished.mkdir()
     for number in range(8 * MAX_FINISHED):
@@ -26,7 +26,7 @@ def test_consoles_that_put_plans_away_at_once_do_not_disturb_each_other(tmp_path
     assert len(list(finished.glob("*.json"))) == MAX_FINISHED
 
 
-def test_the_plan_that_has_just_ended_is_kept_whatever_the_clock_says(tmp_path: Path) -> None:
+def test_just_finished_plan_is_kept_despite_clock_skew(tmp_path: Path) -> None:
     finished, later = tmp_path / "finished", time.time() + 86400
     finished.mkdir()
     for number in range(MAX_FINISHED):
@@ -37,7 +37,7 @@ def test_the_plan_that_has_just_ended_is_kept_whatever_the_clock_says(tmp_path: 
     assert (finished / "plan.json").exists()
 
 
-def test_an_undo_that_was_stored_before_plans_said_so_is_still_one() -> None:
+def test_undo_plan_in_the_old_format_is_recognized() -> None:
     plan = Plan("p2", "stop-node", "undo: stop n1", "demo", 1, (), origin="p1", undoes=True)
     stored = plan.to_json()
     del stored["undoes"]
@@ -47,7 +47,7 @@ def test_an_undo_that_was_stored_before_plans_said_so_is_still_one() -> None:
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root to mount /proc")
 @pytest.mark.parametrize("hidepid", [1, 2])
-def test_a_process_that_proc_hides_is_not_taken_for_dead(hidepid: int) -> None:
+def test_process_hidden_by_hidepid_is_not_considered_dead(hidepid: int) -> None:
     """Hardened jump hosts use hidepid. Another account's lock must not be taken over there."""
     root = store.current().to_json()
     gone = {**root, "pid": 2**22 - 1}

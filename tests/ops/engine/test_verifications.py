@@ -31,27 +31,27 @@ def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) 
 UP, OFF, BAD = RunState.RUNNING, RunState.STOPPED, RunState.FAILED
 
 
-def test_healthy() -> None:
+def test_member_healthy_passes_for_a_healthy_member() -> None:
     found = see("member-healthy", simple(3), node="n2", member=2)
     assert found.done
     assert found.stable_for == 0
 
 
-def test_the_first_of_three_need_not_be_healthy_alone_but_must_stay_up() -> None:
+def test_first_started_node_only_has_to_stay_running() -> None:
     found = see("member-healthy", three((UP, OFF, OFF), {}), node="n1", member=1)
     assert found.done
     assert found.stable_for > 0
     assert "n1 runs and waits for its peers: 1 running, quorum is 2" in found.text
 
 
-def test_the_first_of_three_is_judged_by_nodes_before_a_member_list_is_known() -> None:
+def test_first_started_node_is_judged_by_node_states_without_a_member_list() -> None:
     snapshot = picture((), (node(1), node(2, OFF), node(3, OFF)), {url(1): silent()}, known=False)
     assert see("member-healthy", snapshot, node="n1", member=None).done
     both = picture((), (node(1), node(2), node(3, OFF)), {url(1): silent(), url(2): silent()}, known=False)
     assert not see("member-healthy", both, node="n1", member=None).done
 
 
-def test_the_second_of_three_must_be_healthy() -> None:
+def test_node_that_completes_the_quorum_must_become_healthy() -> None:
     assert not see("member-healthy", three((UP, UP, OFF), {}), node="n2", member=2).done
     found = see("member-healthy", three((UP, UP, OFF), {1: 0, 2: 0}), node="n2", member=2)
     assert not found.done
@@ -60,7 +60,7 @@ def test_the_second_of_three_must_be_healthy() -> None:
 
 
 @pytest.mark.parametrize("state", [OFF, BAD])
-def test_a_process_that_ended_again_is_lost(state: RunState) -> None:
+def test_verification_gives_up_if_the_process_has_exited(state: RunState) -> None:
     found = see("member-healthy", three((UP, state, UP), {1: 1, 3: 1}), node="n2", member=2)
     assert (found.done, found.lost) == (False, True)
     assert found.stable_for > 0
@@ -73,7 +73,7 @@ def test_a_learner_is_healthy_when_it_knows_the_leader() -> None:
     assert see("member-healthy", snapshot, node="n2", member=2).done
 
 
-def test_down() -> None:
+def test_member_down_requires_a_stopped_and_unresponsive_member() -> None:
     assert see("member-down", simple(3, down=(2,)), node="n2", member=2, pid=4702).done
     still = see("member-down", simple(3), node="n2", member=2, pid=4702)
     assert not still.done
@@ -84,7 +84,7 @@ def test_down() -> None:
     assert not see("member-down", frozen, node="n2", member=2, pid=4702).done
 
 
-def test_nobody_waits_for_nodes_that_somebody_else_starts_again() -> None:
+def test_stop_verification_gives_up_if_another_controller_reverts_it() -> None:
     up = simple(3)
     nodes = tuple(replace(n, set_back="set to 3 by Argo" if n.name == "n2" else "") for n in up.nodes)
     for snapshot in (replace(up, nodes=nodes), replace(simple(3, down=(2,)), nodes=nodes)):
@@ -96,7 +96,7 @@ def test_nobody_waits_for_nodes_that_somebody_else_starts_again() -> None:
     assert not killed.lost
 
 
-def test_a_process_that_its_service_manager_started_again_was_killed() -> None:
+def test_kill_is_verified_if_the_service_manager_restarted_the_process() -> None:
     snapshot = simple(3)
     again = replace(snapshot, nodes=tuple(replace(n, pid=9999) for n in snapshot.nodes))
     found = see("member-down", again, node="n2", member=2, pid=4702)
@@ -104,7 +104,7 @@ def test_a_process_that_its_service_manager_started_again_was_killed() -> None:
     assert "service manager has restarted it" in found.text
 
 
-def test_a_member_that_may_not_be_read_still_answers() -> None:
+def test_member_that_denies_access_is_not_down() -> None:
     readings = {url(1): answer(1), url(2): silent(State.NOT_PERMITTED)}
     snapshot = picture(
         (member(1), member(2)), (node(1), replace(node(2), run_state=RunState.UNKNOWN)), readings
@@ -112,13 +112,13 @@ def test_a_member_that_may_not_be_read_still_answers() -> None:
     assert not see("member-down", snapshot, node="n2", member=2, pid=None).done
 
 
-def test_run_state() -> None:
+def test_node_run_state_matches_the_expected_states() -> None:
     assert see("node-run-state", simple(3), node="n2", member=2, states=["running"]).done
     assert not see("node-run-state", simple(3, down=(2,)), node="n2", member=2, states=["running"]).done
     assert not see("node-run-state", simple(3), node="n9", member=None, states=["running"]).done
 
 
-def test_quorum_and_the_whole_cluster() -> None:
+def test_quorum_and_cluster_healthy_verifications() -> None:
     assert see("quorum", simple(3, down=(2,))).done
     assert not see("quorum", simple(3, down=(2, 3))).done
     assert see("cluster-healthy", simple(3)).done
@@ -128,7 +128,7 @@ def test_quorum_and_the_whole_cluster() -> None:
     assert not see("cluster-healthy", ClusterSnapshot("lab", members_error="refused")).done
 
 
-def test_a_bring_up_is_lost_by_its_own_nodes_alone_and_what_is_the_same_is_said_once() -> None:
+def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -> None:
     names = [f"n{number}" for number in range(3)]
     check = Check("founded", {"members": names})
     why = "no pod: exceeded quota"
@@ -139,5 +139,5 @@ def test_a_bring_up_is_lost_by_its_own_nodes_alone_and_what_is_the_same_is_said_
     assert not spare.lost and "no unit" not in spare.text
 
 
-def test_an_unknown_verification_is_lost_at_once() -> None:
+def test_unknown_verification_fails_immediately() -> None:
     assert see("no-such-thing", simple(3)).lost
