@@ -1,4 +1,4 @@
-"""Whether all members hold the same, as their own answers tell."""
+"""The steps that compare the members' data by hash and by key count."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DENIED = NotPermitted("permission denied")
 
 
 class Member:
-    """Answers with hashes, one after the other, or with its number of keys at each revision."""
+    """A fake member that returns a sequence of hashes and a key count per revision."""
 
     def __init__(self, *hashes: tuple[int, int], keys: Mapping[int, int | EtcdError] | None = None) -> None:
         self.hashes, self.keys, self.asked = list(hashes), keys or {}, list[int]()
@@ -57,7 +57,7 @@ def paused(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 def test_the_same_data() -> None:
     members = Member((7, 1)), Member((7, 1)), Member((7, 1))
-    # One of them has applied less.
+    # One member has applied fewer revisions than the others.
     found = do(says(ALL, 2, revision=8), compare_step(), *members)
     assert found == "3 members hold the same data up to revision 8"
     assert [member.asked for member in members] == [[8]] * 3
@@ -78,7 +78,7 @@ def test_who_must_answer() -> None:
     same = Member((7, 1))
     with pytest.raises(Unreachable, match="do not answer: n3"):
         do(TWO, compare_step(), same, same)
-    # A member has joined: that others are down is no wonder.
+    # After a join, the comparison tolerates members that are down.
     assert do(TWO, compare_step(joined=True), same, same).startswith("2 members hold")
     with pytest.raises(Unreachable, match="do not answer: n1, n2, n3"):
         do(simple(3, down=(1, 2, 3)), compare_step(joined=True))
@@ -93,7 +93,7 @@ def holds(**keys: int | EtcdError) -> Member:
 
 def test_the_number_of_keys_is_that_of_the_snapshot() -> None:
     step = count_step(CLUSTER, 5, [90, 9])
-    # Not every tool moves the revisions ahead.
+    # Not every restore tool bumps the revision.
     assert do(ALL, step, holds(r90=5), holds(r9=5), holds(r9=5, r90=5)) == (
         "all 3 members belong to cluster c1 and hold 5 keys, as the snapshot"
     )
@@ -114,8 +114,8 @@ def test_keys_that_cannot_be_counted() -> None:
         do(ALL, count_step(CLUSTER, 5, []), holds(), holds(), holds())
     with pytest.raises(Refused, match="n1 does not belong to cluster 7"):
         do(ALL, count_step(7, 5, [9]), holds(), holds(), holds())
-    # After a while clients have compacted it; the plan has ended all the same.
+    # If clients have compacted the revision in the meantime, the step still succeeds.
     gone = Refused("compacted", details="etcdserver: mvcc: required revision has been compacted")
     assert "keys not counted" in do(ALL, step, *[holds(r90=gone, r9=gone)] * 3)
-    # No other revision is asked then.
+    # After a permission error, no other revision is tried.
     assert "keys not counted: permission denied" in do(ALL, step, holds(r90=DENIED, r9=5), holds(), holds())

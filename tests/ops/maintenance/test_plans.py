@@ -1,4 +1,4 @@
-"""What compaction and defragmentation plan, and in which order."""
+"""The steps and step order of compaction and defragmentation plans."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_a_revision_is_known_as_far_back_as_it_was_watched() -> None:
 
 
 def test_a_member_that_still_compacts_is_known_by_what_it_has_in_use() -> None:
-    """The others were asked, or are done: it would copy the history into a file that stays as large."""
+    """Defragmenting a member that is still compacting would copy the history, so its file would not shrink."""
 
     def used(*megabytes: float | None) -> ClusterSnapshot:
         sizes = [None if each is None else int(each * 1e6) for each in megabytes]
@@ -48,7 +48,7 @@ def test_a_member_that_still_compacts_is_known_by_what_it_has_in_use() -> None:
 @settings(max_examples=100, deadline=None)
 @given(worlds())
 def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
-    """Every voter that answers once, no learner, and the leader only when it leads no more."""
+    """Each responding voter is defragmented once, learners are skipped, and the leader hands over first."""
     options = {"min_free_percent": 0, "min_free_bytes": 0}
     try:
         plan = actions.plan_defrag(Request(world.snapshot, PlanningProvider(), options=options, plan_id="p"))
@@ -72,7 +72,7 @@ def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
 
 
 def test_a_defragmentation_that_was_cut_off_is_carried_out_again() -> None:
-    """What a compaction freed shows only at the next write: its verification may hold without it."""
+    """Space freed by a compaction appears only after the next write, so the verification can pass too early."""
     shot = simple(3, leader=1)
     plan = actions.plan_defrag(
         Request(

@@ -1,4 +1,4 @@
-"""Compaction, defragmentation, alarms, NOSPACE and saved snapshots on real etcd, under a writer."""
+"""Compaction, defragmentation, alarms, NOSPACE and snapshots on a real etcd with a concurrent writer."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ BLOCK = b"x" * 400_000
 
 
 def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> None:
-    """Overwrite one key again and again: history that a compaction can drop."""
+    """Overwrite one key repeatedly to create history that a compaction can discard."""
     api = provider.dial(provider.seeds()[0])
     left = megabytes * 1_000_000 // len(BLOCK)
     deadline = time.monotonic() + patience(40)
@@ -47,7 +47,7 @@ def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> Non
             except EtcdError as error:
                 if until_full and "space exceeded" in error.message:
                     return
-                # Of an election: whether it was written does not matter here.
+                # A transient error during an election. It does not matter here whether the write was applied.
                 assert is_transient(error) and time.monotonic() < deadline, error
             else:
                 left -= 1
@@ -87,7 +87,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
             tally = writer.verify()
         assert max(s.db_size for s in session.fresh(3).answers) < 8_000_000
         lines = {(line["phase"], line["step"]): line for line in session.audit.read()}
-        # An election in between may have moved it before.
+        # An election may have moved leadership before the step ran.
         called, moved = session.snapshot().label, lines["end", 3]["result"]
         words = f"leadership moved from {called(leader)} to {called(target)};"
         assert moved.startswith(words) or "leads already" in moved, moved
@@ -102,7 +102,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
 def test_a_compaction_whose_answer_is_lost_has_an_unknown_outcome(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """etcd gives the proposal up without a quorum, and carries it out once there is one again."""
+    """Without a quorum the request times out, but etcd applies the proposal once the quorum returns."""
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         shot = ready(session)
         for value in range(5):
@@ -129,7 +129,7 @@ def test_a_compaction_whose_answer_is_lost_has_an_unknown_outcome(
 
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_a_physical_compaction_waits_for_every_member(tmp_path: Path, version: str) -> None:
-    """One that lags behind is defragmented for nothing while it still holds the history."""
+    """Defragmenting a lagging member that still has the history would reclaim nothing."""
     with cluster(tmp_path / "c", version=version) as provider, console(provider, tmp_path) as session:
         ready(session)
         fill(provider, 16)
@@ -283,7 +283,7 @@ def test_a_full_cluster_is_brought_back(tmp_path: Path, version: str, nodes: int
             prepare(session, "free-space")
         fill(provider, 40, until_full=True)
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")
-        # Told the quota, the console knows that disarming alone does not help.
+        # With the quota given, the guard can tell that disarming alone would not help.
         hasty = do(session, "disarm-alarm", quota=16_000_000)
         assert hasty.outcome is Outcome.REFUSED
         assert "etcd raises the alarm again" in hasty.message
@@ -343,7 +343,7 @@ def test_corrupt_is_disarmed_only_where_all_hold_the_same(tmp_path: Path, versio
 def test_a_member_that_catches_up_is_not_defragmented(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The lag is pretended: that this release corrupts a snapshot that is being applied is not shown."""
+    """The lag is simulated. This does not prove that this etcd version corrupts a snapshot during defrag."""
     with cluster(tmp_path / "c", 3, DEBIAN) as provider, console(provider, tmp_path) as session:
         shot = ready(session)
         last = next(row for row in shot.voters if row.member_id != shot.leader_id)
@@ -398,7 +398,7 @@ def test_a_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, versio
         origin = json.loads(Path(f"{file}.json").read_text())
         assert origin["keys"] > 1
         assert origin["revision"] > 10
-        # No lock was taken, so none lies in the file to stand in the way of a restore.
+        # No lock was taken, so the snapshot contains no lock key that could block a restored cluster.
         assert not [line for line in session.audit.read() if line["phase"] == "lock"]
 
 

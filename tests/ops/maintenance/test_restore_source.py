@@ -1,4 +1,4 @@
-"""What a review says of the snapshot that would be restored, and of the space on its nodes."""
+"""The restore review's information about the snapshot and about free disk space on the nodes."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ NODES = ("n1", "n2", "n3")
 
 
 class Disks(PlanningProvider):
-    """Has so many megabytes free on each node; on all of them together, where they share a disk."""
+    """A provider with `free` megabytes on each node, or in total if the nodes share a disk."""
 
     def __init__(self, free: int, *, shared: bool = False) -> None:
         self.free, self.shared = free, shared
@@ -42,12 +42,12 @@ class Disks(PlanningProvider):
 
 @pytest.fixture(autouse=True)
 def no_tool(monkeypatch: pytest.MonkeyPatch) -> None:
-    """What is asked here, etcdtui reads itself."""
+    """Hide etcdutl, so that etcdtui reads the snapshot itself."""
     monkeypatch.setattr(snapshots, "find", lambda: None)
 
 
 def at(path: Path, snapshot: ClusterSnapshot) -> ClusterSnapshot:
-    """A cluster at the addresses of the snapshot's members, with other member IDs."""
+    """Return a cluster with the peer URLs of the snapshot's members but different member IDs."""
     database = snapshot_status(path).database
     assert database is not None
     ((_, urls),) = database.peers
@@ -83,17 +83,17 @@ def test_which_cluster_a_snapshot_is_of(saved: Path, tmp_path: Path) -> None:
     for origin, snapshot, held, related in (
         (None, here, {}, Lineage.OTHER),
         (theirs, here, {}, Lineage.OTHER),
-        # A member was replaced, and has another address.
+        # A member was replaced and has a different address.
         (None, moved, {}, Lineage.SAME),
         (ours, here, {}, Lineage.SAME),
         (theirs, here, stopped, Lineage.SAME),
-        # After a restore all IDs are new.
+        # After a restore, all IDs are new.
         (None, at(saved, here), {}, Lineage.REBUILT),
         (theirs, at(saved, here), {}, Lineage.REBUILT),
         (None, nothing, {}, Lineage.UNKNOWN),
         (None, nothing, {"n1": StoredData("/data", 1, 5, peers=((5, urls),))}, Lineage.REBUILT),
         (None, nothing, {"n1": StoredData("/data")}, Lineage.UNKNOWN),
-        # Only one of the two says of which cluster it is.
+        # Only the snapshot has a known cluster ID, so there is nothing to compare it with.
         (theirs, nothing, {}, Lineage.UNKNOWN),
     ):
         assert lineage(found, origin, snapshot, held) is related, (origin, held, related)
@@ -115,7 +115,7 @@ def test_stopped_nodes_tell_how_many_writes_are_lost() -> None:
     )
     assert "8 revisions, the cluster is at 60" in _behind(52, away, {**held, "n2": StoredData("/data")})
     assert "the current revision is unknown" in _behind(52, away, {})
-    # An empty cluster is at revision 1, and its snapshot at 0.
+    # An empty cluster is at revision 1, but its snapshot is at revision 0.
     assert "0 revisions, the cluster is at 1" in _behind(0, says(simple(3), revision=1), {})
 
 
@@ -155,7 +155,7 @@ def test_nodes_without_space_are_found_before_anything_stops(saved: Path) -> Non
 
 
 class TwoDisks(PlanningProvider):
-    """Has so many megabytes free for the data, and for the copy of the snapshot."""
+    """A provider with separate disks for the data and for the snapshot copy. Sizes are in megabytes."""
 
     def __init__(self, data: int, copy: int) -> None:
         self.free = data, copy
@@ -174,7 +174,7 @@ def test_a_snapshot_takes_its_size_and_etcd_a_log_beside_it(data: int, copy: int
 
 
 class Provided:
-    """All that the step asks of a session."""
+    """A minimal context that has only the provider."""
 
     def __init__(self, provider: PlanningProvider) -> None:
         self.provider = provider
@@ -189,7 +189,7 @@ def test_a_disk_that_has_filled_since_the_review_stops_nothing(saved: Path) -> N
     disks.free = 20
     with pytest.raises(GuardRefused, match="n1: /data has 20 MB free"):
         check(step.args, context)
-    # What the operator has accepted in the review is not asked again.
+    # A shortage that the operator accepted in the review is not refused again.
     assert "verified" in check(planned(saved, here, disks).check.args, context)
 
 

@@ -1,4 +1,4 @@
-"""Restores of files that are not what they look like, on real etcd."""
+"""Restores from foreign, mislabeled and copied files on a real etcd."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.timeout(150)
 def test_a_snapshot_of_another_cluster_is_restored_once_the_name_is_typed(
     saved: Path, tmp_path: Path
 ) -> None:
-    """Also while the cluster is down, when nothing else asks for the name."""
+    """This also applies while the cluster is down, when no other guard requires an override."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         done(do(session, "stop-node", "n1", override="demo"))
@@ -35,7 +35,7 @@ def test_a_snapshot_of_another_cluster_is_restored_once_the_name_is_typed(
 
 
 def test_a_record_of_another_file_fails_no_restore(tmp_path: Path) -> None:
-    """As when a snapshot was replaced by a newer one of the same name, and its record was not."""
+    """This happens if a snapshot is overwritten by a newer one but its origin file is not updated."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         etcdctl(provider, "put", "one", "1")

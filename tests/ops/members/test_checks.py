@@ -1,4 +1,4 @@
-"""Guards and verifications of membership changes, each on the snapshots between which it must tell."""
+"""Guards and verifications of membership changes, evaluated on the cluster states they must distinguish."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def ref(number: int, **more: Any) -> dict[str, Any]:
 
 
 def new(number: int = 51, **more: Any) -> dict[str, Any]:
-    """One whose ID is not known yet."""
+    """Return the arguments for a member whose ID is not known yet."""
     return {"member": None, "peer_urls": [peer(number)], "node": f"n{number}", **more}
 
 
@@ -57,7 +57,8 @@ LEARNER = seen(3, learner="answers")
         (allows("add", new()), LEARNER, False, False, 'etcd says "etcdserver: too many learner members'),
         (allows("add", new()), since(seen(3), {2: 4.5}), True, False,
          "etcd requires members to be connected for 5 s"),
-        # It was added already: unstarted, or known by its ID; another that runs there is in its way.
+        # An unstarted member or one with the same ID counts as already added. Another running member with
+        # that URL conflicts.
         (allows("add", new(20)), seen(3, unstarted=1), True, False, "etcd will add n20"),
         (allows("add", ref(2)), seen(3), True, False, "etcd will add n2"),
         (allows("add", new(2)), seen(3), False, False, 'etcd says "etcdserver: Peer URLs already exists"'),
@@ -111,7 +112,7 @@ def test_guards(check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: 
 
 
 def with_node(snapshot: ClusterSnapshot, number: int, **fields: Any) -> ClusterSnapshot:
-    """The node of a member is in another state."""
+    """Return the snapshot with one member's node fields changed."""
     nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in snapshot.nodes)
     by_name = {node.name: node for node in nodes}
     rows = tuple(replace(row, node=by_name[row.node.name]) if row.node else row for row in snapshot.rows)
@@ -169,12 +170,12 @@ BEHIND = 100_000
          (False, False, 0), "n9 is at raft index 1000 of 1000 and does not know the leader yet"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.STOPPED, detail="exit 1"),
          (False, True, ENDED_FOR), "n9 is stopped (exit 1)"),
-        # The plan does not name its node.
+        # The plan does not specify the member's node.
         (Check("learner-in-sync", {**ref(9), "node": None}), with_node(LEARNER, 9, run_state=FAILED),
          (False, True, ENDED_FOR), "n9 is failed"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED),
          (False, True, ENDED_FOR), "n9 is failed"),
-        # Its manager starts it again: some times that is no wonder.
+        # Its service manager restarts it, so a few failures are tolerated.
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=LOOPS - 1),
          (False, False, ENDED_FOR), "n9 is failed"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=LOOPS),

@@ -1,4 +1,4 @@
-"""Membership changes where the console reaches etcd and no node, each refusal compared with etcd's own."""
+"""Membership changes with only endpoint access. Each predicted refusal is compared with etcd's real error."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def lab(root: Path, count: int, version: str) -> Iterator[tuple[EtcdCluster, Ses
 
 
 def said_by_etcd(cluster: EtcdCluster, version: str, *args: str) -> str:
-    """etcd's refusal to the same change, by the real etcdctl; empty when it agreed."""
+    """Attempt the same change with the real etcdctl. Return its error, or an empty string on success."""
     alive = [p.client_url for p in cluster.procs if p.alive()]
     try:
         cluster.etcdctl("member", *args, endpoints=alive, version=version)
@@ -50,7 +50,7 @@ def refusals(session: Session, plan: Plan) -> list[Verdict]:
 
 
 def agree(verdict: Verdict, said: str) -> None:
-    """etcd's words stand in the verdict: etcdctl leaves the prefix out or keeps it, by version."""
+    """Assert that the verdict quotes etcd's error. Some etcdctl versions omit the "etcdserver:" prefix."""
     words = verdict.reason.split('"')[1].removeprefix("etcdserver: ")
     assert words.lower() in said.lower(), (verdict.reason, said)
 
@@ -68,7 +68,7 @@ def test_a_refusal_is_told_before_the_question_in_etcds_words(tmp_path: Path, ve
         agree(verdict, said_by_etcd(cluster, version, "add", "n4", "--learner", f"--peer-urls={url}"))
         assert f"{follower.name} is down" in verdict.reason
         assert session.execute(plan).outcome is Outcome.REFUSED
-        # The dead one may go, which etcd does not mind; a healthy one may not, for quorum.
+        # The dead member can be removed. Removing a healthy member would break quorum.
         healthy = next(p for p in cluster.procs if p.alive())
         refused = do(session, "remove-member", healthy.name)
         assert refused.outcome is Outcome.REFUSED
@@ -99,7 +99,8 @@ def test_the_flags_of_the_plan_start_the_member_that_was_added(tmp_path: Path, v
         if version < "3.6":
             agree(refusals(session, other)[0], said)
         else:
-            # It may take more of them (--max-learners), which an endpoint does not tell: etcd decides.
+            # etcd 3.6 may allow more learners (--max-learners). Endpoints do not reveal that, so etcd
+            # decides.
             assert not refusals(session, other)
         (learner,) = (m.hex_id for m in session.snapshot().members if m.is_learner)
         early = prepare(session, "promote", learner)

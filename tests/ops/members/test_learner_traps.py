@@ -1,4 +1,6 @@
-"""Releases on which learners are a trap: members join as voters there, and keep their peer URLs."""
+"""Workarounds for etcd versions with learner bugs: join as a voter, and refuse to change a learner's peer
+URLs.
+"""
 
 from __future__ import annotations
 

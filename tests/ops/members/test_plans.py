@@ -1,4 +1,4 @@
-"""What membership actions plan: in which order, with which words, and what they refuse."""
+"""Plans of the membership actions: step order, review text and refusals."""
 
 from __future__ import annotations
 
@@ -103,13 +103,13 @@ def test_a_member_joins_as_a_learner_with_its_node() -> None:
     urls = ["http://10.0.0.51:2380"]
     assert plan.steps[1].args == {"member": None, "peer_urls": urls, "learner": True, "node": "n51"}
     assert not plan.dangerous
-    # Whatever was done, membership is taken back before the node.
+    # At every stage, undo removes the member before it retires the node.
     undo = [s.undo.verb if s.undo else "" for s in plan.steps]
     assert undo == ["", "member.remove", "node.retire", "member.remove", "", "member.remove", "", ""]
 
 
 class Hosts(GrowingProvider):
-    """A provider whose places are given."""
+    """A provider with a fixed list of available hosts."""
 
     def available_nodes(self) -> tuple[NewNode, ...]:
         return self.propose_nodes(2)
@@ -138,7 +138,7 @@ def test_a_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
 
 
 def added(plan: Plan, member: int) -> Plan:
-    """The plan once etcd has told which ID the member got."""
+    """Return the plan after etcd has assigned the new member's ID."""
     return replace(plan, steps=bind_member(plan.steps, plan.steps[1].args["peer_urls"], member))
 
 
@@ -172,7 +172,9 @@ def test_where_nothing_can_be_taken_back_it_is_said_what_to_type() -> None:
 
 
 def test_what_a_plan_begun_anew_did_again_is_undone_in_the_order_it_was_first_done_in() -> None:
-    """A bootstrap that is begun anew looks at its first steps again: data goes aside after the start only."""
+    """A restarted bootstrap repeats its first steps, but undo must still stop etcd before it archives the
+    data.
+    """
     one, two, three = (
         Step("found.do", {"piece": n}, n, n, undo=Step("found.do", {"piece": f"undo {n}"}, n, n))
         for n in ("places", "files", "start")
@@ -219,7 +221,7 @@ def test_a_voter_at_once_is_dangerous_and_its_risk_is_said() -> None:
 
 
 def test_what_only_waiting_mends_is_waited_for() -> None:
-    """A member that has answered for 2 s is no reason to refuse: the step before the addition waits."""
+    """A member that has been connected for only 2 s causes no refusal. The step before the addition waits."""
     shot = world(3)
     rows = tuple(
         replace(r, reading=replace(r.reading, answering_since=shot.taken_at - 2)) if r.name == "n2" else r
@@ -351,7 +353,7 @@ def test_a_node_without_a_member_is_given_up_alone() -> None:
     plan = BY_ID["remove-member"].plan(Request(shot, GrowingProvider(), row, {}, "p1"))
     assert (verbs(plan), plan.title) == (["node.retire n4"], "decommission n4")
     assert all(v.ok for v in review(plan, shot))
-    # Had it joined meanwhile, it would hold a vote.
+    # If the node has joined in the meantime, it is a voter and the guard refuses.
     joined = World([Seat(1, 1), Seat(4, 4)], "3.5.1", 1).snapshot()
     assert not evaluate(plan.steps[0].guards[0], joined).ok
 
@@ -363,7 +365,8 @@ def test_a_failed_member_is_removed_before_another_joins_in_its_place() -> None:
         "node.start n3", "wait", "member.promote n3", "wait", COMPARE,
     ]  # fmt: skip
     assert plan.steps[4].args["peer_urls"] == ["http://10.0.0.3:2380"]
-    # The others name it the leader until they have another: there is nobody to ask to hand over.
+    # The others report the dead member as leader until the next election, so no leadership transfer is
+    # possible.
     assert verbs(make("replace-member", world(3, 3, leader=3), "n3")) == verbs(plan)
     with pytest.raises(GuardRefused, match="n2 is healthy and does not need to be replaced"):
         make("replace-member", world(3, 3), "n2")
@@ -384,7 +387,7 @@ def test_growing_adds_one_after_the_other() -> None:
 
 
 def test_who_goes_when_a_cluster_shrinks() -> None:
-    """Who is not healthy, then the newest; the leader never while another can go."""
+    """The leader is never removed while another member can be removed instead."""
     shot = world(5, 2, leader=5)
     assert [row.name for row, _ in steps.select_for_removal(shot, 4)] == ["n2", "n4", "n3", "n1"]
     plan = make("scale", shot, voters=3)
