@@ -55,7 +55,7 @@ def paused(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     return pauses
 
 
-def test_the_same_data() -> None:
+def test_hashes_are_compared_at_the_lowest_common_revision() -> None:
     members = Member((7, 1)), Member((7, 1)), Member((7, 1))
     # One member has applied fewer revisions than the others.
     found = do(says(ALL, 2, revision=8), compare_step(), *members)
@@ -65,7 +65,7 @@ def test_the_same_data() -> None:
         do(ALL, compare_step(), Member((7, 1)), Member((7, 1)), Member((8, 1)))
 
 
-def test_a_compaction_reaches_one_member_after_the_other(paused: list[float]) -> None:
+def test_comparison_retries_while_members_are_compacting(paused: list[float]) -> None:
     late = Member((9, 1), (7, 5))
     assert "same data" in do(ALL, compare_step(), Member((7, 5)), Member((7, 5)), late)
     assert len(paused) == 1
@@ -74,7 +74,7 @@ def test_a_compaction_reaches_one_member_after_the_other(paused: list[float]) ->
     assert len(paused) == 6
 
 
-def test_who_must_answer() -> None:
+def test_all_members_must_respond_except_after_a_join() -> None:
     same = Member((7, 1))
     with pytest.raises(Unreachable, match="do not answer: n3"):
         do(TWO, compare_step(), same, same)
@@ -91,7 +91,7 @@ def holds(**keys: int | EtcdError) -> Member:
     return Member(keys={int(revision[1:]): count for revision, count in keys.items()})
 
 
-def test_the_number_of_keys_is_that_of_the_snapshot() -> None:
+def test_key_count_must_match_the_snapshot() -> None:
     step = count_step(CLUSTER, 5, [90, 9])
     # Not every restore tool bumps the revision.
     assert do(ALL, step, holds(r90=5), holds(r9=5), holds(r9=5, r90=5)) == (
@@ -106,7 +106,7 @@ def test_the_number_of_keys_is_that_of_the_snapshot() -> None:
         do(ALL, count_step(CLUSTER, None, [9]), holds(r9=1), holds(r9=2), holds(r9=1))
 
 
-def test_keys_that_cannot_be_counted() -> None:
+def test_key_count_errors_fail_or_skip_the_check() -> None:
     step = count_step(CLUSTER, 5, [90, 9])
     with pytest.raises(Refused, match="future revision"):
         do(ALL, step, holds(), holds(r9=5), holds(r9=5))

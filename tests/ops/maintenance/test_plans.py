@@ -22,14 +22,14 @@ from tests.model.build import snapshot, up
 from tests.ops.worlds import PlanningProvider, World, simple, worlds
 
 
-def test_a_revision_is_known_as_far_back_as_it_was_watched() -> None:
+def test_revision_lookup_by_time_covers_only_the_observed_period() -> None:
     history = with_revision(with_revision(with_revision((), 0.0, 5), 4.0, 7), 12.0, 9)
     assert history == ((0.0, 5), (12.0, 9))
     assert [revision_at(history, when) for when in (-1.0, 0.0, 11.9, 99.0)] == [None, 5, 5, 9]
     assert with_revision(history, 30.0, 2) == ((30.0, 2),)
 
 
-def test_a_member_that_still_compacts_is_known_by_what_it_has_in_use() -> None:
+def test_compacting_member_is_detected_by_its_bytes_in_use() -> None:
     """Defragmenting a member that is still compacting would copy the history, so its file would not shrink."""
 
     def used(*megabytes: float | None) -> ClusterSnapshot:
@@ -71,7 +71,7 @@ def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
         assert (before.verb == "leader.move" and before.args["target"] != leader) == bool(others)
 
 
-def test_a_defragmentation_that_was_cut_off_is_carried_out_again() -> None:
+def test_interrupted_defrag_step_is_repeated_on_resume() -> None:
     """Space freed by a compaction appears only after the next write, so the verification can pass too early."""
     shot = simple(3, leader=1)
     plan = actions.plan_defrag(
@@ -89,7 +89,7 @@ def test_a_defragmentation_that_was_cut_off_is_carried_out_again() -> None:
     assert [s.verb for s in finish_plan(left, shot, "q").steps] == [s.verb for s in plan.steps]
 
 
-def test_the_leader_is_not_blocked_while_another_can_lead() -> None:
+def test_defrag_guard_transfers_leadership_and_refuses_a_down_member() -> None:
     shot = simple(3, leader=1)
     leads = evaluate(Check("defrag-target", {"member": 1}), shot)
     assert leads.ok

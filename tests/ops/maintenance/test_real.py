@@ -99,7 +99,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
         assert session.changes.interrupted() == ()
 
 
-def test_a_compaction_whose_answer_is_lost_has_an_unknown_outcome(
+def test_compaction_without_a_response_has_an_unknown_outcome(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Without a quorum the request times out, but etcd applies the proposal once the quorum returns."""
@@ -157,7 +157,7 @@ def test_a_physical_compaction_waits_for_every_member(tmp_path: Path, version: s
         api.close()
 
 
-def test_a_compaction_outlives_a_broken_way_to_a_follower(
+def test_compaction_succeeds_if_followers_are_unreachable(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
@@ -177,7 +177,7 @@ def test_a_compaction_outlives_a_broken_way_to_a_follower(
         assert result.message.count("may finish compacting later: the connection to the host is lost") == 2
 
 
-def test_what_compact_refuses_and_predicts(tmp_path: Path) -> None:
+def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         for number in range(10):
@@ -249,7 +249,7 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
             assert file.get(b"/late", plan.steps[1].args["revision"] - 2).value == b"v"
 
 
-def test_a_single_member_is_defragmented_only_with_the_name_typed(tmp_path: Path) -> None:
+def test_single_member_defrag_requires_an_override(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         refused = do(session, "defrag", min_free_percent=0, min_free_bytes=0, pause=0.0)
@@ -260,7 +260,7 @@ def test_a_single_member_is_defragmented_only_with_the_name_typed(tmp_path: Path
         assert done.outcome is Outcome.DONE, done.message
 
 
-def test_a_member_that_came_to_lead_gives_its_leadership_away_first(tmp_path: Path) -> None:
+def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         plan = prepare(session, "defrag", options={"min_free_percent": 0, "min_free_bytes": 0, "pause": 0.0})
@@ -274,7 +274,7 @@ def test_a_member_that_came_to_lead_gives_its_leadership_away_first(tmp_path: Pa
 
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("version", "nodes"), [("3.4", 3), ("3.5", 1)])
-def test_a_full_cluster_is_brought_back(tmp_path: Path, version: str, nodes: int) -> None:
+def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str, nodes: int) -> None:
     quota = ("--quota-backend-bytes=16000000",)
     with cluster(tmp_path / "c", nodes, version, quota) as provider, console(provider, tmp_path) as session:
         ready(session, nodes)
@@ -307,7 +307,7 @@ def test_a_full_cluster_is_brought_back(tmp_path: Path, version: str, nodes: int
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_freeing_space_goes_on_where_it_was_cut_off(tmp_path: Path) -> None:
+def test_interrupted_free_space_can_be_resumed(tmp_path: Path) -> None:
     quota = ("--quota-backend-bytes=16000000",)
     with cluster(tmp_path / "c", 3, "3.5", quota) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -325,7 +325,7 @@ def test_freeing_space_goes_on_where_it_was_cut_off(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_corrupt_is_disarmed_only_where_all_hold_the_same(tmp_path: Path, version: str) -> None:
+def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         shot = ready(session)
         etcdctl(provider, "put", "color", "blue")
@@ -340,9 +340,7 @@ def test_corrupt_is_disarmed_only_where_all_hold_the_same(tmp_path: Path, versio
         assert session.fresh(3).alarms == ()
 
 
-def test_a_member_that_catches_up_is_not_defragmented(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The lag is simulated. This does not prove that this etcd version corrupts a snapshot during defrag."""
     with cluster(tmp_path / "c", 3, DEBIAN) as provider, console(provider, tmp_path) as session:
         shot = ready(session)

@@ -59,7 +59,7 @@ def planned(path: Path, snapshot: ClusterSnapshot, provider: PlanningProvider) -
     return restore_source(Request(snapshot, provider, plan_id="p"), path, NODES, {})
 
 
-def test_a_snapshot_of_another_cluster_needs_the_clusters_name(saved: Path) -> None:
+def test_snapshot_of_another_cluster_requires_an_override(saved: Path) -> None:
     source = planned(saved, simple(3), Disks(10_000))
     assert source.consequences[0].startswith(
         "warning: the snapshot is of another cluster, whose members were"
@@ -70,7 +70,7 @@ def test_a_snapshot_of_another_cluster_needs_the_clusters_name(saved: Path) -> N
     assert "of another cluster" in verdict.reason
 
 
-def test_which_cluster_a_snapshot_is_of(saved: Path, tmp_path: Path) -> None:
+def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_path: Path) -> None:
     found = snapshot_status(saved)
     assert found.database is not None
     ((member, urls),) = found.database.peers
@@ -108,7 +108,7 @@ def test_which_cluster_a_snapshot_is_of(saved: Path, tmp_path: Path) -> None:
         assert lineage(unread, origin, here, {}) is related, origin
 
 
-def test_stopped_nodes_tell_how_many_writes_are_lost() -> None:
+def test_lost_writes_are_computed_from_the_data_of_stopped_nodes() -> None:
     away, held = (
         says(simple(3, down=(1, 2, 3)), revision=0),
         {"n1": StoredData("/data", CLUSTER, 1, revision=60)},
@@ -119,7 +119,7 @@ def test_stopped_nodes_tell_how_many_writes_are_lost() -> None:
     assert "0 revisions, the cluster is at 1" in _behind(0, says(simple(3), revision=1), {})
 
 
-def test_the_writes_that_a_restore_costs(saved: Path) -> None:
+def test_review_shows_how_many_writes_a_restore_loses(saved: Path) -> None:
     source = planned(saved, at(saved, simple(3)), Disks(10_000))
     assert source.check.guards == ()
     assert "restored or rebuilt since" in source.consequences[0]
@@ -139,7 +139,7 @@ def test_the_writes_that_a_restore_costs(saved: Path) -> None:
     assert same == "writes after revision 41 will be lost: 0 revisions, the cluster is at 41"
 
 
-def test_nodes_without_space_are_found_before_anything_stops(saved: Path) -> None:
+def test_missing_disk_space_is_detected_before_any_node_stops(saved: Path) -> None:
     here = at(saved, simple(3))
     assert planned(saved, here, Disks(200)).check.guards == ()
     assert planned(saved, here, Disks(-1)).check.guards == ()
@@ -168,7 +168,7 @@ class TwoDisks(PlanningProvider):
     ("data", "copy", "missing"),
     [(1128, 1000, ""), (1127, 1000, "n1: /0 has 1.1 GB free"), (1128, 999, "n1: /1 has 999 MB free")],
 )
-def test_a_snapshot_takes_its_size_and_etcd_a_log_beside_it(data: int, copy: int, missing: str) -> None:
+def test_restore_needs_space_for_the_snapshot_plus_the_wal(data: int, copy: int, missing: str) -> None:
     found = missing_space(TwoDisks(data, copy), ["n1"], 10**9)
     assert found.startswith(missing) and bool(found) == bool(missing), found
 
@@ -180,7 +180,7 @@ class Provided:
         self.provider = provider
 
 
-def test_a_disk_that_has_filled_since_the_review_stops_nothing(saved: Path) -> None:
+def test_check_step_refuses_if_a_disk_filled_up_after_the_review(saved: Path) -> None:
     here, disks = at(saved, simple(3)), Disks(1000)
     step = planned(saved, here, disks).check
     check = EXECUTORS[step.verb]
@@ -193,7 +193,7 @@ def test_a_disk_that_has_filled_since_the_review_stops_nothing(saved: Path) -> N
     assert "verified" in check(planned(saved, here, disks).check.args, context)
 
 
-def test_a_copy_of_a_database_gets_its_checksum(
+def test_database_copy_without_a_checksum_gets_one_appended(
     saved: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
@@ -208,7 +208,7 @@ def test_a_copy_of_a_database_gets_its_checksum(
     assert snapshots.check(source.path)[1] == source.found.sha256
 
 
-def test_the_disks_of_a_host_are_measured_where_the_data_will_be(tmp_path: Path) -> None:
+def test_disk_is_measured_for_a_data_directory_that_does_not_exist_yet(tmp_path: Path) -> None:
     import subprocess
 
     def run(argv: Sequence[str]) -> bytes:

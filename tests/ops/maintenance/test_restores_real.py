@@ -18,9 +18,7 @@ from tests.support.consoles import cluster, console, do, done, prepare, ready
 pytestmark = pytest.mark.timeout(150)
 
 
-def test_a_snapshot_of_another_cluster_is_restored_once_the_name_is_typed(
-    saved: Path, tmp_path: Path
-) -> None:
+def test_snapshot_of_another_cluster_is_restored_only_with_an_override(saved: Path, tmp_path: Path) -> None:
     """This also applies while the cluster is down, when no other guard requires an override."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -34,7 +32,7 @@ def test_a_snapshot_of_another_cluster_is_restored_once_the_name_is_typed(
         assert etcdctl(provider, "get", "key1", "--print-value-only").startswith("xxx")
 
 
-def test_a_record_of_another_file_fails_no_restore(tmp_path: Path) -> None:
+def test_stale_origin_file_does_not_fail_the_restore(tmp_path: Path) -> None:
     """This happens if a snapshot is overwritten by a newer one but its origin file is not updated."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)

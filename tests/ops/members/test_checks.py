@@ -205,7 +205,7 @@ def test_verifications(
     assert result.text.startswith(text), result.text
 
 
-def test_what_a_member_is_called() -> None:
+def test_member_label_falls_back_from_name_to_node_id_and_urls() -> None:
     unnamed = replace(seen(3), members=(Member(5, "", (peer(5),)),))
     assert called(ref(2), seen(3)) == "n2"
     assert called(ref(5), unnamed) == "n5"
@@ -213,7 +213,7 @@ def test_what_a_member_is_called() -> None:
     assert called({"peer_urls": [peer(5), peer(6)]}, seen(1)) == f"{peer(5)}, {peer(6)}"
 
 
-def test_only_nodes_that_can_be_stopped_are_prepared() -> None:
+def test_growing_requires_a_provider_that_can_stop_nodes() -> None:
     class Prepares:
         name, kind = "lab", "paper"
 

@@ -56,7 +56,7 @@ def agree(verdict: Verdict, said: str) -> None:
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_a_refusal_is_told_before_the_question_in_etcds_words(tmp_path: Path, version: str) -> None:
+def test_review_predicts_etcds_refusal_with_its_error_message(tmp_path: Path, version: str) -> None:
     with lab(tmp_path, 3, version) as (cluster, session):
         leader = cluster.leader()
         follower = next(p for p in cluster.procs if p is not leader)
@@ -79,7 +79,7 @@ def test_a_refusal_is_told_before_the_question_in_etcds_words(tmp_path: Path, ve
 
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", VERSIONS)
-def test_the_flags_of_the_plan_start_the_member_that_was_added(tmp_path: Path, version: str) -> None:
+def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version: str) -> None:
     with lab(tmp_path, 1, version) as (cluster, session), Writer(cluster.urls) as writer:
         client, port = free_ports(2)
         url = f"http://127.0.0.1:{port}"

@@ -14,7 +14,7 @@ from tests.ops.rolling.test_upgrade_plans import ReleasesProvider
 
 
 @pytest.mark.parametrize("version", ["3.6.0", "3.6.3"])
-def test_members_join_as_voters_where_a_removed_learner_keeps_others_from_starting(version: str) -> None:
+def test_members_join_as_voters_on_versions_with_the_removed_learner_bug(version: str) -> None:
     for plan in (
         make("scale", world(1, version=version), voters=3),
         make("replace-member", world(3, 2, version=version), "n2"),
@@ -28,12 +28,12 @@ def test_members_join_as_voters_where_a_removed_learner_keeps_others_from_starti
         make("add-member", world(3, version=version))
 
 
-def test_later_releases_take_learners() -> None:
+def test_fixed_versions_join_as_learners() -> None:
     assert verbs(make("add-member", world(1, version="3.6.4")))[: len(JOIN)] == list(JOIN)
 
 
 @pytest.mark.parametrize("version", ["3.4.45", "3.5.30", "3.6.11"])
-def test_a_learner_keeps_its_peer_urls_where_etcd_would_make_it_a_voter(version: str) -> None:
+def test_learner_peer_url_update_is_refused_if_etcd_would_promote_it(version: str) -> None:
     with pytest.raises(
         GuardRefused, match=r"would immediately make it a voter, .* remove it and add it again"
     ):
@@ -42,7 +42,7 @@ def test_a_learner_keeps_its_peer_urls_where_etcd_would_make_it_a_voter(version:
 
 
 @pytest.mark.parametrize("version", ["3.5.31", "3.6.12", "3.7.4"])
-def test_a_learner_moves_where_etcd_leaves_it_one(version: str) -> None:
+def test_learner_peer_url_update_is_allowed_on_fixed_versions(version: str) -> None:
     assert make(
         "update-peer-urls", world(3, version=version, learner=4), "n4", peer_urls="http://h:2380"
     ).steps
@@ -52,7 +52,7 @@ def test_a_learner_moves_where_etcd_leaves_it_one(version: str) -> None:
     ("flag", "version", "allowed"),
     [("", "3.6.17", False), ("--max-learners=2", "3.6.17", True), ("--max-learners=2", "3.5.36", False)],
 )
-def test_as_many_learners_join_as_max_learners_says(flag: str, version: str, allowed: bool) -> None:
+def test_learner_limit_follows_max_learners(flag: str, version: str, allowed: bool) -> None:
     provider, snapshot = ReleasesProvider(), world(3, version=version, learner=4)
     provider.settings = of_command(["etcd", flag], "x")
     plan = make("add-member", snapshot, provider=provider, peer_urls="http://h:2380")

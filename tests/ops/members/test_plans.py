@@ -84,7 +84,7 @@ def test_keys_are_as_documented() -> None:
     ],
     ids=lambda plan: plan.title,
 )
-def test_plans_are_data_with_names_that_exist(plan: Plan) -> None:
+def test_plans_are_serializable_and_use_registered_names(plan: Plan) -> None:
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
     for step in (s for planned in plan.steps for s in (planned, planned.undo) if s is not None):
         assert step.verb in EXECUTORS
@@ -142,7 +142,7 @@ def added(plan: Plan, member: int) -> Plan:
     return replace(plan, steps=bind_member(plan.steps, plan.steps[1].args["peer_urls"], member))
 
 
-def test_what_takes_back_several_steps_stands_once_in_an_undo() -> None:
+def test_undo_runs_a_shared_undo_step_only_once() -> None:
     plan = added(make("add-member", world(3)), 4)
     states = (*[StepState(StepStatus.DONE)] * 6, StepState(StepStatus.RUNNING), StepState())
     left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
@@ -150,7 +150,7 @@ def test_what_takes_back_several_steps_stands_once_in_an_undo() -> None:
     assert verbs(back) == ["member.remove n51", "node.retire n51"]
 
 
-def test_where_nothing_can_be_taken_back_it_is_said_what_to_type() -> None:
+def test_impossible_undo_suggests_the_next_command() -> None:
     plan = make("add-member", world(3))
     assert [step.verb for step in plan.steps[:2]] == ["wait", "member.add"]
     for begun in (StepStatus.PENDING, StepStatus.RUNNING):
@@ -171,7 +171,7 @@ def test_where_nothing_can_be_taken_back_it_is_said_what_to_type() -> None:
     assert caught.value.hint == f"etcdtui resume {left.id}, or etcdtui forget {left.id}"
 
 
-def test_what_a_plan_begun_anew_did_again_is_undone_in_the_order_it_was_first_done_in() -> None:
+def test_repeated_steps_are_undone_in_reverse_order_of_their_first_run() -> None:
     """A restarted bootstrap repeats its first steps, but undo must still stop etcd before it archives the
     data.
     """
@@ -186,7 +186,7 @@ def test_what_a_plan_begun_anew_did_again_is_undone_in_the_order_it_was_first_do
     assert [s.args["piece"] for s in back.steps] == ["undo start", "undo files", "undo places"]
 
 
-def test_a_removal_that_happened_does_not_stop_what_remains() -> None:
+def test_resume_continues_after_a_completed_removal() -> None:
     plan = make("remove-member", world(3), "n3")
     states = (StepState(StepStatus.DONE), StepState(StepStatus.RUNNING), *[StepState()] * 2)
     left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
@@ -198,7 +198,7 @@ def test_a_removal_that_happened_does_not_stop_what_remains() -> None:
     assert again.member_ids == (3,)
 
 
-def test_a_node_that_ended_since_it_was_started_is_started_again() -> None:
+def test_resume_restarts_a_node_that_has_exited() -> None:
     plan = added(make("add-member", world(3)), 9)
     states = (*[StepState(StepStatus.DONE)] * 4, StepState(StepStatus.FAILED), *[StepState()] * 3)
     left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
@@ -207,7 +207,7 @@ def test_a_node_that_ended_since_it_was_started_is_started_again() -> None:
     assert [s.verb for s in rest.steps] == ["node.start", "wait", "member.promote", "wait", COMPARE]
 
 
-def test_a_voter_at_once_is_dangerous_and_its_risk_is_said() -> None:
+def test_adding_a_voter_directly_is_dangerous_and_warns() -> None:
     plan = make("add-member", world(1), voter=True)
     assert verbs(plan) == [*JOIN[:4], "wait", COMPARE]
     assert plan.dangerous
@@ -220,7 +220,7 @@ def test_a_voter_at_once_is_dangerous_and_its_risk_is_said() -> None:
     assert all(v.ok for v in review(make("add-member", world(3, version="3.3.27"), voter=True), world(3)))
 
 
-def test_what_only_waiting_mends_is_waited_for() -> None:
+def test_plan_waits_for_a_recently_connected_member() -> None:
     """A member that has been connected for only 2 s causes no refusal. The step before the addition waits."""
     shot = world(3)
     rows = tuple(
@@ -250,13 +250,13 @@ def test_what_only_waiting_mends_is_waited_for() -> None:
         (",", "no peer URL was given"),
     ],
 )
-def test_bad_peer_urls_are_one_line(given: str, text: str) -> None:
+def test_invalid_peer_urls_are_rejected(given: str, text: str) -> None:
     with pytest.raises(UsageError) as caught:
         make("add-member", world(3), peer_urls=given)
     assert text in str(caught.value)
 
 
-def test_the_flags_of_a_member_that_somebody_else_starts() -> None:
+def test_join_flags_are_shown_for_an_externally_started_member() -> None:
     members = [
         Member(1, "a", ("http://a:2380", "http://a2:2380")),
         Member(2, "a", ("http://b:2380",)),
@@ -278,7 +278,7 @@ def test_the_flags_of_a_member_that_somebody_else_starts() -> None:
     assert "etcd on the new host with: --name n4 --initial-advertise-peer-urls http://h9:2380" in said(plan)
 
 
-def test_a_learner_is_in_sync_close_to_the_leader_and_lost_when_its_node_ends() -> None:
+def test_learner_sync_check_passes_when_caught_up_and_fails_if_its_node_exits() -> None:
     seat = {"member": 9, "peer_urls": ["http://10.0.0.9:2380"], "node": "n9"}
     check = Check("learner-in-sync", seat)
     assert (
@@ -294,7 +294,7 @@ def test_a_learner_is_in_sync_close_to_the_leader_and_lost_when_its_node_ends() 
         assert (ended.done, ended.lost, ended.stable_for) == (False, True, 3.0)
 
 
-def test_promoting_needs_a_learner_that_answers() -> None:
+def test_promote_requires_a_responding_learner() -> None:
     plan = make("promote", world(3, learner=9), "n9")
     assert verbs(plan) == ["wait", "member.promote n9", "wait"]
     assert all(v.ok for v in review(plan, world(3, learner=9)))
@@ -319,7 +319,7 @@ def test_leadership_is_moved_before_the_leader_is_removed() -> None:
     ]  # fmt: skip
 
 
-def test_dead_members_go_whatever_else_is_wrong_and_healthy_ones_do_not() -> None:
+def test_unhealthy_cluster_allows_removing_only_dead_members() -> None:
     shot = world(5, 4, 5)
     assert all(v.ok for v in review(make("remove-member", shot, "n5"), shot))
     one = world(5, 5)
@@ -337,7 +337,7 @@ def test_a_removal_that_costs_quorum_is_refused() -> None:
         make("remove-member", world(3, 2, 3, leader=0), "n3")
 
 
-def test_a_node_that_cannot_be_reached_is_left_alone() -> None:
+def test_unreachable_node_is_not_stopped_on_removal() -> None:
     seats = [Seat(1, 1), Seat(2, 2), Seat(3, 3, up=False, seen="silent", run=RunState.UNKNOWN)]
     shot = World(seats, "3.5.1", 1).snapshot()
     plan = make("remove-member", shot, "n3")
@@ -347,7 +347,7 @@ def test_a_node_that_cannot_be_reached_is_left_alone() -> None:
         make("replace-member", shot, "n3")
 
 
-def test_a_node_without_a_member_is_given_up_alone() -> None:
+def test_node_without_a_member_is_only_decommissioned() -> None:
     shot = World([Seat(1, 1)], "3.5.1", 1, idle={4: RunState.STOPPED}).snapshot()
     row = shot.row_of_node("n4")
     plan = BY_ID["remove-member"].plan(Request(shot, GrowingProvider(), row, {}, "p1"))
@@ -375,7 +375,7 @@ def test_a_failed_member_is_removed_before_another_joins_in_its_place() -> None:
 # -- scaling -------------------------------------------------------------------------------
 
 
-def test_growing_adds_one_after_the_other() -> None:
+def test_scale_up_adds_members_one_at_a_time() -> None:
     plan = make("scale", world(1), voters=3)
     assert verbs(plan) == [*JOIN, *(step.replace("51", "52") for step in JOIN), COMPARE]
     assert plan.title == "grow to 3 voters: add n51, n52"
@@ -386,7 +386,7 @@ def test_growing_adds_one_after_the_other() -> None:
     )
 
 
-def test_who_goes_when_a_cluster_shrinks() -> None:
+def test_scale_down_removes_unhealthy_then_newest_members() -> None:
     """The leader is never removed while another member can be removed instead."""
     shot = world(5, 2, leader=5)
     assert [row.name for row, _ in steps.select_for_removal(shot, 4)] == ["n2", "n4", "n3", "n1"]
@@ -409,7 +409,9 @@ def test_who_goes_when_a_cluster_shrinks() -> None:
         (world(3, 2, 3, leader=0), 1, "the membership cannot change without a quorum"),
     ],
 )
-def test_what_cannot_be_scaled_is_one_line(snapshot: ClusterSnapshot, voters: Any, text: str) -> None:
+def test_invalid_scale_request_is_refused_with_a_reason(
+    snapshot: ClusterSnapshot, voters: Any, text: str
+) -> None:
     with pytest.raises((UsageError, GuardRefused)) as caught:
         make("scale", snapshot, voters=voters)
     assert text in str(caught.value)
@@ -438,7 +440,7 @@ def test_peer_urls_are_changed_and_can_be_changed_back() -> None:
         make("update-peer-urls", world(3), "n2", peer_urls="http://10.0.0.2:2380/")
 
 
-def test_untrusted_names_do_not_reach_the_words() -> None:
+def test_control_characters_in_member_names_are_sanitized() -> None:
     shot = simple(3)
     row = shot.row_of_node("n2")
     assert row is not None and row.member is not None
