@@ -30,7 +30,9 @@ def test_revision_lookup_by_time_covers_only_the_observed_period() -> None:
 
 
 def test_compacting_member_is_detected_by_its_bytes_in_use() -> None:
-    """Defragmenting a member that is still compacting would copy the history, so its file would not shrink."""
+    """Defragmenting a member that is still compacting would copy the history, so its file
+    would not shrink.
+    """
 
     def used(*megabytes: float | None) -> ClusterSnapshot:
         sizes = [None if each is None else int(each * 1e6) for each in megabytes]
@@ -72,7 +74,9 @@ def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
 
 
 def test_interrupted_defrag_step_is_repeated_on_resume() -> None:
-    """Space freed by a compaction appears only after the next write, so the verification can pass too early."""
+    """Space freed by a compaction appears only after the next write, so the verification can
+    pass too early.
+    """
     shot = simple(3, leader=1)
     plan = actions.plan_defrag(
         Request(
