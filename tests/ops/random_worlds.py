@@ -1,9 +1,8 @@
-"""Clusters drawn from a seed, what a console sees of them, and what each step of a plan does to them.
+"""Seeded random clusters, the console's view of them, and the effect of each plan step on them.
 
-The model says what is true (`World.voting`); the snapshot made from it says what a console can see, which
-is less: members may hide, answer with an old leader, or have no node. Steps are carried out as their
-executors do, always with success where that is possible and without their verifications, so that
-whatever holds here holds by the guards alone.
+The model holds the true state (`World.voting`). Its snapshot holds only what a console can see: members may
+be unreachable, report an old leader, or have no node. Steps are applied as their executors would apply them,
+succeeding whenever possible and skipping verifications, so any safety shown here comes from the guards alone.
 """
 
 from __future__ import annotations
@@ -42,7 +41,7 @@ def peer(number: int) -> str:
 
 
 class GrowingProvider(PlanningProvider):
-    """Growable on paper: proposes n51, n52, ... and can do nothing."""
+    """A provider that proposes the nodes n51, n52, ... but fails if asked to act."""
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         return tuple(NewNode(f"n{n}", peer(n), client(n)) for n in range(51, 51 + count))
@@ -68,18 +67,18 @@ class GrowingProvider(PlanningProvider):
 
 @dataclass(slots=True)
 class Seat:
-    """One member: what is true of it, and what a console sees. Its URLs and node follow from `number`."""
+    """One member's true and observed state. Its URLs and node are derived from `number`."""
 
     id: int
     number: int
     learner: bool = False
     started: bool = True
     up: bool = True
-    """Its process runs and reaches the leader."""
+    """Whether the process is running and can reach the leader."""
     seen: str = "answers"
-    """``answers``, ``silent``, ``denied``, ``unread``, or ``old``: it answers with what was true once."""
+    """``answers``, ``silent``, ``denied``, ``unread``, or ``old`` (responds with outdated data)."""
     run: RunState | None = RunState.RUNNING
-    """What the provider says of its node; None without one."""
+    """The node state that the provider reports; None if there is no node."""
 
 
 @cache
@@ -108,13 +107,13 @@ def _node(number: int, run: RunState) -> Node:
 
 @dataclass
 class World:
-    """A cluster as it is."""
+    """The true state of a cluster."""
 
     seats: list[Seat]
     version: str
     leader: int = 0
     idle: dict[int, RunState] = field(default_factory=dict)
-    """Nodes that no member runs on, by number."""
+    """The nodes without a member, by number."""
     fresh_id: int = 1000
 
     @property
@@ -123,7 +122,7 @@ class World:
 
     @property
     def voting(self) -> int:
-        """Voters that are up: what a quorum is really made of."""
+        """The number of voters that are really up."""
         return sum(s.up and not s.learner for s in self.seats)
 
     @property
@@ -131,7 +130,7 @@ class World:
         return self.voters > 0 and self.voting >= quorum_of(self.voters)
 
     def elect(self, rng: Random) -> None:
-        """Somebody leads where there is a quorum and nobody does; nobody where there is none."""
+        """Elect a leader if there is a quorum but no leader. Without a quorum, clear the leader."""
         able = [s.id for s in self.seats if s.up and not s.learner]
         if not self.works:
             self.leader = 0
@@ -156,7 +155,7 @@ class World:
             rows.append(EndpointRow("", Reading(reason="no member runs here"), None, nodes[-1]))
         return ClusterSnapshot("lab", tuple(rows), tuple(members), True, nodes=tuple(nodes), taken_at=NOW)
 
-    # -- what steps do ---------------------------------------------------------------------
+    # -- step effects ----------------------------------------------------------------------
 
     def seat_of(self, args: Args) -> Seat | None:
         if args.get("member") is not None:
@@ -168,7 +167,7 @@ class World:
         return number, next((s for s in self.seats if s.number == number), None)
 
     def run_step(self, step: Step, rng: Random) -> None:
-        """What the step's executor does, once its guards let it pass."""
+        """Apply the effect of a step's executor, assuming that its guards passed."""
         args = step.args
         match step.verb:
             case "member.add":
@@ -186,7 +185,7 @@ class World:
                 if (seat := self.seat_of(args)) is not None:
                     self.seats.remove(seat)
                     if seat.run is not None:
-                        # etcd ends by itself once it learns of it, and the node stays.
+                        # etcd exits when it learns of its removal. The node remains.
                         self.idle[seat.number] = RunState.STOPPED if seat.up else seat.run
             case "leader.move":
                 target = self.seat_of({"member": args["target"]})
@@ -197,7 +196,7 @@ class World:
             case "member.update":
                 seat = self.seat_of({"member": args["member"]})
                 if seat is not None and self.voters > 1:
-                    # The worst: nobody listens there, and its peers lose it.
+                    # Assume the worst case: nothing listens at the new URL, so the member is cut off.
                     seat.up, seat.seen = False, "old"
             case "wait" | "hash.compare":
                 pass
@@ -220,7 +219,7 @@ class World:
             elif number in self.idle:
                 self.idle[number] = RunState.STOPPED
         else:
-            # Giving a node up and moving its data away must never meet a member that votes with it.
+            # A voter's node must never be decommissioned or have its data archived.
             assert seat is None or seat.learner or not seat.started, f"{verb} {node} takes a voter's data"
             if verb == "node.retire":
                 self.idle.pop(number, None)
@@ -229,9 +228,9 @@ class World:
 
 
 def draw(rng: Random) -> World:
-    """A cluster of one to seven voters with everything that can be wrong with it."""
+    """Generate a cluster of one to seven voters with random faults."""
     chance = rng.random
-    # Half of the clusters are mostly well: the others are refused early and say less.
+    # Keep many clusters mostly healthy, because plans on broken ones are refused early and test less.
     trouble = rng.choice((0.0, 0.06, 0.25))
     seats = []
     for number in range(1, rng.choice((1, 1, 2, 3, 3, 3, 4, 5, 5, 6, 7)) + 1):
@@ -259,7 +258,7 @@ def draw(rng: Random) -> World:
 
 
 def disturb(world: World, rng: Random) -> None:
-    """Something happens that no plan asked for: a member crashes, or one comes back."""
+    """Apply an unplanned event: a member crashes or comes back."""
     seat = rng.choice(world.seats)
     if seat.up:
         seat.up, seat.seen = False, "silent"

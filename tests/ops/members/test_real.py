@@ -1,4 +1,4 @@
-"""Membership changes on real etcd under a writer whose every acknowledged write is read back."""
+"""Tests membership changes on real etcd while a client writes. Every acknowledged write is read back."""
 
 from __future__ import annotations
 
@@ -27,18 +27,18 @@ from tests.support.tools import BOTH, CURRENT, etcd
 from tests.support.writer import ELECTIONS, Tally, Writer
 
 OLD_LATER = [pytest.param(each, marks=pytest.mark.long if each == "3.4" else ()) for each in BOTH]
-"""3.4 is among the long ones: test_members_endpoints.py has what differs there."""
+"""The 3.4 cases are marked `long`, because the endpoint tests already cover its differences."""
 
 
 def urls(provider: LocalProvider) -> tuple[str, ...]:
-    """The client URLs as they are now: another console changes the nodes."""
+    """Return the current client URLs, which another console may have changed."""
     provider.nodes()
     return provider.seeds()
 
 
 @contextmanager
 def lab(root: Path, count: int, version: str = CURRENT) -> Iterator[tuple[LocalProvider, Session, Writer]]:
-    """A local cluster, a console on it, and a writer that follows its members."""
+    """Yield a local cluster, a session on it, and a writer that follows its membership."""
     with demo(root / "c", count, version=version) as provider:
         wait_healthy(provider)
         with (
@@ -72,8 +72,8 @@ def test_a_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes:
             assert [n.name for n in provider.nodes()] == members(session)
         tally = writer.verify()
         nothing_lost(tally)
-        # Nothing of it was in the way of a write, no wait for a quorum and no election: a busy machine may
-        # cost one, and gives a put up now and then.
+        # Scaling must not block writes by waiting for a quorum or an election. A busy machine may still cause
+        # one election and an occasional failed put.
         now = session.fresh(5).raft_term
         assert term is not None and now is not None and now <= term + 1
         assert now > term or tally.longest_gap < patience(3)
@@ -109,7 +109,7 @@ def test_a_killed_member_without_its_disk_is_replaced(tmp_path: Path, version: s
 @pytest.mark.timeout(120)
 @pytest.mark.slow
 def test_what_started_on_an_emptied_node_meanwhile_is_moved_aside_too(tmp_path: Path) -> None:
-    """A replacement is cut off, and the node's machine boots: its etcd makes data of its own."""
+    """The replacement is interrupted, then the node's machine boots and its etcd creates new data."""
     with lab(tmp_path, 3, "3.5") as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name = victim.name
@@ -117,7 +117,7 @@ def test_what_started_on_an_emptied_node_meanwhile_is_moved_aside_too(tmp_path: 
         wait_until(lambda: quorum_status(session.fresh(5)).healthy == 2, "it is missed")
         plan = prepare(session, "replace-member", name)
         cut_off(session, plan, [s.verb for s in plan.steps].index("node.set-aside") + 1)
-        # It makes data of its own, and may end soon: its peers know of no such member.
+        # etcd creates a data directory and may exit soon, because its peers do not know this member.
         with suppress(NodeError):
             provider.start_node(name)
         wait_until((tmp_path / "c" / name / "member").exists, "data of its own")
@@ -143,7 +143,7 @@ def test_the_leader_hands_over_before_it_is_removed(tmp_path: Path, version: str
             "leader.move", "wait", "member.remove", "node.stop", "node.retire",
         ]  # fmt: skip
         done(session.execute(plan))
-        # The removed one led no more when it went.
+        # The member was no longer the leader when it was removed.
         (removal,) = (x for x in session.audit.read() if (x["phase"], x["step"]) == ("begin", 3))
         assert {m["name"]: m["state"] for m in removal["members_before"]}[leader.name] != "leader"
         shot = ready(session, 2)
@@ -154,7 +154,7 @@ def test_the_leader_hands_over_before_it_is_removed(tmp_path: Path, version: str
 
 @pytest.mark.timeout(90)
 def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_path: Path) -> None:
-    """They name it their leader until then, and it is nobody to ask to hand leadership over."""
+    """Until the election the others still report it as leader, but it cannot transfer leadership."""
     slow = ("--heartbeat-interval=100", "--election-timeout=2000")
     provider = open_demo(tmp_path / "c", nodes=3, binary=etcd(), options=slow)
     try:
@@ -164,7 +164,7 @@ def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_pa
             assert leader is not None
             first = leader.name
             provider.kill_node(first)
-            # No election yet: the plan meets what its steps meet.
+            # No election has happened yet, so the plan is created with the dead leader still in place.
             row = session.fresh(5).leader_row
             assert row is not None and (row.name, row.state) == (first, State.DOWN)
             plan = prepare(session, "remove-member", first)
@@ -187,7 +187,7 @@ def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_pa
 def test_a_join_that_was_stopped_is_undone_and_finished(
     tmp_path: Path, version: str, undone: tuple[int, ...], resumed: tuple[int, ...]
 ) -> None:
-    """Between any two steps the cluster is sound, and a new console finds its way from there."""
+    """The cluster is healthy between any two steps, and a new console can continue from there."""
     with lab(tmp_path, 1, version) as (provider, session, writer):
         plan = prepare(session, "add-member")
         assert [s.verb for s in plan.steps] == [
@@ -209,9 +209,9 @@ def test_a_join_that_was_stopped_is_undone_and_finished(
             plan = prepare(session, "add-member")
             cut_off(session, plan, steps)
             if steps == 4:
-                # What has ended meanwhile is started again. It is not killed: an etcd of 3.5.0 to 3.5.2 that
-                # is killed while it applies a write may come back without it (etcd's issue 13766). And
-                # until it serves, any signal kills it.
+                # A node that has stopped in the meantime is started again. Stop it gracefully: etcd 3.5.0 to
+                # 3.5.2 can lose a write if killed while applying it (etcd issue 13766). Wait until it serves,
+                # because before that any signal kills it.
                 started = next(n for n in provider.nodes() if n.name == plan.steps[3].args["node"])
                 wait_until(partial(healthy, started.client_urls[0]), "it serves")
                 provider.stop_node(started.name, 10)
@@ -242,7 +242,7 @@ def test_a_removal_that_was_stopped_is_finished(tmp_path: Path) -> None:
 
 
 def killed_in(root: Path, verb: str, action: str, name: str = "") -> None:
-    """A console of its own, ended with SIGKILL in the middle of its step with that verb."""
+    """Run an action in a separate console that is killed with SIGKILL during the step with this verb."""
     words = [str(root / "c"), str(root), verb, action, name]
     process = subprocess.run(
         [sys.executable, "-m", "tests.ops.child", *words], capture_output=True, text=True, timeout=60
@@ -290,7 +290,7 @@ def test_two_voters_at_once_need_the_clusters_name(tmp_path: Path) -> None:
         )
         cut_off(session, plan, 2, override="demo")
         (left,) = session.changes.interrupted()
-        # The second voter counts and does not run: there is no way back, and one on.
+        # The second voter counts for quorum but is not running, so undo is impossible and only resume works.
         wait_until(lambda: session.fresh(5).leader_id is None, "nobody leads")
         back = session.execute(session.changes.undo(left))
         assert back.outcome is Outcome.REFUSED

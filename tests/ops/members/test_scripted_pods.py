@@ -1,4 +1,4 @@
-"""What drains must leave while the voters change: never fewer than a quorum, whichever nodes they take."""
+"""Tests that the disruption budget protects quorum from any drain while the voters change."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.ops.worlds import OrchestratedProvider, simple
 
 
 class Told(OrchestratedProvider):
-    """A provider that is told how many nodes stay."""
+    """A provider with a given minAvailable."""
 
     def __init__(self, kept: int | None) -> None:
         self.kept = kept
@@ -61,7 +61,7 @@ def test_at_no_moment_may_a_drain_take_the_quorum(start: int, end: int) -> None:
             kept = each.args["keep"]
         running += {"runs": 1, "gone": -1}.get(each.verb, 0)
         voters += {"votes": 1, "removed": -1}.get(each.verb, 0)
-        # Who does not vote may be among those that are left.
+        # The pods that survive a drain may include members that do not vote.
         assert kept - (running - voters) >= quorum_of(voters)
         assert kept <= quorum_of(voters) + 1, "stricter than the change asks for"
     assert (kept, voters, running) == (quorum_of(end), end, end)
@@ -76,7 +76,7 @@ def test_what_is_not_ours_is_left_alone_and_what_fits_needs_no_step() -> None:
 
 
 class SelfRegistering(Told):
-    """Pods whose scripts remove their members, the last one first."""
+    """Pods whose scripts remove their own members, starting with the last pod."""
 
     def removal_order(self) -> tuple[str, ...]:
         return ("n4", "n3", "n2", "n1")

@@ -1,4 +1,4 @@
-"""What membership changes send when something happens at one exact moment."""
+"""Tests the requests that membership changes send when an event occurs at an exact point."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def planned(cluster: Cluster, action: str, node: str = "", **options: Any) -> Pl
 
 
 def stranger(cluster: Cluster, number: int = 51) -> None:
-    """Somebody else adds a member there, and it runs."""
+    """Let another client add and start a member on that node."""
     cluster.world.seats.append(Seat(77, number))
 
 
@@ -48,7 +48,7 @@ def silent(cluster: Cluster, *numbers: int) -> None:
 Script = Callable[[Cluster], object]
 ADD = ["n1: add n51 as a learner", "prepare n51 to join n1, n2, n3, n51", "start n51", "n1: promote n51"]
 REMOVE = ["n1: remove n3", "stop n3", "stop n3", "retire n3"]
-"""Whatever the first stop has come to, nothing runs when the data is moved aside."""
+"""The node is stopped a second time, so that it is certainly down when its data is archived."""
 
 SAME = "4 members hold the same data"
 MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
@@ -163,11 +163,11 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         FAILED, [], "removing n3 would leave 1 of 2 voters healthy, quorum is 2",
     ),
 }  # fmt: skip
-"""What happens: the action, its node, the script, the outcome, what was sent, part of the message."""
+"""Per scenario: the action, its node, the script, the outcome, the requests sent, and part of the message."""
 
 
 def lagging(cluster: Cluster) -> Cluster:
-    """n2 goes on answering with the member list of now."""
+    """Make n2 keep responding with the current member list."""
     cluster.lists[2] = cluster.snapshot().members
     return cluster
 
@@ -190,7 +190,7 @@ def test_one_event_at_one_moment(cluster: Cluster, what: str) -> None:
 
 
 def changing(cluster: Cluster, moment: str, event: Script) -> None:
-    """Something happens again in every call of that name."""
+    """Trigger the event on every call with this name."""
     for number in range(1, 200):
         cluster.on(moment, lambda: event(cluster), number)
 
@@ -282,12 +282,12 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         ["n1: move leadership to n2"], Refused("no other healthy voter"), 0,
     ),
 }  # fmt: skip
-"""The executor, its arguments, the script, what was sent, what it said or raised, the seconds it took."""
+"""Per scenario: the executor, its arguments, the script, the requests sent, the result, and the duration."""
 
 
 @pytest.mark.parametrize("what", ALONE)
 def test_an_executor_looks_before_it_acts(cluster: Cluster, what: str) -> None:
-    """Whatever the guards before it have let pass: the cluster may have changed since."""
+    """The cluster may have changed since the guards passed."""
     verb, args, script, sent, said, seconds = ALONE[what]
     script(cluster)
     began, heard = cluster.clock.now, list[int]()
@@ -307,7 +307,7 @@ def test_an_executor_looks_before_it_acts(cluster: Cluster, what: str) -> None:
     ("rows", "found"),
     [
         ((1, 2), (2, [])),
-        # Its own list, those of another cluster, and what was said before count for nothing.
+        # The removed member's own list, other clusters' lists and earlier responses are ignored.
         ((3, 1), (1, [])),
         ((7,), (0, [])),
     ],
@@ -326,7 +326,7 @@ def test_only_the_others_tell_that_a_member_is_gone(
 
 
 def test_the_id_of_a_new_member_is_written_down_at_once(cluster: Cluster, tmp_path: Path) -> None:
-    """Whoever resumes the plan knows by it whether the member there is still that one."""
+    """A resumed plan uses the ID to check that the node still has the same member."""
     store, plan = PlanStore(tmp_path / "plans"), planned(cluster, "add-member")
     cluster.fail("node.prepare", NodeError("no space left"))
     assert run(plan, cluster, store=store).outcome is FAILED

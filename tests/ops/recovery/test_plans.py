@@ -1,4 +1,4 @@
-"""When a recovery is offered, and from which survivor."""
+"""Tests when quorum recovery is offered and which survivor is proposed."""
 
 from __future__ import annotations
 

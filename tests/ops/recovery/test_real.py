@@ -1,4 +1,4 @@
-"""Restoring a cluster from a snapshot and recovering from a lost quorum on real etcd, the data checked."""
+"""Tests snapshot restore and quorum recovery on real etcd, and verifies the data afterwards."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ NAME = "demo"
 
 
 def value(provider: LocalProvider, name: str, key: bytes = b"color") -> str:
-    """What that node's member has, by a linearizable read."""
+    """Return a key's value from this node's member, using a linearizable read."""
     api = provider.dial(node(provider, name).client_urls[0])
     try:
         found = api.get(key, 20)
@@ -39,11 +39,11 @@ def value(provider: LocalProvider, name: str, key: bytes = b"color") -> str:
 
 
 def saved(session: Session, where: Path) -> str:
-    """A snapshot in which the color is blue; it is red afterwards."""
+    """Save a snapshot with color=blue, then set color=red. Return the snapshot's path."""
     provider = session.provider
     assert isinstance(provider, LocalProvider)
     etcdctl(provider, "put", "color", "blue")
-    # Whichever member is asked for it has applied that.
+    # Make sure that every member has applied the write, since any of them may serve the snapshot.
     assert {value(provider, name) for name in provider.node_names()} == {"blue"}
     result = do(session, "snapshot-save", directory=str(where))
     assert result.outcome is Outcome.DONE, result.message
@@ -74,7 +74,7 @@ def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, vers
         assert {m.id for m in new.members}.isdisjoint(m.id for m in old.members)
         assert [value(provider, name) for name in ("n1", "n2", "n3")] == ["blue"] * 3
         assert len(list((tmp_path / "c" / "aside").iterdir())) == 3
-        # The console goes on with the new cluster, and nothing is left to finish.
+        # The session continues with the new cluster, and no interrupted plan is left.
         assert session.changes.interrupted() == ()
         ready(session)
         assert do(session, "compact", keep=0).outcome is Outcome.DONE
@@ -88,7 +88,7 @@ def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, vers
 def test_a_restore_that_was_cut_off_is_undone_or_finished(
     tmp_path: Path, version: str, cuts: tuple[int, ...]
 ) -> None:
-    """Steps: check, 3 x stop, 3 x move aside, 3 x restore, 3 x start, wait, compare, count."""
+    """Steps: check, 3 x stop, 3 x archive, 3 x restore, 3 x start, wait, compare, count."""
     with cluster(tmp_path / "c", 3, version) as provider:
         with console(provider, tmp_path) as session:
             old = ready(session).cluster_id
@@ -117,7 +117,7 @@ def test_a_restore_that_was_cut_off_is_undone_or_finished(
 
 @pytest.mark.timeout(90)
 def test_a_node_that_started_by_itself_meanwhile_is_stopped_again(tmp_path: Path) -> None:
-    """A restore is cut off once all are stopped, and the machine of one boots."""
+    """The restore is interrupted after all nodes are stopped, and then one node's machine boots."""
     with cluster(tmp_path / "c", 3) as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -221,7 +221,7 @@ def test_the_cluster_is_founded_anew_from_its_survivor(tmp_path: Path, version: 
         with pytest.raises(NodeError, match=r"n2: .*/n2 holds no data \(choose another node\)"):
             prepare(session, "recover-quorum", options={"node": "n2"})
         plan = prepare(session, "recover-quorum")
-        # Nothing of the others is moved before the survivor serves.
+        # The other nodes' data is not archived until the survivor is serving.
         assert [(step.verb, step.args.get("node")) for step in plan.steps] == [
             ("node.stop", "n1"), ("data.shelve", "n1"), ("data.copy", "n1"), ("node.start", "n1"),
             ("wait", None), ("write.prove", None), ("data.shelve", "n2"), ("data.shelve", "n3"),
@@ -233,7 +233,7 @@ def test_the_cluster_is_founded_anew_from_its_survivor(tmp_path: Path, version: 
         assert [m.name for m in new.members] == ["n1"]
         assert new.cluster_id == old.cluster_id
         assert value(provider, "n1") == "blue"
-        # An emptied node finds no cluster to be a member of and does not found one of its own.
+        # An emptied node has no cluster to join, and must not bootstrap its own.
         with pytest.raises(NodeError):
             provider.start_node("n2")
             wait_until(lambda: node(provider, "n2").run_state is not RunState.RUNNING, "it ends")
@@ -244,7 +244,7 @@ def test_the_cluster_is_founded_anew_from_its_survivor(tmp_path: Path, version: 
 
 
 def written(provider: LocalProvider, name: str) -> int:
-    """The revision that a running member has on its disk; 0 while it writes, when the file looks damaged."""
+    """Return the revision on a running member's disk; 0 if a concurrent write makes it look damaged."""
     with contextlib.suppress(NodeError):
         return provider.inspect_data(name).revision
     return 0
@@ -253,12 +253,12 @@ def written(provider: LocalProvider, name: str) -> int:
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_who_joins_after_a_recovery_has_every_key(tmp_path: Path, version: str) -> None:
-    """Older releases cut the log of the survivor behind what its database has, which others then replay."""
+    """Older etcd versions truncate the survivor's log behind its database, and new members replay that log."""
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
         for number in range(3):
             etcdctl(provider, "put", f"key{number}", "x")
-        # Its database has them all on the disk; its log does not say yet that the last one is committed.
+        # The database has all writes on disk, but the log does not yet mark the last one as committed.
         wait_until(lambda: written(provider, "n3") == 4, "n3 has written them")
         for name in provider.node_names():
             provider.kill_node(name)
@@ -267,7 +267,7 @@ def test_who_joins_after_a_recovery_has_every_key(tmp_path: Path, version: str) 
         old = provider.inspect_data("n3").cluster_id
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
-        # Watchers that have seen more than the survivor hear of what comes.
+        # The revision is bumped, so watchers that saw a later revision still receive new events.
         jumps = knows(restore_tool(provider._cluster.binary_for("n3")), "--bump-revision")
         assert (session.snapshot().answers[0].revision > BUMP) == jumps
         result = do(session, "scale", voters=3)
@@ -279,7 +279,7 @@ def test_who_joins_after_a_recovery_has_every_key(tmp_path: Path, version: str) 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_a_survivor_whose_log_has_lost_its_end_is_recovered(tmp_path: Path, version: str) -> None:
-    """A leader applies writes that others have stored before its own log is on the disk."""
+    """A leader can apply writes that its peers have stored before its own log is on disk."""
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
         log = tmp_path / "c/n3/member/wal"
@@ -300,7 +300,7 @@ def test_a_survivor_whose_log_has_lost_its_end_is_recovered(tmp_path: Path, vers
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_a_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version: str) -> None:
-    """A restore with the old ID would not know the member that was added."""
+    """A restore with the old cluster ID would not know about the added member."""
     same = forces_soundly(parse_version(release(version)) or Version())
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -328,7 +328,7 @@ def test_a_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, versi
 
 @pytest.mark.timeout(120)
 def test_a_recovery_that_an_earlier_version_began_is_resumed(tmp_path: Path) -> None:
-    """It had copied the data as it was, and was to start etcd with ``--force-new-cluster``."""
+    """That version copied the data unchanged, and would next start etcd with ``--force-new-cluster``."""
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
         ready(session)
         etcdctl(provider, "put", "color", "blue")
@@ -350,7 +350,7 @@ def test_a_recovery_that_an_earlier_version_began_is_resumed(tmp_path: Path) -> 
 
 
 def serves(provider: LocalProvider, name: str) -> bool:
-    """Whether that node's member takes linearizable reads: it hears of its promotion after the leader."""
+    """Return whether the member serves linearizable reads. It learns of its promotion after the leader."""
     try:
         value(provider, name)
     except EtcdError:
@@ -359,7 +359,7 @@ def serves(provider: LocalProvider, name: str) -> bool:
 
 
 def grow(provider: LocalProvider, name: str) -> None:
-    """What scaling back does with a node whose data was moved aside."""
+    """Add a member on a node whose data was archived, as scaling up would."""
     place = node(provider, name)
     api = provider.dial(node(provider, "n1").client_urls[0])
     try:
@@ -394,7 +394,7 @@ def test_a_recovery_is_undone_until_clients_may_write_and_only_resumed_after(tmp
             cut_off(session, prepare(session, "recover-quorum", options={"node": "n1"}), 4, NAME)
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
-            # It runs alone by then, and has its old data back all the same.
+            # The survivor already runs alone at this point, but still gets its old data back.
             result = later.execute(later.changes.undo(later.changes.interrupted()[0]), override=NAME)
             assert result.outcome is Outcome.DONE, result.message
             for name in ("n2", "n3"):
@@ -441,7 +441,7 @@ def test_a_survivor_that_does_not_start_alone_runs_as_before_and_the_others_are_
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("seen", [True, False])
 def test_a_survivor_with_a_damaged_database_costs_the_others_nothing(tmp_path: Path, seen: bool) -> None:
-    """A damaged beginning is seen before anything begins, a damaged page of keys once etcd reads it."""
+    """A damaged header is detected during planning. A damaged data page is detected when etcd reads it."""
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
         ready(session)
         with contextlib.closing(provider.dial(node(provider, "n1").client_urls[0])) as api:
