@@ -84,7 +84,7 @@ def test_a_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes:
 
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", OLD_LATER)
-def test_a_killed_member_without_its_disk_is_replaced(tmp_path: Path, version: str) -> None:
+def test_killed_member_with_lost_disk_is_replaced(tmp_path: Path, version: str) -> None:
     with lab(tmp_path, 3, version) as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name, old = victim.name, victim.member_id
@@ -108,7 +108,7 @@ def test_a_killed_member_without_its_disk_is_replaced(tmp_path: Path, version: s
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_what_started_on_an_emptied_node_meanwhile_is_moved_aside_too(tmp_path: Path) -> None:
+def test_data_created_during_an_interrupted_replacement_is_archived_too(tmp_path: Path) -> None:
     """The replacement is interrupted, then the node's machine boots and its etcd creates new data."""
     with lab(tmp_path, 3, "3.5") as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
@@ -134,7 +134,7 @@ def test_what_started_on_an_emptied_node_meanwhile_is_moved_aside_too(tmp_path: 
 
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", OLD_LATER)
-def test_the_leader_hands_over_before_it_is_removed(tmp_path: Path, version: str) -> None:
+def test_leadership_is_transferred_before_the_leader_is_removed(tmp_path: Path, version: str) -> None:
     with lab(tmp_path, 3, version) as (provider, session, writer):
         leader = session.fresh(5).leader_row
         assert leader is not None
@@ -153,7 +153,7 @@ def test_the_leader_hands_over_before_it_is_removed(tmp_path: Path, version: str
 
 
 @pytest.mark.timeout(90)
-def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_path: Path) -> None:
+def test_killed_leader_is_removed_after_the_election(tmp_path: Path) -> None:
     """Until the election the others still report it as leader, but it cannot transfer leadership."""
     slow = ("--heartbeat-interval=100", "--election-timeout=2000")
     provider = open_demo(tmp_path / "c", nodes=3, binary=etcd(), options=slow)
@@ -184,7 +184,7 @@ def test_a_leader_that_was_killed_is_removed_once_the_others_have_another(tmp_pa
     ],
 )
 @pytest.mark.slow
-def test_a_join_that_was_stopped_is_undone_and_finished(
+def test_interrupted_join_can_be_undone_or_resumed(
     tmp_path: Path, version: str, undone: tuple[int, ...], resumed: tuple[int, ...]
 ) -> None:
     """The cluster is healthy between any two steps, and a new console can continue from there."""
@@ -226,7 +226,7 @@ def test_a_join_that_was_stopped_is_undone_and_finished(
 
 
 @pytest.mark.timeout(90)
-def test_a_removal_that_was_stopped_is_finished(tmp_path: Path) -> None:
+def test_interrupted_removal_is_resumed(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as (provider, session, writer):
         plan = prepare(session, "remove-member", "n2")
         cut_off(session, plan, [s.verb for s in plan.steps].index("member.remove") + 1)
@@ -260,7 +260,7 @@ def killed_in(root: Path, verb: str, action: str, name: str = "") -> None:
     ],
 )
 @pytest.mark.slow
-def test_a_console_killed_in_a_step_leaves_a_way_on(
+def test_plan_of_a_console_killed_mid_step_can_be_resumed_or_undone(
     tmp_path: Path, verb: str, action: str, undo: bool, left: int
 ) -> None:
     with lab(tmp_path, 3) as (provider, _, writer):
@@ -278,7 +278,7 @@ def test_a_console_killed_in_a_step_leaves_a_way_on(
 
 
 @pytest.mark.timeout(90)
-def test_two_voters_at_once_need_the_clusters_name(tmp_path: Path) -> None:
+def test_adding_a_second_voter_directly_needs_override(tmp_path: Path) -> None:
     with lab(tmp_path, 1, "3.4") as (_, session, writer):
         plan = prepare(session, "add-member", options={"voter": True})
         refused = session.execute(plan)
@@ -303,7 +303,7 @@ def test_two_voters_at_once_need_the_clusters_name(tmp_path: Path) -> None:
 
 @pytest.mark.timeout(90)
 @pytest.mark.slow
-def test_peers_reach_a_member_at_another_url(tmp_path: Path) -> None:
+def test_peer_url_can_be_changed_and_reverted(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as (provider, session, writer):
         (old,) = (m.peer_urls[0] for m in session.snapshot().members if m.name == "n2")
         new = old.replace("127.0.0.1", "localhost")

@@ -49,7 +49,7 @@ def planned(provider: Told, start: int, end: int) -> list[Step]:
 
 
 @pytest.mark.parametrize(("start", "end"), [*itertools.permutations(range(1, 8), 2)])
-def test_at_no_moment_may_a_drain_take_the_quorum(start: int, end: int) -> None:
+def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> None:
     kept, voters, running = quorum_of(start), start, start
     undone: list[int] = []
     for each in planned(Told(kept), start, end):
@@ -67,7 +67,7 @@ def test_at_no_moment_may_a_drain_take_the_quorum(start: int, end: int) -> None:
     assert (kept, voters, running) == (quorum_of(end), end, end)
 
 
-def test_what_is_not_ours_is_left_alone_and_what_fits_needs_no_step() -> None:
+def test_unmanaged_or_already_correct_budget_needs_no_step() -> None:
     assert [s for s in planned(Told(None), 3, 5) if s.verb == KEEP] == []
     assert [s.args["keep"] for s in planned(Told(2), 3, 5) if s.verb == KEEP] == [3, 4, 3]
     assert [s.args["keep"] for s in planned(Told(3), 5, 3) if s.verb == KEEP] == [4, 3, 2]
@@ -94,7 +94,7 @@ class SelfRegistering(Told):
         return ""
 
 
-def test_each_removal_counts_on_the_one_before() -> None:
+def test_each_removal_expects_the_voter_count_after_the_previous_one() -> None:
     request = Request(simple(4), SelfRegistering(None), None, {"voters": 2})
     guards = [guard for step in plan_scale(request).steps for guard in step.guards]
     assert [guard.args["voters"] for guard in guards if guard.name == "voters-as-planned"] == [4, 3]

@@ -177,7 +177,7 @@ def again(cluster: Cluster, leader: int) -> None:
 
 
 @pytest.mark.parametrize("what", MOMENTS)
-def test_one_event_at_one_moment(cluster: Cluster, what: str) -> None:
+def test_plan_outcome_for_each_timing_scenario(cluster: Cluster, what: str) -> None:
     action, node, script, outcome, sent, message = MOMENTS[what]
     if what in ("a dead one is removed", "it has just come up"):
         script(cluster)
@@ -286,7 +286,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
 
 
 @pytest.mark.parametrize("what", ALONE)
-def test_an_executor_looks_before_it_acts(cluster: Cluster, what: str) -> None:
+def test_executor_checks_the_cluster_before_acting(cluster: Cluster, what: str) -> None:
     """The cluster may have changed since the guards passed."""
     verb, args, script, sent, said, seconds = ALONE[what]
     script(cluster)
@@ -312,7 +312,7 @@ def test_an_executor_looks_before_it_acts(cluster: Cluster, what: str) -> None:
         ((7,), (0, [])),
     ],
 )
-def test_only_the_others_tell_that_a_member_is_gone(
+def test_removal_is_confirmed_only_by_the_remaining_members(
     rows: tuple[int, ...], found: tuple[int, list[str]]
 ) -> None:
     shot = simple(3)
@@ -325,7 +325,7 @@ def test_only_the_others_tell_that_a_member_is_gone(
     assert executors._who_lists({"member": 3}, cast("Context", context)) == found
 
 
-def test_the_id_of_a_new_member_is_written_down_at_once(cluster: Cluster, tmp_path: Path) -> None:
+def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -> None:
     """A resumed plan uses the ID to check that the node still has the same member."""
     store, plan = PlanStore(tmp_path / "plans"), planned(cluster, "add-member")
     cluster.fail("node.prepare", NodeError("no space left"))

@@ -15,7 +15,7 @@ from etcdtui.ops.recovery import actions
 from tests.ops.worlds import PlanningProvider, simple
 
 
-def test_when_a_quorum_counts_as_lost_for_good() -> None:
+def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
     gone = Check("quorum-gone", {})
     whole = evaluate(gone, simple(3))
     assert (whole.ok, whole.overridable) == (False, False)

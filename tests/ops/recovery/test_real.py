@@ -85,7 +85,7 @@ def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, vers
     ("version", "cuts"), [("3.4", (6, 12)), pytest.param("3.5", (3, 9), marks=pytest.mark.long)]
 )
 @pytest.mark.slow
-def test_a_restore_that_was_cut_off_is_undone_or_finished(
+def test_interrupted_restore_can_be_undone_or_resumed(
     tmp_path: Path, version: str, cuts: tuple[int, ...]
 ) -> None:
     """Steps: check, 3 x stop, 3 x archive, 3 x restore, 3 x start, wait, compare, count."""
@@ -116,7 +116,7 @@ def test_a_restore_that_was_cut_off_is_undone_or_finished(
 
 
 @pytest.mark.timeout(90)
-def test_a_node_that_started_by_itself_meanwhile_is_stopped_again(tmp_path: Path) -> None:
+def test_node_that_restarted_during_an_interrupted_restore_is_stopped_again(tmp_path: Path) -> None:
     """The restore is interrupted after all nodes are stopped, and then one node's machine boots."""
     with cluster(tmp_path / "c", 3) as provider:
         with console(provider, tmp_path) as session:
@@ -138,7 +138,7 @@ def test_a_node_that_started_by_itself_meanwhile_is_stopped_again(tmp_path: Path
 
 
 @pytest.mark.timeout(90)
-def test_a_cluster_of_which_nothing_answers_is_restored(tmp_path: Path) -> None:
+def test_cluster_with_no_responding_member_is_restored(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 3) as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -157,7 +157,7 @@ def test_a_cluster_of_which_nothing_answers_is_restored(tmp_path: Path) -> None:
             assert value(provider, "n2") == "blue"
 
 
-def test_what_restore_refuses_to_plan(tmp_path: Path) -> None:
+def test_restore_refuses_a_damaged_or_changed_file(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         file = Path(saved(session, tmp_path / "saved"))
@@ -189,7 +189,7 @@ def test_a_restore_proposes_no_snapshot_of_another_cluster_with_the_same_name(
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_the_ids_of_a_cluster_are_those_that_etcd_computes(tmp_path: Path, version: str) -> None:
+def test_computed_ids_match_those_of_etcd(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         shot = ready(session)
         token = provider._cluster.spec.token
@@ -207,7 +207,7 @@ def lose_two(provider: LocalProvider, root: Path, *, data: bool) -> None:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_the_cluster_is_founded_anew_from_its_survivor(tmp_path: Path, version: str) -> None:
+def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         old = ready(session)
         etcdctl(provider, "put", "color", "blue")
@@ -252,7 +252,7 @@ def written(provider: LocalProvider, name: str) -> int:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_who_joins_after_a_recovery_has_every_key(tmp_path: Path, version: str) -> None:
+def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, version: str) -> None:
     """Older etcd versions truncate the survivor's log behind its database, and new members replay that log."""
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -278,7 +278,7 @@ def test_who_joins_after_a_recovery_has_every_key(tmp_path: Path, version: str) 
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_survivor_whose_log_has_lost_its_end_is_recovered(tmp_path: Path, version: str) -> None:
+def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str) -> None:
     """A leader can apply writes that its peers have stored before its own log is on disk."""
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -327,7 +327,7 @@ def test_a_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, versi
 
 
 @pytest.mark.timeout(120)
-def test_a_recovery_that_an_earlier_version_began_is_resumed(tmp_path: Path) -> None:
+def test_recovery_started_by_an_older_version_is_resumed(tmp_path: Path) -> None:
     """That version copied the data unchanged, and would next start etcd with ``--force-new-cluster``."""
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -382,7 +382,7 @@ def grow(provider: LocalProvider, name: str) -> None:
 
 
 @pytest.mark.timeout(120)
-def test_a_recovery_is_undone_until_clients_may_write_and_only_resumed_after(tmp_path: Path) -> None:
+def test_recovery_can_be_undone_only_until_clients_may_write(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 3) as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -416,7 +416,7 @@ def test_a_recovery_is_undone_until_clients_may_write_and_only_resumed_after(tmp
 
 
 @pytest.mark.timeout(90)
-def test_a_survivor_that_does_not_start_alone_runs_as_before_and_the_others_are_untouched(
+def test_failed_recovery_restarts_the_survivor_and_leaves_the_others_untouched(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
@@ -440,7 +440,7 @@ def test_a_survivor_that_does_not_start_alone_runs_as_before_and_the_others_are_
 
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("seen", [True, False])
-def test_a_survivor_with_a_damaged_database_costs_the_others_nothing(tmp_path: Path, seen: bool) -> None:
+def test_damaged_survivor_database_leaves_the_others_intact(tmp_path: Path, seen: bool) -> None:
     """A damaged header is detected during planning. A damaged data page is detected when etcd reads it."""
     with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
         ready(session)
