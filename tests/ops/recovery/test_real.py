@@ -253,7 +253,9 @@ def written(provider: LocalProvider, name: str) -> int:
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, version: str) -> None:
-    """Older etcd versions truncate the survivor's log behind its database, and new members replay that log."""
+    """Older etcd versions truncate the survivor's log behind its database, and new members replay
+    that log.
+    """
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
         for number in range(3):
