@@ -1,7 +1,7 @@
-"""A cluster and a clock in the hands of a test: one event at one exact moment, and all that was sent.
+"""A scripted cluster and a fake clock, for injecting events at exact points and recording all requests.
 
-What members answer comes from the model in `tests.ops.random_worlds`: this proves nothing about etcd, and
-all about what the engine does with its answers.
+The members' responses come from the model in `tests.ops.random_worlds`. These tests show how the engine
+reacts to responses, but prove nothing about etcd itself.
 """
 
 from __future__ import annotations
@@ -35,9 +35,9 @@ Call = Callable[[], object]
 
 
 class Clock:
-    """Time that passes where the code waits, and nowhere else; stands in for `time` and `threading`.
+    """A fake clock that advances only when the code under test waits. Replaces `time` and `threading`.
 
-    Threads run in turns: one that waits is gone on with when the clock has come to its end.
+    Threads run one at a time. A waiting thread resumes when the clock reaches its wake-up time.
     """
 
     strftime, localtime = staticmethod(time.strftime), staticmethod(time.localtime)
@@ -45,7 +45,7 @@ class Clock:
     def __init__(self) -> None:
         self.now = 1000.0
         self.slept = 0.0
-        """Seconds that the machine was suspended."""
+        """Total seconds for which the machine was suspended."""
         self._agenda: list[tuple[float, int, Call]] = []
         self._order = itertools.count()
 
@@ -69,7 +69,7 @@ class Clock:
             event()
         self.now = end
 
-    def Event(self) -> Signal:  # as `threading` calls it
+    def Event(self) -> Signal:  # named like threading.Event
         return Signal(self)
 
     def Thread(self, target: Call, name: str, daemon: bool) -> Turns:
@@ -77,7 +77,7 @@ class Clock:
 
 
 class Signal(threading.Event):
-    """An event whose waiting is the clock's."""
+    """A threading.Event that waits on the fake clock."""
 
     def __init__(self, clock: Clock) -> None:
         super().__init__()
@@ -94,7 +94,7 @@ class Signal(threading.Event):
 
 
 class Turns(threading.Thread):
-    """A thread that runs only while whoever moves the clock waits for it."""
+    """A thread that runs only while the thread that advances the clock is blocked."""
 
     def __init__(self, clock: Clock, target: Call, name: str) -> None:
         super().__init__(name=name, daemon=True)
@@ -129,32 +129,32 @@ class Turns(threading.Thread):
 
 @dataclass
 class Cluster(GrowingProvider):
-    """Provider, Context and members at once; a call's name is a moment at which something can happen.
+    """A fake that acts as provider, Context and etcd members. Tests can inject an event at any named call.
 
-    Moments are ``fresh`` (every member is read), those of the provider (``node.stop``) and those of etcd
-    (``get``, ``put_if``, ``member_add``); with `` done`` behind it the call has had its effect, and an
-    error raised there is an answer that was lost.
+    The call names ("moments") are ``fresh`` (poll all members), provider calls (``node.stop``) and etcd calls
+    (``get``, ``put_if``, ``member_add``). With the suffix `` done``, the event fires after the call has taken
+    effect, so an error raised there simulates a lost response.
     """
 
     clock: Clock
     audit: AuditLog
     world: World
     sent: list[str] = field(default_factory=list)
-    """All that was to change something, in order."""
+    """All write requests, in the order in which they were sent."""
     keys: dict[str, KeyValue] = field(default_factory=dict)
     leases: dict[int, float] = field(default_factory=dict)
-    """When each ends."""
+    """Expiry time of each lease."""
     fields: dict[str, Any] = field(default_factory=dict)
-    """What snapshots say otherwise, such as ``members_error``."""
+    """Snapshot fields to override, such as ``members_error``."""
     lists: dict[int, tuple[Member, ...]] = field(default_factory=dict)
-    """Old member lists that members, by ID, answer with."""
+    """Outdated member lists that individual members return, by member ID."""
     name: str = "lab"
     kind: str = "scripted"
     profile: str = "lab"
     _script: defaultdict[tuple[str, int], list[Call]] = field(default_factory=lambda: defaultdict(list))
     _calls: Counter[str] = field(default_factory=Counter)
     _since: dict[str, float] = field(default_factory=dict)
-    """From when on each URL has answered without a break."""
+    """For each URL, the time since which it has responded continuously."""
     _revision: int = 10
 
     def __post_init__(self) -> None:
@@ -164,12 +164,12 @@ class Cluster(GrowingProvider):
     # -- the script ------------------------------------------------------------------------
 
     def on(self, moment: str, event: Call, nth: int = 1) -> Cluster:
-        """Have something happen in the `nth` call of that name from now on."""
+        """Run `event` during the `nth` future call with this name."""
         self._script[moment, self._calls[moment] + nth].append(event)
         return self
 
     def fail(self, moment: str, error: Exception, nth: int = 1, times: int = 1) -> Cluster:
-        """Have these calls end with an error."""
+        """Make `times` calls with this name raise an error, starting at the `nth` future call."""
 
         def raising() -> None:
             raise error
@@ -179,7 +179,7 @@ class Cluster(GrowingProvider):
         return self
 
     def count(self, moment: str) -> int:
-        """Return how many calls of that name there were."""
+        """Return the number of calls with this name so far."""
         return self._calls[moment]
 
     def wait(self, seconds: float) -> Cluster:
@@ -203,7 +203,7 @@ class Cluster(GrowingProvider):
         return next(seat for seat in self.world.seats if seat.number == number)
 
     def crash(self, number: int, run: RunState = RunState.FAILED) -> Cluster:
-        """A member stops answering; with `run` RUNNING nobody can tell why."""
+        """Make a member stop responding. With `run` set to RUNNING, its node shows no cause."""
         seat = self.seat(number)
         seat.up, seat.seen, seat.run = run is RunState.RUNNING, "silent", run
         self.world.elect(Random(0))
@@ -216,7 +216,7 @@ class Cluster(GrowingProvider):
         return self
 
     def remove(self, number: int) -> Cluster:
-        """Somebody else removes a member."""
+        """Simulate another client removing a member."""
         self.world.run_step(Step("member.remove", {"member": self.seat(number).id}, "", ""), Random(0))
         return self
 
@@ -283,7 +283,7 @@ class Cluster(GrowingProvider):
     # -- etcd's keys -----------------------------------------------------------------------
 
     def key(self, name: str) -> KeyValue | None:
-        """Return a key, unless its lease has ended; without a leader none does."""
+        """Return a key unless its lease has expired. Leases do not expire while there is no leader."""
         found = self.keys.get(name)
         if found and found.lease and self.leases.get(found.lease, 0) <= self.clock.now and self.world.works:
             del self.keys[name]
@@ -296,7 +296,7 @@ class Cluster(GrowingProvider):
 
 
 class Api:
-    """The calls to one member that the engine makes."""
+    """A fake client for one member, with the calls that the engine uses."""
 
     def __init__(self, cluster: Cluster, member: int) -> None:
         self._cluster, self._member = cluster, member
@@ -374,11 +374,11 @@ class Api:
 
     def member_promote(self, member_id: int, timeout: float) -> None:
         with self._change("member.promote", f"promote {self._name(member_id)}", {"member": member_id}):
-            """It votes now."""
+            """`_change` has already promoted the member."""
 
     def member_remove(self, member_id: int, timeout: float) -> None:
         with self._change("member.remove", f"remove {self._name(member_id)}", {"member": member_id}):
-            """It is gone."""
+            """`_change` has already removed the member."""
 
     def _name(self, member_id: int) -> str:
         return next(f"n{seat.number}" for seat in self._cluster.world.seats if seat.id == member_id)
@@ -410,6 +410,6 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
 
 @pytest.fixture
 def cluster(clock: Clock, tmp_path: Path) -> Cluster:
-    """Three voters on three nodes; n1 leads."""
+    """Three voters on three nodes, with n1 as the leader."""
     world = World([Seat(n, n) for n in (1, 2, 3)], "3.6.17", leader=1)
     return Cluster(clock, AuditLog(tmp_path / "audit.jsonl"), world)

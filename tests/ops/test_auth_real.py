@@ -1,4 +1,7 @@
-"""Users switched on and off on real members, the console going on as root; passwords stay in memory."""
+"""Enabling and disabling authentication on a real cluster.
+
+The console continues as root and stores no passwords.
+"""
 
 from __future__ import annotations
 
@@ -60,7 +63,7 @@ def test_on_and_off_again(cluster: EtcdCluster, tmp_path: Path, version: str) ->
             "access": "read",
             "prefix": "/app/",
         }
-        # Whatever an earlier one left half done is gone on with; a user that others gave roles is theirs.
+        # Users left by an interrupted run are reused. A user who has other roles is not modified.
         cluster.etcdctl("user", "add", "root:half made", version=version)
         cluster.etcdctl("user", "add", "app:half made", version=version)
         cluster.etcdctl("role", "add", "theirs", version=version)
@@ -69,18 +72,18 @@ def test_on_and_off_again(cluster: EtcdCluster, tmp_path: Path, version: str) ->
         refused = do(session, "auth-enable", **GIVEN, **{**further, "new_user": "bob"})
         assert refused.outcome is Outcome.FAILED and "a user bob already exists" in refused.message
         done(do(session, "auth-enable", **GIVEN, **further))
-        # The console goes on: it reads, changes and locks as root.
+        # The console keeps working: it reads, writes and locks as root.
         wait_until(lambda: healthy(session), "it reads as root")
         wait_until(lambda: session.check_health().healthy, "its health check is one of root")
         done(do(session, "snapshot-save", directory=str(tmp_path / "saved")))
         done(do(session, "compact", keep="1"))
-        # Others must log in, and the further user may do what was said.
+        # Other clients must log in, and the additional user has exactly the requested access.
         cluster.etcdctl("put", "/app/a", "1", user="root:s3cret of root", version=version)
         assert "1" in cluster.etcdctl("get", "/app/a", user="app:app's", version=version)
         for user in ("", "app:app's"):
             with pytest.raises(Exception, match="non-zero"):
                 cluster.etcdctl("put", "/app/a", "2", user=user, version=version)
-        # Once more: nothing changes, and nothing is there to undo.
+        # A second run changes nothing, so there is nothing to undo.
         plan = session.prepare("auth-enable", None, GIVEN)
         cut = replace(plan, steps=(*plan.steps, Step("no.such", {}, "fail", "fail")))
         failed = runner.run(
@@ -91,7 +94,7 @@ def test_on_and_off_again(cluster: EtcdCluster, tmp_path: Path, version: str) ->
         with pytest.raises(UsageError, match="can be undone"):
             session.undo(left)
         session.dismiss(left)
-        # A console that was opened without a user says what it lacks and calls nobody down.
+        # A console without credentials cannot change authentication, and says that it is not logged in.
         with session_on(EndpointsProvider("lab", cluster.urls[:1]), tmp_path / "other") as nobody:
             wrong: dict[str, Any] = {"password": "x", "again": "x"}
             assert do(nobody, "auth-enable", **wrong).outcome is not Outcome.DONE
@@ -124,7 +127,7 @@ def test_a_password_is_not_remembered_by_another_process(cluster: EtcdCluster, t
 def test_a_switch_that_an_election_has_swallowed_is_not_taken_for_done(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, version: str
 ) -> None:
-    """etcd says "leader changed" for a proposal that the old leader took along."""
+    """etcd returns "leader changed" if the old leader had received the proposal."""
     with session_on(EndpointsProvider("lab", cluster.urls), tmp_path) as session:
         ready(session)
 
@@ -136,7 +139,7 @@ def test_a_switch_that_an_election_has_swallowed_is_not_taken_for_done(
         assert result.outcome is Outcome.UNKNOWN, result.message
         monkeypatch.undo()
         (left,) = session.interrupted()
-        # Somebody else enables it: that is not to be undone here.
+        # Another client enables authentication. Our undo must not disable it.
         cluster.etcdctl("auth", "enable", version=version)
         with pytest.raises(UsageError, match="can be undone"):
             session.undo(left)

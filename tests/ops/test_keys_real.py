@@ -1,4 +1,4 @@
-"""A key that is changed while its member is frozen: nobody knows yet whether it was."""
+"""Writing or deleting a key on a frozen member has an unknown outcome."""
 
 from __future__ import annotations
 

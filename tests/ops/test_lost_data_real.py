@@ -1,4 +1,4 @@
-"""A voter that has lost its data is never started as itself: on real etcd, the keys counted."""
+"""A voter that has lost its data is never started under its old ID. Uses a real etcd and counts the keys."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
             assert re.match(r"n1: revision \d+.*, raft index \d+ in term", planned.consequences[1])
             for name in ("n1", "n2"):
                 shutil.rmtree(data(provider, name))
-            # The data went after the review.
+            # The data was deleted after the review.
             result = session.execute(planned)
             assert result.outcome is Outcome.FAILED
             assert "n1 has lost its data" in result.message
@@ -70,13 +70,13 @@ def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
             assert "n1 holds no data" in plan.consequences[0]
             assert "recover it from one of them" in plan.consequences[2]
             done(session.execute(plan))
-            # Also while the others are to be asked first, and none of them serves.
+            # The refusal also applies while another member is running but cannot serve requests.
             with pytest.raises(GuardRefused, match="n1 holds no data, and n3 has some"):
                 prepare(session, "start-node", "n1")
 
 
 def test_an_emptied_voter_does_not_help_one_that_lags(tmp_path: Path) -> None:
-    """The votes of two make a majority that has lost what the third, and the lost data, had."""
+    """Together they would be a majority that lacks writes that only the third member still has."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -94,7 +94,7 @@ def test_an_emptied_voter_does_not_help_one_that_lags(tmp_path: Path) -> None:
 
 
 def test_data_that_is_older_than_it_was_is_told(tmp_path: Path) -> None:
-    """As after a restore of a machine's disk."""
+    """This happens when a machine's disk is restored from an older backup."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -114,12 +114,12 @@ def test_data_that_is_older_than_it_was_is_told(tmp_path: Path) -> None:
             assert result.overridable
             assert "n2 holds older data than before: revision" in result.message
             assert "it was at revision" in result.message
-            # An operator who insists is let through; here etcd itself sees what is missing.
+            # An override lets the start proceed. In this case etcd itself detects the missing entries.
             assert "tocommit" in session.execute(plan, override="demo").message
 
 
 def test_what_an_earlier_cluster_at_the_same_addresses_had_hinders_nobody(tmp_path: Path) -> None:
-    """Its members had the same IDs, which etcd derives from addresses and a token."""
+    """The earlier cluster had the same member IDs, because etcd derives them from the URLs and the token."""
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         stop(session, "n2")
@@ -130,7 +130,7 @@ def test_what_an_earlier_cluster_at_the_same_addresses_had_hinders_nobody(tmp_pa
 
 
 def test_data_that_has_not_heard_of_a_voter_does_not_make_it_a_new_one(tmp_path: Path) -> None:
-    """n3 was down when n1 ran for the first time, and is the only one left that has data."""
+    """n3 was down when n1 first started, and is now the only member that has data."""
     with cluster(tmp_path / "c", launch=False) as provider:
         provider.start_node("n2")
         provider.start_node("n3")
@@ -152,7 +152,7 @@ def test_data_that_has_not_heard_of_a_voter_does_not_make_it_a_new_one(tmp_path:
 
 
 def test_a_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
-    """The first one waits for a quorum, and has data of a cluster that has agreed on nothing yet."""
+    """The first node is waiting for a quorum. It has a data directory, but nothing is committed yet."""
     with cluster(tmp_path / "c", launch=False) as provider:
         provider.start_node("n1")
         wait_until((data(provider, "n1") / "member/snap/db").exists, "n1 has data")
@@ -163,7 +163,10 @@ def test_a_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
 
 
 def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path) -> None:
-    """As `etcdtui demo` does after two of three directories were deleted: the third has every key."""
+    """`etcdtui demo` opens the cluster after two of three data directories were deleted.
+
+    The third has all keys.
+    """
     with cluster(tmp_path / "c") as provider:
         wait_healthy(provider)
         put(provider, "n1", 3)
@@ -178,7 +181,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
                 done(do(session, "recover-quorum", "n3", override="demo"))
                 ready(session, 1)
                 assert keys(again, "n3") == 3
-                # The emptied nodes are taken back; none is added beside them.
+                # Scaling up reuses the wiped nodes instead of adding new ones.
                 done(do(session, "scale", voters=3))
                 assert {m.name for m in ready(session).members} == {"n1", "n2", "n3"}
                 assert [each.name for each in session.fresh(3).nodes] == ["n1", "n2", "n3"]
@@ -187,7 +190,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
 
 
 def test_the_one_that_has_the_data_is_not_replaced(tmp_path: Path) -> None:
-    """Two emptied voters were started by hand, as a StatefulSet starts pods with new volumes, and lead."""
+    """Two wiped voters were started externally, like StatefulSet pods with new volumes, and elected a leader."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             ready(session)
@@ -210,7 +213,7 @@ def test_the_one_that_has_the_data_is_not_replaced(tmp_path: Path) -> None:
 
 
 def test_the_first_node_of_a_grown_cluster_does_not_found_it_again(tmp_path: Path) -> None:
-    """Its own command line names no other member, so that it needs none to lead."""
+    """Its original initial-cluster lists no other member, so it could elect itself leader."""
     with cluster(tmp_path / "c", 1) as provider:
         with console(provider, tmp_path) as session:
             ready(session, 1)
@@ -227,7 +230,7 @@ def test_the_first_node_of_a_grown_cluster_does_not_found_it_again(tmp_path: Pat
 
 
 def test_two_disks_that_were_set_back_do_not_outvote_the_third(tmp_path: Path) -> None:
-    """Whoever opens the cluster has never seen it: no earlier status tells that their data is old."""
+    """The console has no recorded status for this cluster, so only the disks show which data is old."""
     with cluster(tmp_path / "c") as provider:
         wait_healthy(provider)
         provider.shutdown(everything=True)
@@ -244,7 +247,8 @@ def test_two_disks_that_were_set_back_do_not_outvote_the_third(tmp_path: Path) -
         with console(provider, tmp_path) as session:
             plan = prepare(session, "start-all")
             first, *others = [step.args["node"] for step in plan.steps if "node" in step.args]
-            assert (first, sorted(others)) == ("n3", ["n1", "n2"])  # theirs may be equally old, or not
+            # their order is undefined because their data may be equally old
+            assert (first, sorted(others)) == ("n3", ["n1", "n2"])
             assert "n3 has the newest data and runs first" in plan.consequences[1]
             assert re.search(r"n1 lacks \d\d, n2 lacks \d\d", plan.consequences[1])
             done(session.execute(plan))
@@ -252,7 +256,10 @@ def test_two_disks_that_were_set_back_do_not_outvote_the_third(tmp_path: Path) -
 
 
 def test_a_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -> None:
-    """Whatever starts it, such as a supervisor: it would vote without what it had acknowledged."""
+    """This must hold even if a supervisor starts it.
+
+    Otherwise it would vote without its acknowledged writes.
+    """
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         done(do(session, "add-member"))

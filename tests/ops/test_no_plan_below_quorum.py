@@ -1,4 +1,4 @@
-"""Over 100,000 random clusters: no step of any plan takes the last vote that a quorum needs."""
+"""Property test over 100,000 random clusters: no step of any plan breaks the quorum."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import GrowingProvider, World, disturb, draw
 
 CHUNKS, EACH, QUICK = 20, 5_000, 1
-"""The first one runs with `make test`."""
+"""Only the first chunk runs in `make test`."""
 BY_ID = {action.id: action for action in ACTIONS}
 PROVIDER = GrowingProvider()
 OWNER = store.current()
@@ -52,10 +52,10 @@ def planned(kind: str, snapshot: ClusterSnapshot, rng: Random) -> Plan:
 
 
 def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
-    """Every step that its guards let pass, each checked; how it ended.
+    """Run each step that passes its guards, check the quorum after it, and return how the plan ended.
 
     Args:
-        until: the step before which it is cut off.
+        until: index of the step before which the plan is interrupted.
     """
     snapshot: ClusterSnapshot | None = None
     for index, step in enumerate(plan.steps[:until]):
@@ -63,7 +63,7 @@ def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
             disturb(world, rng)
             snapshot = None
         if step.guards or index == 0:
-            # The guards see fresh readings, as the runner makes them.
+            # Give the guards a fresh snapshot, as the runner does.
             snapshot = snapshot or world.snapshot()
             checks = (*guards.cluster_checks(plan, index), *step.guards)
             if not all(guards.evaluate(check, snapshot).ok for check in checks):
@@ -82,7 +82,7 @@ def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
 
 
 def next_launch(plan: Plan, done: int, world: World, rng: Random) -> Plan:
-    """What a console offers after one that was cut off: to finish, or to undo."""
+    """Return the resume or undo plan that a console would offer after an interruption."""
     states = [StepState(StepStatus.DONE)] * done
     if done < len(plan.steps):
         states += [StepState(rng.choice((StepStatus.RUNNING, StepStatus.PENDING)))]
@@ -118,7 +118,7 @@ def test_no_step_of_any_plan_leaves_fewer_voters_than_quorum(chunk: int) -> None
             raise AssertionError(f"world {number}: {error}") from error
         ends[end] += 1
         completed[kind] += end == "done"
-    # What never runs to its end proves nothing.
+    # Make sure that enough plans complete. Otherwise the test would prove nothing.
     assert ends["done"] > EACH / 5, ends
     assert min(ends["stopped by a guard"], ends["taken up: done"]) > EACH / 500, ends
     assert min(completed[kind] for kind in set(KINDS)) > EACH / 500, completed

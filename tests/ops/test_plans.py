@@ -1,4 +1,4 @@
-"""What the actions plan, in words and steps, and who is offered them."""
+"""The steps and review text of node actions, and which providers offer them."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from tests.ops.worlds import PlanningProvider, answer, member, node, picture, si
 
 BY_ID = {a.id: a for a in ACTIONS}
 NODE_ACTIONS = tuple(a for a in ACTIONS if a.group == "node")
-"""Those that need no options; the others have tests of their own."""
+"""Node actions need no options. The other actions have their own tests."""
 RESERVED = {"j", "k", "h", "l", "g", "G", "u", "c", "p", "q", "?", ":", "/"}
 
 
 class Bare:
-    """A provider with no capability at all."""
+    """A provider without any capabilities."""
 
     name = "bare"
     kind = "endpoints"

@@ -1,4 +1,4 @@
-"""Nodes that start together: whoever has what was acknowledged is to lead."""
+"""When several nodes start together, a member that has all acknowledged writes must become the leader."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def disk(member: int, index: int, term: int = 5) -> StoredData:
-    """All but the last entry is known to be committed."""
+    """Return stored data in which all entries except the last are known to be committed."""
     return StoredData("/data", CLUSTER, member, term, index, 10, members=3, committed=index - 1)
 
 
 def disks(*indexes: int, term: int = 5) -> dict[str, StoredData]:
-    """The disks of n1, n2 and so on; `term` is the last one's."""
+    """Return the stored data of n1, n2 and so on. `term` applies only to the last node."""
     last = len(indexes)
     return {f"n{n}": disk(n, index, term if n == last else 5) for n, index in enumerate(indexes, 1)}
 
@@ -58,11 +58,11 @@ def test_a_quorum_lacks_what_one_disk_proves_to_be_committed() -> None:
     )
     assert list(gap.lacks) == ["n1", "n2"]
     assert gap.sentence().endswith("n3 has and were committed, n1 lacks 599, n2 lacks 609")
-    # One that lags, and one with an entry that nobody may have confirmed: as always.
+    # One lagging member, or one possibly uncommitted entry, is normal and not a gap.
     assert find_gap(disks(100, 700, 700), 2) is None
     assert find_gap(disks(699, 699, 700), 2) is None
     assert find_gap({}, 1) is None
-    # Others have elected a leader without it: it cannot win any more.
+    # The others have elected a leader in a later term, so n3 can no longer win an election.
     gap = find_gap(disks(100, 90, 700, term=4), 2)
     assert gap is not None and not gap.can_lead
     foreign = {**disks(100, 90, 700), "n1": replace(disk(1, 100), cluster_id=7)}
@@ -75,11 +75,11 @@ def test_a_quorum_lacks_what_one_disk_proves_to_be_committed() -> None:
         (ALL_DOWN, disks(700, 650, 700), ["n1", "n3", "n2", None], "all nodes are started without waiting"),
         (ALL_DOWN, disks(100, 90, 700), ["n3", "n1", None, "n2", None], "n3 has the newest data and runs"),
         (unlisted(ALL_DOWN), disks(100, 90, 700), ["n3", "n1", None, "n2", None], "n1 lacks 600, n2 lacks"),
-        # It waits for a quorum already, and with both others started at once they could lead without it.
+        # n3 is already running. If both others started at once, they could elect a leader without it.
         (simple(3, down=(1, 2)), disks(100, 90, 700), ["n1", None, "n2", None], "n3 has the newest data"),
         (simple(5, down=(1, 2, 3, 4, 5)), disks(9, 9, 9, 9, 99),
          ["n5", "n1", "n2", None, "n3", "n4", None], "n5 has"),
-        # Its leader keeps everybody else from leading.
+        # A leader exists, so the starting node can only become a follower.
         (simple(3, down=(1,)), disks(100, 90, 700), ["n1", None], "without waiting"),
     ],
 )  # fmt: skip
@@ -89,7 +89,7 @@ def test_the_newest_data_leads(
     site = Disks(**held)
     plan = planned(snapshot, site)
     assert order(plan) == steps
-    # Over SSH, each look takes a while.
+    # Each node is inspected only once, because that is slow over SSH.
     assert len(site.asked) == len(set(site.asked))
     assert not any(step.guards for step in plan.steps)
     assert any(says in sentence for sentence in plan.consequences), plan.consequences
@@ -101,13 +101,13 @@ def test_a_learner_counts_neither_as_old_nor_for_the_quorum() -> None:
     nodes = tuple(node(n, RunState.STOPPED) for n in (1, 2, 3, 4))
     shot = picture(members, nodes, {url(n): silent() for n in (1, 2, 3, 4)})
     assert "without waiting" in " ".join(planned(shot, Disks(**disks(700, 650, 700, 90))).consequences)
-    # Without a member list, who votes is unknown.
+    # Without a member list, we do not know which members are voters.
     assert order(planned(unlisted(ALL_DOWN), Disks(**disks(100, 90, 700))))[0] == "n3"
     assert planned(ALL_DOWN, Disks(**disks(9, 9, 9))).member_ids == (1, 2, 3)
 
 
 def test_what_can_lead_no_more_is_not_given_up_unasked() -> None:
-    """Two old disks were started by somebody, and have elected a leader since."""
+    """Two nodes with old data were started externally and have elected a leader since."""
     plan = planned(ALL_DOWN, Disks(**disks(100, 90, 700, term=4)))
     (reason,) = refusals(plan, ALL_DOWN)
     assert reason.startswith(
@@ -143,7 +143,7 @@ def test_the_node_of_a_removed_member_counts_for_nothing() -> None:
 @pytest.mark.parametrize(
     ("snapshot", "held", "name", "problem"),
     [
-        # With n1, which runs without a leader, it would be a quorum.
+        # n1 is running without a leader, so starting n2 would form a quorum.
         (simple(3, down=(2, 3)), disks(100, 90, 700), "n2", "start n3 first, or recover the quorum from n3"),
         (simple(3, down=(2, 3)), disks(100, 90, 700, term=4), "n2", "recover the quorum from n3"),
         (simple(3, down=(2, 3)), disks(100, 90, 700), "n3", ""),
@@ -165,7 +165,7 @@ def test_a_single_start_does_not_let_old_disks_lead(
 
 
 class Together(OrchestratedProvider):
-    """Pods, which one call starts; the data of some can be read."""
+    """A provider whose pods all start with one call. Only some pods' data can be inspected."""
 
     def __init__(self, blocked: str = "", **held: StoredData | None) -> None:
         self.inspect_data, self.blocked = Disks(**held).inspect_data, blocked
@@ -194,7 +194,7 @@ def test_pods_that_start_together_are_compared_before() -> None:
 def test_pods_without_a_shell_cannot_be_compared() -> None:
     plan = planned(ALL_DOWN, Together(n1=disk(1, 100), n2=None, n3=None))  # type: ignore[arg-type]
     assert plan.consequences[-1].startswith("the data of n2, n3 cannot be compared in advance")
-    # Where one leads, the others can only follow.
+    # If there is a leader, starting pods can only follow it, so no warning is needed.
     assert len(planned(simple(3, down=(2,)), Together()).consequences) == 1  # type: ignore[arg-type]
 
 
@@ -203,6 +203,6 @@ def test_a_member_whose_disk_cannot_be_read_is_believed() -> None:
     nodes = (node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED))
     shot = picture(tuple(member(n) for n in (1, 2, 3)), nodes, readings)
     plan = planned(shot, Disks(n1=None, n2=disk(2, 90), n3=disk(3, 700)))
-    # It is at index 99.
+    # n1 reports raft index 99.
     assert order(plan) == ["n3", None, "n2", None]
     assert any("n1 lacks 601, n2 lacks 610" in text for text in plan.consequences)

@@ -1,4 +1,4 @@
-"""Random clusters with what is true of them and what a console sees of it; and a provider that only plans."""
+"""Random clusters, each with its true state and the console's view of it, and a provider that can only plan."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ NOW = 1000.0
 
 
 class PlanningProvider:
-    """Describes what it would do and can do nothing: all that planning needs."""
+    """A fake provider that describes actions but cannot run them, which is enough for planning."""
 
     name = "lab"
     kind = "paper"
@@ -30,7 +30,7 @@ class PlanningProvider:
         raise AssertionError(f"planning must not dial {url}")
 
     def close(self) -> None:
-        """Nothing is held."""
+        """There is nothing to close."""
 
     def nodes(self) -> tuple[Node, ...]:
         raise AssertionError("planning must not list nodes")
@@ -59,7 +59,7 @@ def _must_not_act(*_args: object) -> NoReturn:
 
 
 class OrchestratedProvider(PlanningProvider):
-    """A StatefulSet on paper: a test gives it those calls of the capability that its plan needs."""
+    """A fake StatefulSet provider. Each test overrides the `Orchestrated` methods that its plan needs."""
 
 
 for _call in vars(Orchestrated):
@@ -102,7 +102,10 @@ def picture(
 
 
 def simple(count: int = 3, down: tuple[int, ...] = (), leader: int = 1) -> ClusterSnapshot:
-    """Voters n1..n`count` of which some are stopped; the leader is one of the others, or 0."""
+    """Return a cluster of `count` voters, with those in `down` stopped.
+
+    Without a quorum there is no leader.
+    """
     numbers = range(1, count + 1)
     if count - len(down) < quorum_of(count):
         leader = 0
@@ -117,10 +120,10 @@ def simple(count: int = 3, down: tuple[int, ...] = (), leader: int = 1) -> Clust
 
 @dataclass(frozen=True)
 class World:
-    """A cluster as it is, and the snapshot a console has of it."""
+    """The true state of a cluster, and the console's snapshot of it."""
 
     voting: frozenset[int]
-    """Voters whose process runs and reaches the leader: what quorum is really made of."""
+    """Voters that are running and connected to the leader. Only these really count for quorum."""
     voters: int
     snapshot: ClusterSnapshot
 
@@ -134,7 +137,7 @@ _ENDS = (RunState.STOPPED, RunState.FAILED, RunState.FROZEN)
 
 @st.composite
 def worlds(draw: st.DrawFn) -> World:
-    """Voters, a learner, unstarted ones; down, frozen, cut off, hidden, foreign, stale, unlisted."""
+    """Generate clusters with voters, learners and unstarted members in random failure states."""
     count = draw(st.integers(1, 7))
     learner = count + 1 if draw(st.booleans()) else 0
     unstarted = count + 2 if draw(st.integers(0, 4)) == 0 else 0
@@ -152,7 +155,7 @@ def worlds(draw: st.DrawFn) -> World:
             return silent()
         if n in cut_off:
             old = draw(st.sampled_from([0, *numbers]))
-            # Without pre-vote a member that is cut off raises its term, and then knows no leader.
+            # Without pre-vote, a partitioned member increases its term and then reports no leader.
             return answer(n, old, 4) if old else answer(n, 0, draw(st.integers(4, 9)))
         hidden = 9 if election else draw(st.integers(0, 9))
         if hidden == 0:
@@ -185,7 +188,7 @@ def worlds(draw: st.DrawFn) -> World:
 
 
 def _stale(snapshot: ClusterSnapshot, numbers: list[int], leader: int) -> ClusterSnapshot:
-    """What was true a while ago, when all was well."""
+    """Return a stale snapshot from a minute ago, when all members were healthy."""
     readings = {url(n): replace(answer(n, leader), read_at=NOW - 60) for n in numbers}
     rows = join_rows(snapshot.members, snapshot.nodes, readings)
     return replace(snapshot, rows=rows, paused=True)

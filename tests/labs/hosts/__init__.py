@@ -1,7 +1,7 @@
-"""The lab of real hosts: a jump host and four nodes under systemd, on a network of their own.
+"""The hosts lab: a jump host and four systemd nodes on a private network.
 
     python -m tests.labs.hosts build | up | down | status
 
-Needs root on Linux. `build` installs what is missing with apt-get and makes one Debian tree in the cache;
-`up` boots five systemd-nspawn machines on overlays of it; `down` leaves nothing behind.
+Requires root on Linux. `build` installs missing packages with apt-get and creates a Debian tree in the cache.
+`up` boots five systemd-nspawn machines on overlays of that tree. `down` removes the machines and networks.
 """

@@ -1,4 +1,4 @@
-"""Hosts with nothing on them for bootstraps: up to five, a release as etcd's are, DNS of their own."""
+"""Fixtures for bootstrap tests: up to five hosts without etcd, a release tarball and a private DNS server."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from tests.support.zone import Zone, serving
 
 VERSION = release()
 OLDER = f"/opt/etcd-v{DEBIAN}/etcd"
-"""Debian's etcd 3.4, which every host has."""
+"""Debian's etcd 3.4, which is installed on every host."""
 DOMAIN = "kv.test"
 HERE = "10.213.1.1"
-"""An address of this machine on the nodes' network, while `here` holds."""
+"""This machine's address on the nodes' network, while the `here` context is active."""
 LEFT = "pidof etcd; ls -d /etc/brought/* /var/lib/brought/* /etc/systemd/system/brought* 2>/dev/null; :"
-"""What a teardown that deletes data must not leave."""
+"""Lists the processes and files that must be gone after a teardown that deletes data."""
 CLEAN = (
     "systemctl disable -q --now brought 2>/dev/null; userdel kv 2>/dev/null; systemctl reset-failed; "
     "rm -rf /etc/systemd/system/brought.service /etc/brought /opt/brought /var/lib/brought /home/*/.cache; "
@@ -40,7 +40,7 @@ CLEAN = (
 
 
 def inner(machine: Machine) -> str:
-    """Its address on the nodes' network."""
+    """Return a machine's address on the nodes' network."""
     return machine.nics[-1].address.split("/")[0]
 
 
@@ -51,7 +51,7 @@ def _strip(machine: Machine) -> None:
 
 @contextlib.contextmanager
 def bare(lab: Lab, size: int = 3) -> Iterator[tuple[Machine, ...]]:
-    """So many hosts without etcd, bare again afterwards; the jump host is the fifth."""
+    """Yield `size` hosts without etcd, and clean them again afterwards. The jump host serves as the fifth."""
     machines = (*lab.nodes, lab.spare, lab.jump)[:size]
     if JUMP in machines:
         JUMP.write("/etc/sudoers.d/ops", "ops ALL=(ALL) NOPASSWD: ALL\n", 0o440)
@@ -67,9 +67,9 @@ def bare(lab: Lab, size: int = 3) -> Iterator[tuple[Machine, ...]]:
 
 
 def assert_laid(machine: Machine) -> None:
-    """Its member runs under the unit that a bootstrap lays, and could not found a second cluster."""
+    """Assert that the member runs under the bootstrap's unit and cannot bootstrap a second cluster."""
     name = f"m-{machine.name}"
-    # systemd hears that it is ready when its clients do, not before.
+    # etcd notifies systemd only once it is ready to serve clients.
     active = ("systemctl", "is-active", "brought")
     wait_until(lambda: machine.run(*active, check=False) == "active\n", "the unit is active")
     unit = machine.run("systemctl", "show", "brought", "--value", "-p",
@@ -84,7 +84,7 @@ def assert_laid(machine: Machine) -> None:
 
 
 def tarball(folder: Path, version: str = VERSION) -> ReleasePlan:
-    """A release, made of a real etcd; the one under test unless another is named."""
+    """Build a release tarball from a real etcd. Defaults to the version under test."""
     path = folder / f"etcd-v{version}-linux-amd64.tar.gz"
     with tarfile.open(path, "w:gz", compresslevel=1) as tar:
         for tool in ("etcd", "etcdctl"):
@@ -93,7 +93,7 @@ def tarball(folder: Path, version: str = VERSION) -> ReleasePlan:
 
 
 def plan_for(machines: tuple[Machine, ...], release: ReleasePlan, **more: Any) -> HostsBootstrap:
-    """What is to be there, in places of its own."""
+    """Return a bootstrap plan that uses dedicated paths, a dedicated unit and a dedicated user."""
     return HostsBootstrap(
         members=tuple(MemberPlan(m.name, f"m-{m.name}", inner(m)) for m in machines),
         release=release,
@@ -109,7 +109,7 @@ def plan_for(machines: tuple[Machine, ...], release: ReleasePlan, **more: Any) -
 def console(
     lab: Lab, root: Path, boot: HostsBootstrap, further: tuple[Machine, ...] = (), **more: Any
 ) -> Session:
-    """A new console on it; `further`: hosts of the profile that its member table does not have."""
+    """Open a new session. `further` lists profile hosts that are not in the plan's member table."""
     hosts = (*(member.host for member in boot.members), *(machine.name for machine in further))
     provider = open_provider(
         SshProfile(name="new", hosts=hosts, ssh_config=lab.ssh_config, bootstrap=boot, **more)
@@ -122,7 +122,7 @@ def console(
 
 @contextlib.contextmanager
 def here() -> Iterator[str]:
-    """This machine has an address on the nodes' network."""
+    """Temporarily give this machine an address on the nodes' network."""
     sh("ip", "address", "add", f"{HERE}/24", "dev", INNER)
     try:
         yield HERE
@@ -132,7 +132,7 @@ def here() -> Iterator[str]:
 
 @contextlib.contextmanager
 def zone(machines: tuple[Machine, ...]) -> Iterator[Zone]:
-    """A nameserver that the hosts ask, on their own network; it knows their names."""
+    """Run a nameserver for the hosts' names on their network, and make the hosts use it."""
     hosts = {f"{machine.name}.{DOMAIN}": inner(machine) for machine in machines}
     with here() as address:
         for machine in machines:

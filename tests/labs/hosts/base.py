@@ -1,4 +1,4 @@
-"""The one Debian tree that every machine of the lab is an overlay of, made by debootstrap and cached."""
+"""Builds and caches the Debian tree (debootstrap) that every lab machine uses as its overlay base."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.support.tools import CURRENT, etcd, release
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "etcdtui-lab" / "hosts"
 BASE = CACHE / "base-3"
-"""The number changes when what is in the tree does."""
+"""Increment the number whenever the contents of the tree change."""
 TOOLS = {
     "debootstrap": "debootstrap",
     "systemd-nspawn": "systemd-container",
@@ -22,7 +22,7 @@ TOOLS = {
     "ip": "iproute2",
     "nsenter": "util-linux",
 }
-"""Program and the Debian package it is in."""
+"""Maps each required command to its Debian package."""
 PACKAGES = (
     "systemd", "systemd-sysv", "dbus", "openssh-server", "iproute2", "procps", "ca-certificates",
     "sudo", "libpam-oath", "etcd-server", "etcd-client",
@@ -30,7 +30,7 @@ PACKAGES = (
 
 
 def can_run() -> str:
-    """Why the lab cannot run on this machine; empty when it can."""
+    """Return the reason why the lab cannot run on this machine, or an empty string."""
     if not sys.platform.startswith("linux"):
         return "the lab of hosts needs Linux"
     if os.geteuid() != 0:
@@ -39,7 +39,7 @@ def can_run() -> str:
 
 
 def build() -> Path:
-    """The base tree, made when it is not there yet; about a minute and 300 MB."""
+    """Return the base tree, building it if needed. That takes about a minute and 300 MB."""
     CACHE.mkdir(parents=True, exist_ok=True)
     with (CACHE / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -59,13 +59,16 @@ def build() -> Path:
                 raise RuntimeError(f"debootstrap failed; {log} says why")
             _furnish(part)
             part.rename(BASE)
-        # Before the machines, which are started together, each look for it.
+        # Build this layer now, before the machines start in parallel and each try to build it.
         releases()
     return BASE
 
 
 def _furnish(tree: Path) -> None:
-    """What all machines have in common: accounts, Debian's etcd 3.4, nothing started by itself."""
+    """Set up the accounts and units that all machines share.
+
+    Debian's etcd 3.4 does not start automatically.
+    """
     shutil.rmtree(tree / "var" / "cache" / "apt", ignore_errors=True)
     shutil.rmtree(tree / "var" / "lib" / "apt" / "lists", ignore_errors=True)
     for key in (tree / "etc" / "ssh").glob("ssh_host_*"):
@@ -87,9 +90,10 @@ def _furnish(tree: Path) -> None:
 
 
 def releases() -> Path:
-    """A layer above the base tree: every release in /opt, as operators unpack it.
+    """Return an overlay layer with every etcd release unpacked in /opt.
 
-    The link /opt/etcd leads to the one under test, which is also in /usr/bin, where Debian's unit starts it.
+    The symlink /opt/etcd points to the version under test. That version is also in /usr/bin, for Debian's
+    unit.
     """
     layer = CACHE / "-".join(("releases", *BUILT.values(), CURRENT))
     if not layer.exists():

@@ -1,4 +1,4 @@
-"""Upgrades and downgrades of real etcd: from 3.4 to 3.5 and half-way back under a writer."""
+"""Upgrades and downgrades of a real etcd with a concurrent writer, including partial rollbacks."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from tests.support.writer import ELECTIONS, Writer
 
 
 class OldEtcdctl(ProcProvider):
-    """Asks by an etcdctl that is older than the members."""
+    """A provider that queries the members with an older etcdctl."""
 
     def dial(self, url: str) -> EtcdWriter:
         binary = str(etcd("3.5", "etcdctl"))
@@ -59,7 +59,7 @@ def ran(provider: LocalProvider) -> dict[str, str]:
 
 
 def way_back(plan: Plan, done: int) -> Plan:
-    """The undo of the first `done` steps, the last first."""
+    """Return a plan that undoes the first `done` steps in reverse order."""
     undo = tuple(step.undo for step in reversed(plan.steps[:done]) if step.undo is not None)
     return replace(plan, id=f"{plan.id}-back", steps=undo)
 
@@ -80,7 +80,7 @@ def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
         assert tally.lost == ()
         assert tally.acknowledged > 100 / patience(1)
         assert tally.longest_gap < patience(ELECTIONS)
-        # The leader raises the cluster version within some seconds; then nothing leads back.
+        # The leader raises the cluster version within seconds. After that, no downgrade is possible.
         wait_until(lambda: cluster_version(provider.seeds()[0]).startswith("3.5"), "cluster version", 30)
         older = next(r.version for r in provider.releases() if r.version.startswith("3.4"))
         with pytest.raises(GuardRefused, match="does not support a downgrade"):
@@ -91,11 +91,14 @@ def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
 @pytest.mark.timeout(150)
 @pytest.mark.slow
 def test_an_upgrade_that_fails_in_the_middle_goes_back(tmp_path: Path) -> None:
-    """The first node gets 3.5; the second one's etcd ends at once; both run 3.4 again at the end."""
+    """The first node is upgraded to 3.5, and the second node's etcd exits at startup.
+
+    Undo returns both to 3.4.
+    """
     old = etcd("3.4")
     new = tmp_path / "bin" / "etcd"
     new.parent.mkdir()
-    # It runs the real etcd until the file beside it appears.
+    # This wrapper runs the real etcd until the file `broken` exists.
     new.write_text(
         f'#!/bin/sh\n[ "$1" = --version ] || [ ! -e {tmp_path}/broken ] || exit 9\nexec {etcd("3.5")} "$@"\n'
     )
