@@ -52,7 +52,7 @@ def healthy(session: Session) -> bool:
 
 
 @pytest.mark.timeout(120)
-def test_on_and_off_again(cluster: EtcdCluster, tmp_path: Path, version: str) -> None:
+def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path, version: str) -> None:
     with session_on(EndpointsProvider("lab", cluster.urls), tmp_path) as session:
         ready(session)
         with pytest.raises(UsageError, match="Passwords do not match"):
@@ -114,7 +114,7 @@ def test_on_and_off_again(cluster: EtcdCluster, tmp_path: Path, version: str) ->
 
 
 @pytest.mark.parametrize("version", [CURRENT], indirect=True)
-def test_a_password_is_not_remembered_by_another_process(cluster: EtcdCluster, tmp_path: Path) -> None:
+def test_password_from_another_process_is_not_available(cluster: EtcdCluster, tmp_path: Path) -> None:
     with session_on(EndpointsProvider("lab", cluster.urls), tmp_path) as session:
         ready(session)
         plan = session.prepare("auth-enable", None, GIVEN)
@@ -124,7 +124,7 @@ def test_a_password_is_not_remembered_by_another_process(cluster: EtcdCluster, t
 
 
 @pytest.mark.parametrize("version", [CURRENT], indirect=True)
-def test_a_switch_that_an_election_has_swallowed_is_not_taken_for_done(
+def test_auth_enable_interrupted_by_an_election_has_an_unknown_outcome(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, version: str
 ) -> None:
     """etcd returns "leader changed" if the old leader had received the proposal."""

@@ -15,7 +15,9 @@ from etcdtui.providers.endpoints import target
 from tests.support.etcd import running
 
 
-def test_change_without_an_answer_is_in_doubt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_write_without_a_response_has_an_unknown_outcome(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     context: Any = None
     with running(tmp_path, 1) as cluster:
         api = dial(target(cluster.urls[0]))

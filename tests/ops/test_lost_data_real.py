@@ -75,7 +75,7 @@ def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
                 prepare(session, "start-node", "n1")
 
 
-def test_an_emptied_voter_does_not_help_one_that_lags(tmp_path: Path) -> None:
+def test_wiped_voter_cannot_form_a_quorum_with_a_lagging_voter(tmp_path: Path) -> None:
     """Together they would be a majority that lacks writes that only the third member still has."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -93,7 +93,7 @@ def test_an_emptied_voter_does_not_help_one_that_lags(tmp_path: Path) -> None:
             assert [keys(provider, name) for name in ("n1", "n2")] == [20] * 2
 
 
-def test_data_that_is_older_than_it_was_is_told(tmp_path: Path) -> None:
+def test_rolled_back_data_dir_is_reported(tmp_path: Path) -> None:
     """This happens when a machine's disk is restored from an older backup."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -118,7 +118,7 @@ def test_data_that_is_older_than_it_was_is_told(tmp_path: Path) -> None:
             assert "tocommit" in session.execute(plan, override="demo").message
 
 
-def test_what_an_earlier_cluster_at_the_same_addresses_had_hinders_nobody(tmp_path: Path) -> None:
+def test_state_recorded_for_an_earlier_cluster_does_not_block_a_start(tmp_path: Path) -> None:
     """The earlier cluster had the same member IDs, because etcd derives them from the URLs and the token."""
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -129,7 +129,7 @@ def test_what_an_earlier_cluster_at_the_same_addresses_had_hinders_nobody(tmp_pa
         done(do(session, "start-node", "n2"))
 
 
-def test_data_that_has_not_heard_of_a_voter_does_not_make_it_a_new_one(tmp_path: Path) -> None:
+def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_path: Path) -> None:
     """n3 was down when n1 first started, and is now the only member that has data."""
     with cluster(tmp_path / "c", launch=False) as provider:
         provider.start_node("n2")
@@ -189,7 +189,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
             again.shutdown(everything=True)
 
 
-def test_the_one_that_has_the_data_is_not_replaced(tmp_path: Path) -> None:
+def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
     """Two wiped voters were started externally, like StatefulSet pods with new volumes, and elected a leader."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -212,7 +212,7 @@ def test_the_one_that_has_the_data_is_not_replaced(tmp_path: Path) -> None:
             assert keys(provider, "n3") == 20
 
 
-def test_the_first_node_of_a_grown_cluster_does_not_found_it_again(tmp_path: Path) -> None:
+def test_wiped_first_node_of_a_grown_cluster_does_not_bootstrap_again(tmp_path: Path) -> None:
     """Its original initial-cluster lists no other member, so it could elect itself leader."""
     with cluster(tmp_path / "c", 1) as provider:
         with console(provider, tmp_path) as session:
@@ -229,7 +229,7 @@ def test_the_first_node_of_a_grown_cluster_does_not_found_it_again(tmp_path: Pat
             again.shutdown(everything=True)
 
 
-def test_two_disks_that_were_set_back_do_not_outvote_the_third(tmp_path: Path) -> None:
+def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
     """The console has no recorded status for this cluster, so only the disks show which data is old."""
     with cluster(tmp_path / "c") as provider:
         wait_healthy(provider)

@@ -41,7 +41,7 @@ def make(action: str, snapshot: ClusterSnapshot, name: str = "") -> Plan:
     return BY_ID[action].plan(Request(snapshot, PlanningProvider(), row, {}, "p1"))
 
 
-def test_keys_and_ids_are_unique_and_leave_the_reserved_ones() -> None:
+def test_keys_and_ids_are_unique_and_avoid_reserved_keys() -> None:
     bound = [a.key for a in ACTIONS if a.key]
     assert len({a.id for a in ACTIONS}) == len(ACTIONS)
     assert len(set(bound)) == len(bound)
@@ -63,7 +63,7 @@ def test_keys_and_ids_are_unique_and_leave_the_reserved_ones() -> None:
     )
 
 
-def test_a_read_only_registry_has_nothing_that_changes() -> None:
+def test_read_only_mode_offers_no_mutating_actions() -> None:
     offered = actions_for(PlanningProvider(), read_only=False)
     assert offered == tuple(a for a in ACTIONS if a.offered(PlanningProvider()))
     assert {a.id for a in NODE_ACTIONS} <= {a.id for a in offered}
@@ -85,7 +85,7 @@ def _all_steps(plan: Plan) -> list[Step]:
 
 
 @pytest.mark.parametrize("action", sorted(a.id for a in NODE_ACTIONS))
-def test_plans_are_data_with_names_that_exist(action: str) -> None:
+def test_plans_are_serializable_and_use_registered_names(action: str) -> None:
     down = (2,) if action.startswith("start") else ()
     plan = make(action, simple(3, down=down), "n2" if BY_ID[action].scope is Scope.NODE else "")
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
@@ -109,20 +109,22 @@ def test_plans_are_data_with_names_that_exist(action: str) -> None:
         ("stop-all", (1, 2, 3), "lab: no node runs"),
     ],
 )
-def test_what_makes_no_sense_is_one_line(action: str, down: tuple[int, ...], text: str) -> None:
+def test_action_on_a_node_in_the_wrong_state_is_a_usage_error(
+    action: str, down: tuple[int, ...], text: str
+) -> None:
     with pytest.raises(UsageError) as caught:
         make(action, simple(3, down), "n2" if BY_ID[action].scope is Scope.NODE else "")
     assert str(caught.value) == text
 
 
 @pytest.mark.parametrize("action", ["start-all", "stop-all"])
-def test_no_nodes_no_plan(action: str) -> None:
+def test_start_all_and_stop_all_require_nodes(action: str) -> None:
     with pytest.raises(UsageError, match="no nodes are known"):
         make(action, ClusterSnapshot("lab"))
 
 
 @pytest.mark.parametrize("action", [a.id for a in ACTIONS if a.scope is Scope.NODE and a.group == "node"])
-def test_a_row_without_a_node_is_one_line(action: str) -> None:
+def test_node_action_requires_a_row_with_a_node(action: str) -> None:
     row = EndpointRow("http://10.0.0.1:2379", Reading(), member(1))
     verb = action.split("-")[0]
     with pytest.raises(UsageError, match=f"cannot {verb} n1: no node is known to run it"):
@@ -131,7 +133,7 @@ def test_a_row_without_a_node_is_one_line(action: str) -> None:
         BY_ID[action].plan(Request(simple(3), PlanningProvider()))
 
 
-def test_leadership_moves_to_a_voter_that_does_not_lead() -> None:
+def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
     shot = simple(3)
     leads, other = shot.leader_row, next(r for r in shot.rows if r.member_id != shot.leader_id)
     action = BY_ID["move-leader"]
@@ -146,7 +148,7 @@ def test_leadership_moves_to_a_voter_that_does_not_lead() -> None:
         action.plan(Request(ClusterSnapshot("lab"), PlanningProvider(), other))
 
 
-def test_the_leader_is_named_as_such() -> None:
+def test_review_warns_when_the_target_is_the_leader() -> None:
     text = " / ".join(make("stop-node", simple(3), "n1").consequences)
     assert "n1 is the leader: on SIGTERM it transfers leadership" in text
     assert "then 2 of 3 voters are healthy, failure tolerance 0" in text
@@ -155,20 +157,20 @@ def test_the_leader_is_named_as_such() -> None:
     assert "no election is needed" in " / ".join(make("kill-node", simple(3), "n2").consequences)
 
 
-def test_a_loss_of_quorum_is_said_first() -> None:
+def test_quorum_loss_is_the_first_consequence() -> None:
     assert make("stop-node", simple(3, down=(3,)), "n2").consequences[0] == (
         "warning: then 1 of 3 voters are healthy, quorum is 2: the cluster rejects writes"
     )
 
 
-def test_a_restart_is_a_stop_then_a_start_and_the_stop_can_be_taken_back() -> None:
+def test_restart_is_an_undoable_stop_followed_by_a_start() -> None:
     plan = make("restart-node", simple(3), "n2")
     assert [s.verb for s in plan.steps] == ["node.stop", "node.start"]
     assert plan.steps[0].undo is not None and plan.steps[0].undo.verb == "node.start"
     assert plan.member_ids == (2,)
 
 
-def test_stop_all_takes_the_leader_last_and_learners_first() -> None:
+def test_stop_all_stops_learners_first_and_the_leader_last() -> None:
     listed = (*(member(n) for n in (1, 2, 3)), member(4, learner=True))
     readings = {url(n): answer(n, 2, learner=n == 4) for n in (1, 2, 3, 4)}
     plan = make("stop-all", picture(listed, tuple(node(n) for n in (1, 2, 3, 4)), readings))
@@ -176,7 +178,7 @@ def test_stop_all_takes_the_leader_last_and_learners_first() -> None:
     assert plan.dangerous
 
 
-def test_start_all_starts_what_is_down_and_waits_for_all() -> None:
+def test_start_all_starts_stopped_nodes_and_waits() -> None:
     plan = make("start-all", simple(3, down=(1, 3)))
     assert [(s.verb, s.args.get("node")) for s in plan.steps] == [
         ("node.start", "n1"),
@@ -191,7 +193,7 @@ def test_start_all_leaves_the_node_of_a_removed_member_alone() -> None:
     assert [s.args.get("node") for s in plan.steps] == ["n2", None]
 
 
-def test_untrusted_names_do_not_reach_the_words() -> None:
+def test_control_characters_in_names_are_sanitized() -> None:
     snapshot = simple(3)
     row = snapshot.row_of_node("n2")
     assert row is not None and row.node is not None and row.member is not None

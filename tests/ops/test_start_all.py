@@ -49,7 +49,7 @@ def refusals(plan: Plan, snapshot: ClusterSnapshot) -> list[str]:
     return [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok and verdict.overridable]
 
 
-def test_a_quorum_lacks_what_one_disk_proves_to_be_committed() -> None:
+def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
     gap = find_gap(disks(100, 90, 700), 2)
     assert gap is not None and (gap.keeper, dict(gap.lacks), gap.can_lead) == (
         "n3",
@@ -83,7 +83,7 @@ def test_a_quorum_lacks_what_one_disk_proves_to_be_committed() -> None:
         (simple(3, down=(1,)), disks(100, 90, 700), ["n1", None], "without waiting"),
     ],
 )  # fmt: skip
-def test_the_newest_data_leads(
+def test_node_with_the_newest_data_is_started_first(
     snapshot: ClusterSnapshot, held: dict[str, StoredData], steps: list[str | None], says: str
 ) -> None:
     site = Disks(**held)
@@ -96,7 +96,7 @@ def test_the_newest_data_leads(
     assert not refusals(plan, snapshot)
 
 
-def test_a_learner_counts_neither_as_old_nor_for_the_quorum() -> None:
+def test_learner_is_ignored_when_comparing_data() -> None:
     members = (*(member(n) for n in (1, 2, 3)), member(4, learner=True))
     nodes = tuple(node(n, RunState.STOPPED) for n in (1, 2, 3, 4))
     shot = picture(members, nodes, {url(n): silent() for n in (1, 2, 3, 4)})
@@ -106,7 +106,7 @@ def test_a_learner_counts_neither_as_old_nor_for_the_quorum() -> None:
     assert planned(ALL_DOWN, Disks(**disks(9, 9, 9))).member_ids == (1, 2, 3)
 
 
-def test_what_can_lead_no_more_is_not_given_up_unasked() -> None:
+def test_start_needs_an_override_if_the_newest_data_can_no_longer_win() -> None:
     """Two nodes with old data were started externally and have elected a leader since."""
     plan = planned(ALL_DOWN, Disks(**disks(100, 90, 700, term=4)))
     (reason,) = refusals(plan, ALL_DOWN)
@@ -116,7 +116,7 @@ def test_what_can_lead_no_more_is_not_given_up_unasked() -> None:
     assert reason.endswith("n1 lacks 599, n2 lacks 609; recover the quorum from n3")
 
 
-def test_too_few_have_their_data() -> None:
+def test_start_all_skips_nodes_that_lost_their_data() -> None:
     empty = StoredData("/data")
     site = Disks(n1=empty, n2=empty, n3=disk(3, 100))
     plan = planned(ALL_DOWN, site)
@@ -132,7 +132,7 @@ def test_too_few_have_their_data() -> None:
         planned(ALL_DOWN, Disks(n1=empty, n2=empty, n3=empty))
 
 
-def test_the_node_of_a_removed_member_counts_for_nothing() -> None:
+def test_data_of_a_removed_member_is_ignored() -> None:
     nodes = (node(1, RunState.STOPPED), node(2, RunState.STOPPED), node(9, RunState.STOPPED))
     shot = picture((member(1), member(2)), nodes, {url(1): silent(), url(2): silent()})
     plan = planned(shot, Disks(n1=StoredData("/data"), n2=disk(2, 100), n9=disk(9, 900)))
@@ -177,7 +177,7 @@ class Together(OrchestratedProvider):
         return "replicas 3"
 
 
-def test_pods_that_start_together_are_compared_before() -> None:
+def test_pod_data_is_compared_before_starting_all_pods() -> None:
     plan = planned(ALL_DOWN, Together(**disks(100, 90, 700)))  # type: ignore[arg-type]
     (reason,) = refusals(plan, ALL_DOWN)
     assert "n1 lacks 599, n2 lacks 609; recover the quorum from n3" in reason
@@ -198,7 +198,7 @@ def test_pods_without_a_shell_cannot_be_compared() -> None:
     assert len(planned(simple(3, down=(2,)), Together()).consequences) == 1  # type: ignore[arg-type]
 
 
-def test_a_member_whose_disk_cannot_be_read_is_believed() -> None:
+def test_reported_status_is_used_if_a_running_members_disk_is_unreadable() -> None:
     readings = {url(1): answer(1, leader=0), url(2): silent(), url(3): silent()}
     nodes = (node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED))
     shot = picture(tuple(member(n) for n in (1, 2, 3)), nodes, readings)

@@ -46,7 +46,7 @@ class OldEtcdctl(ProcProvider):
         return CtlEndpoint(Target(url, url), ask)
 
 
-def test_a_downgrade_is_not_enabled_where_nobody_could_see_it(tmp_path: Path) -> None:
+def test_downgrade_is_refused_if_etcdctl_cannot_report_its_status(tmp_path: Path) -> None:
     with running(tmp_path / "c", 1, "3.6") as cluster:
         context = DirectContext(OldEtcdctl(cluster), AuditLog(tmp_path / "audit.jsonl"), read_timeout=10)
         for verb in ("downgrade.validate", "downgrade.enable", "downgrade.cancel"):
@@ -66,7 +66,7 @@ def way_back(plan: Plan, done: int) -> Plan:
 
 @pytest.mark.timeout(150)
 @pytest.mark.slow
-def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
+def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
     etcd("3.5")
     with demo(tmp_path / "c", 3, version="3.4") as provider:
         wait_healthy(provider)
@@ -90,7 +90,7 @@ def test_real_members_go_from_34_to_35_under_a_writer(tmp_path: Path) -> None:
 
 @pytest.mark.timeout(150)
 @pytest.mark.slow
-def test_an_upgrade_that_fails_in_the_middle_goes_back(tmp_path: Path) -> None:
+def test_partially_failed_upgrade_can_be_undone(tmp_path: Path) -> None:
     """The first node is upgraded to 3.5, and the second node's etcd exits at startup.
 
     Undo returns both to 3.4.
@@ -137,7 +137,7 @@ def test_an_upgrade_that_fails_in_the_middle_goes_back(tmp_path: Path) -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(90)
-def test_half_way_up_the_downgrade_takes_the_newer_ones_back(tmp_path: Path) -> None:
+def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: Path) -> None:
     etcd("3.5")
     with demo(tmp_path / "c", 3, version="3.4") as provider:
         wait_healthy(provider)
