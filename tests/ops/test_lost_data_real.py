@@ -190,7 +190,9 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
 
 
 def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
-    """Two wiped voters were started externally, like StatefulSet pods with new volumes, and elected a leader."""
+    """Two wiped voters were started externally, like StatefulSet pods with new volumes, and
+    elected a leader.
+    """
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             ready(session)

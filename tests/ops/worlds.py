@@ -1,4 +1,6 @@
-"""Random clusters, each with its true state and the console's view of it, and a provider that can only plan."""
+"""Random clusters, each with its true state and the console's view of it, and a provider that
+can only plan.
+"""
 
 from __future__ import annotations
 
