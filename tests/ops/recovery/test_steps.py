@@ -1,4 +1,4 @@
-"""Steps, guards and verifications of restores and recoveries, case by case."""
+"""Unit tests of the steps, guards and verifications of restores and recoveries."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ GONE = Check("quorum-gone")
 
 
 def hidden(snapshot: ClusterSnapshot, *numbers: int) -> ClusterSnapshot:
-    """The hosts of these cannot be reached."""
+    """Mark the hosts of these nodes as unreachable."""
     for number in numbers:
         snapshot = with_node(snapshot, number, run_state=UNKNOWN, unreachable=True)
     return snapshot
@@ -73,7 +73,7 @@ def running(*names: str) -> Check:
         (Check("alone", {"node": "n1"}), seen(1, denied=(1,)), (False, False, 0), "n1 does not answer yet:"),
         (Check("alone", {"node": "n1"}), with_node(DOWN, 1, run_state=FAILED, detail="exited with 2"),
          (False, True, 3), "n1 is failed: exited with 2"),
-        # It has been started by somebody, and the provider has not noticed yet.
+        # The node was started externally, and the provider has not noticed yet.
         (Check("alone", {"node": "n1"}), with_node(ALONE, 1, run_state=STOPPED), (True, False, 0), "n1 is"),
         (Check("alone", {"node": "n7"}), ALONE, (False, False, 0), "n7 does not answer yet"),
     ],
@@ -108,7 +108,7 @@ def test_whether_the_quorum_is_gone_for_good(
 
 
 def test_old_disks_do_not_bring_the_quorum_back_without_loss() -> None:
-    """The one that runs waits for others; with these it would lead without what another one has."""
+    """Starting those nodes would elect a leader that lacks acknowledged writes."""
     one = seen(3, down=(2, 3))
     assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may bring")
     assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
@@ -143,7 +143,7 @@ def test_what_becomes_of_those_that_cannot_be_reached() -> None:
     assert "start n2, n3 only while n1 runs" in said(two, "n1")
     assert "once they are back, replace them with R" in said(two, "n1")
     assert "n2, n3 can elect a leader and then serve the old data" in said(two)
-    # Without a member list, whoever answers is not all of them.
+    # Without a member list, the cluster size comes from the nodes, not from the responding members.
     assert "n3 alone cannot" in said(replace(hidden(seen(3, down=(2, 3)), 3), members_known=False))
     rows = tuple(replace(row, node=None) if row.name == "n3" else row for row in seen(3).rows)
     shot = replace(seen(3), rows=rows, nodes=seen(3).nodes[:2])
@@ -158,7 +158,7 @@ def test_what_the_silent_ones_hold_is_read() -> None:
     assert sorted(site.asked) == ["n2", "n3"]
     assert steps.held_data(PlanningProvider(), steps.pairs_of(asked(shot))) == {}
     assert steps.held_data(Disks(), steps.pairs_of(asked(seen(3)))) == {}
-    # Of which clusters that is: what a silent member said last counts for nothing.
+    # The last cluster ID reported by an unresponsive member is ignored.
     away = says(says(seen(3), cluster_id=9), 1, cluster_id=7)
     rows = [
         r if r.name == "n1" else replace(r, reading=replace(r.reading, outcome=State.DOWN)) for r in away.rows
@@ -201,7 +201,7 @@ def test_all_are_stopped_the_leader_last_and_started_again() -> None:
 
 
 class Archives(Disks):
-    """Answers with what it was asked for."""
+    """A fake provider whose methods return a description of their arguments."""
 
     def describe_archive(self, node: str, archive_id: str) -> str:
         return f"archive {node}"
@@ -236,7 +236,7 @@ def test_what_a_provider_is_asked_for(tmp_path: Path, monkeypatch: pytest.Monkey
     assert do("data.shelve", node="n1", shelf="p1") == "archived n1 as p1"
     assert last_seen.last_seen(CLUSTER) == {}
     assert do("data.unshelve", node="n1", shelf="p1") == "unarchived n1 from p1"
-    # It may start with less than what was seen of it: that belongs to what is undone.
+    # The node may now start with older data, because the newer data was undone.
     assert last_seen.last_seen(CLUSTER)[1].raft_index == 7
     assert do("node.restore", node="n1", snapshot="s", initial_cluster={"n1": "u"}, token="t", bump=5) == (
         "restored n1 from s with {'n1': 'u'}, t, 5"
@@ -262,7 +262,7 @@ def test_what_a_provider_is_asked_for(tmp_path: Path, monkeypatch: pytest.Monkey
 
 
 class Pods(Archives, OrchestratedProvider):
-    """Reading their data takes seconds."""
+    """An orchestrated provider, for which inspecting data is slow."""
 
 
 def test_the_revision_at_which_a_new_cluster_begins_is_kept() -> None:
@@ -278,7 +278,7 @@ def test_the_revision_at_which_a_new_cluster_begins_is_kept() -> None:
 
 
 class Forces(Archives):
-    """Writes down what it was asked for."""
+    """A fake provider that records its calls."""
 
     def __init__(self, held: StoredData) -> None:
         super().__init__(n1=held)
@@ -308,7 +308,7 @@ class Forces(Archives):
     [
         (full(1), ["archive copied-1", f"copy copied-1 False {BUMP}", "start"]),
         (EMPTY, ["archive copied", f"copy copied False {BUMP}", "start"]),
-        # It was interrupted, and is resumed.
+        # The step was interrupted after the copy and is being resumed.
         (full(1, members=1), ["start"]),
     ],
 )
@@ -319,7 +319,7 @@ def test_plans_of_earlier_versions_are_carried_out(
     site = Forces(held)
     EXECUTORS["node.force-new"]({"node": "n1"}, cast(Context, SimpleNamespace(provider=site)))
     assert site.did == did
-    # Its log begins anew: what it had before must not hinder its next start.
+    # The raft log starts over, so the previously seen index must not block the next start.
     assert (1 in last_seen.last_seen(CLUSTER)) == (len(did) > 1 and not held.empty)
 
 
@@ -333,6 +333,6 @@ def test_a_cluster_is_rebuilt_from_a_snapshot() -> None:
     assert wait is not None and wait.args == {"cluster_id": made.founds, "members": 2}
     restored = made.steps[4]
     assert restored.args["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}
-    # What was restored is kept as well, and that is the end of it.
+    # The undo archives the restored data and has no undo of its own.
     assert restored.undo is not None
     assert (restored.undo.args["shelf"], restored.undo.undo) == ("p1-restored", None)

@@ -1,4 +1,4 @@
-"""Restores and recoveries planned where one call stops all nodes and none can be started alone."""
+"""Restore and recovery plans for orchestrated providers, which start and stop all nodes together."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.ops.worlds import OrchestratedProvider, simple
 
 
 class TogetherProvider(OrchestratedProvider):
-    """A StatefulSet whose data can be archived and restored, on paper."""
+    """A fake StatefulSet provider that supports planning a restore but cannot run one."""
 
     def __init__(self, lacks: str = "") -> None:
         self.lacks = lacks
@@ -79,10 +79,10 @@ def test_what_the_survivor_holds_is_saved_and_becomes_a_new_cluster_of_all(tmp_p
     assert made.steps[0].guards == made.steps[1].guards == (Check("quorum-gone", {}),)
     saved = made.steps[2].args["path"]
     assert {step.args["snapshot"] for step in made.steps if step.verb == "node.restore"} == {saved}
-    # Nothing in it is final: everything that was stopped or moved has its way back.
+    # No step is final, so every stop and move can be undone.
     assert not any(step.final for step in made.steps)
     stop = made.steps[1]
-    # Nothing stays stopped when a step fails before the new cluster is started.
+    # A failure before the new cluster starts is undone automatically, so no node stays stopped.
     assert verbs[made.undone_before] == "nodes.start"
     assert stop.undo is not None and stop.undo.verify == Check("nodes-run", {"nodes": ["n1"]})
     assert made.founds is not None and made.member_ids == ()

@@ -1,4 +1,4 @@
-"""Undoing a restore or recovery whose new cluster clients may have written to."""
+"""Undoing a restore or recovery after clients may have written to the new cluster."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ UNUSED = "new-cluster-unused"
         (UP, {"changes": 5}, "has taken 5 changes"),
         (UP, {"changes": 0}, ""),
         (UP, {"changes": None}, "clients may have written"),
-        # Since the plan was made: its own change lock, then more.
+        # Revisions since planning: first only the undo's own change lock, then one more.
         (UP, {"changes": 0, "revision": NOW - 2}, ""),
         (UP, {"changes": 0, "revision": NOW - 3}, "has taken 1 change,"),
         (DOWN, {"changes": 0}, ""),
         (DOWN, {"changes": 2, "revision": 0}, "has taken 2 changes"),
-        # The old cluster answers, not the new one.
+        # The responding cluster is the old one, not the new one.
         (UP, {"changes": 0, "revision": 1, "cluster_id": 7}, ""),
     ],
 )
@@ -59,13 +59,13 @@ def test_what_the_new_cluster_has_taken(
     ("data", "count"),
     [
         (StoredData("/d", revision=107, members=3, raft_term=2, raft_index=20), 7),
-        # Killed: etcd itself writes ten entries at most.
+        # After a SIGKILL, up to ten WAL entries are etcd's own.
         (StoredData("/d", revision=100, members=3, raft_term=2, raft_index=10, replayed=10), 0),
         (StoredData("/d", revision=100, members=3, raft_term=2, raft_index=60, replayed=60), 50),
     ],
 )
 def test_what_a_stopped_member_of_the_new_cluster_holds(data: StoredData, count: int) -> None:
-    # Where the tool cannot move revisions ahead, the first one counts.
+    # If the restore tool could not bump the revision, the lower initial revision applies.
     assert undo._stored_changes(data, [100, 1_000_000]) == count
     assert undo._stored_changes(replace(data, replayed=0), [1_000_000]) == data.revision
 
@@ -86,7 +86,7 @@ START = Step("node.start", {"node": "n1"}, "start n1", "")
         ("dd", (RESTORE, START), DOWN, True),
         ("dd", (RESTORE, START), UP, True),
         ("d-", (RESTORE, START), DOWN, False),
-        # Somebody else has started it.
+        # The node was started externally.
         ("d-", (RESTORE, START), UP, True),
         ("d", (START,), UP, False),
     ],
@@ -103,7 +103,7 @@ def test_only_a_new_cluster_that_has_run_is_asked_for(
 
 
 class Served(PlanningProvider):
-    """A new cluster that clients have written to; each report is one change."""
+    """A fake new cluster with client writes. Each watch response contains one event."""
 
     def __init__(self, *events: KeyEvent, fails: bool = False) -> None:
         self.events, self.fails, self.closed = events, fails, list[str]()
@@ -150,13 +150,13 @@ CHANGES = (
         (Served(*CHANGES), 7, UP, 10, 2),
         (Served(*CHANGES, fails=True), 5, UP, 10, 5),
         (Served(), 10, UP, 10, 0),
-        # Only what a lease has ended was done by nobody.
+        # Ordinary deletes and writes to leased keys are client writes. Only lease expiries are not.
         (Served(change(6, deleted=True), change(7, leased=True), change(10)), 5, UP, 10, 5),
         (Served(change(6), change(10, b"lock")), 5, UP, 10, 4),
         (Served(change(6), change(11, b"lock")), 5, UP, 10, 5),
-        # The newest of those that answer.
+        # The responding member with the highest revision is used.
         (Served(*CHANGES), 5, says(UP, 1, 3, revision=8), 10, 3),
-        # Nobody does: their data tells.
+        # No member responds, so the count comes from their data.
         (Disks(n1=replace(full(1), revision=12), n2=replace(full(2), revision=15)), 5, DOWN, 0, 10),
         (Disks(n1=replace(full(1), revision=12), n2=None), 5, DOWN, 0, None),
     ],
@@ -178,7 +178,7 @@ def test_what_clients_have_written_is_counted(
         "cluster_id": CLUSTER, "nodes": ["n1", "n2"], "changes": changes, "revision": revision,
     }  # fmt: skip
     if isinstance(provider, Served) and begins < revision:
-        # The watch, then the connection.
+        # Both the watch and the connection are closed.
         assert provider.closed == [url(2)] * 2
     wait_until(
         lambda: not any(isinstance(t, threading.Timer) for t in threading.enumerate()), "none waits", 40
@@ -201,7 +201,7 @@ def test_a_member_that_says_nothing_is_not_waited_for(monkeypatch: pytest.Monkey
 
 
 def test_the_new_cluster_is_the_one_that_was_founded_or_the_same() -> None:
-    """A recovery may keep the cluster's ID; then the plan names no other."""
+    """A recovery can keep the cluster ID, in which case the plan has no new ID."""
     unshelve = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK, replace(BACK, verb="node.start")))
     for founds, expected in ((None, CLUSTER), (7, 7)):
         found = undo.guarded(
@@ -217,7 +217,7 @@ def test_the_newest_member_tells_what_was_written() -> None:
 
 
 def test_where_a_new_cluster_begins_is_told_by_its_plan() -> None:
-    """As in Kubernetes, where no data is read after a restore."""
+    """This is the case in Kubernetes, where the data is not inspected after a restore."""
     count = Step("keys.count", {"revisions": [9, 5]}, "", "")
     interrupted = left("dd-", RESTORE, START, count, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
@@ -226,7 +226,7 @@ def test_where_a_new_cluster_begins_is_told_by_its_plan() -> None:
 
 
 def test_without_a_beginning_changes_cannot_be_counted() -> None:
-    """As with plans of earlier versions."""
+    """Plans from older etcdtui versions do not record it."""
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     for snapshot in (UP, DOWN):
         found = undo.guarded(
@@ -239,7 +239,7 @@ def test_without_a_beginning_changes_cannot_be_counted() -> None:
     ("n2", "n3", "guarded"),
     [
         ((6, 15), (6, 15), True),
-        # The last one to be stopped stood for election alone.
+        # Only the last node to be stopped raised its term, in an election without a quorum.
         ((5, 15), (6, 15), False),
         ((6, 10), (6, 10), False),
     ],

@@ -1,4 +1,4 @@
-"""Undoing a restore on real etcd: writes are given up only by the cluster's name."""
+"""Undoing a restore on real etcd. Discarding writes requires an override with the cluster name."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support.tools import OLD_TOO
 
 
 def put(provider: LocalProvider, name: str, count: int) -> None:
-    """Acknowledged writes on one member."""
+    """Write `count` keys through one member."""
     api = provider.dial(next(n for n in provider.nodes() if n.name == name).client_urls[0])
     try:
         for number in range(count):
@@ -28,7 +28,7 @@ def put(provider: LocalProvider, name: str, count: int) -> None:
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, version: str) -> None:
-    """Two of three members serve when the restore is interrupted, and are down when it is undone."""
+    """Two of three members are serving when the restore is interrupted, and are down when it is undone."""
     with cluster(tmp_path / "c", 3, version) as provider:
         with console(provider, tmp_path) as session:
             old = ready(session).cluster_id
@@ -43,7 +43,7 @@ def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, 
             refused = later.execute(later.changes.undo(interrupted))
             assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
             assert "the new cluster has taken 100 changes, which will be lost" in refused.message
-            # Once nobody answers, the locks of the consoles count as well.
+            # With all members down, the consoles' lock writes are counted too.
             for name in serving:
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
@@ -56,7 +56,7 @@ def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, 
 
 @pytest.mark.timeout(120)
 def test_what_others_started_is_stopped_and_given_up_only_by_name(tmp_path: Path) -> None:
-    """A restore is interrupted before any start. Two of three are started by somebody else, and serve."""
+    """The restore is interrupted before any start. Two of three nodes are then started externally."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             old = ready(session).cluster_id
@@ -90,7 +90,7 @@ def test_what_others_started_is_stopped_and_given_up_only_by_name(tmp_path: Path
 
 @pytest.mark.timeout(120)
 def test_what_the_old_cluster_took_meanwhile_is_given_up_only_by_name(tmp_path: Path) -> None:
-    """A restore is interrupted with one node's data archived. The others are started, serve, and end."""
+    """The restore is interrupted after archiving one node. The others are started, written to and stopped."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
             ready(session)

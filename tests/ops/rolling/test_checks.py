@@ -1,4 +1,4 @@
-"""Guards, verifications and executors of transfers, restarts and version changes, on single snapshots."""
+"""Guards, verifications and executors of leadership transfers, restarts and version changes."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ FAR = 10 * TRANSFER_LAG
 
 
 def says(snapshot: ClusterSnapshot, *numbers: int, **fields: Any) -> ClusterSnapshot:
-    """These members, or all, answer otherwise."""
+    """Override status fields of the given members, or of all members."""
     rows = []
     for row in snapshot.rows:
         status = row.reading.status
@@ -39,7 +39,7 @@ def says(snapshot: ClusterSnapshot, *numbers: int, **fields: Any) -> ClusterSnap
 
 
 def lost(snapshot: ClusterSnapshot) -> ClusterSnapshot:
-    """The last one has answered once, and does not any more."""
+    """Mark the last member as down while keeping its previous status."""
     row = snapshot.rows[-1]
     row = replace(row, reading=replace(row.reading, outcome=State.DOWN))
     return replace(snapshot, rows=(*snapshot.rows[:-1], row))
@@ -103,7 +103,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
 @pytest.mark.parametrize(
     ("check", "snapshot", "found", "text"),
     [
-        # (done, lost, for how many seconds)
+        # The expected result is (done, lost, required stable time).
         (target(1, None, "leader-moved"), seen(3), (True, False, 0), "n1 leads in term 5"),
         (target(2, None, "leader-moved"), seen(3), (False, False, 0), "n1 leads in term 5"),
         (target(2, 3, "leader-moved"), seen(3), (True, False, 0), "n1 leads in term 5"),
@@ -169,7 +169,7 @@ def test_verifications(
     assert result.text.startswith(text), result.text
 
 
-# -- what is sent ----------------------------------------------------------------------------
+# -- executors -------------------------------------------------------------------------------
 
 LOST, RESET = DeadlineExceeded("no answer"), Unreachable("connection reset")
 NOT_LEADER = Refused("not leader", details="etcdserver: not leader")
@@ -193,7 +193,7 @@ def leads(cluster: Cluster, number: int) -> Callable[[], None]:
         (lambda c: c.on("fresh", leads(c, 2)), None, [], "n2 leads already"),
         (lambda c: c.on("fresh", leads(c, 3)), 1, [], "n3 leads already"),
         (lambda c: c.on("fresh", leads(c, 0)), 1, [], "no leader to transfer leadership from"),
-        # An election comes in between: with `from` any other leader is as good.
+        # An election happens during the call. With `from` set, any other leader is accepted.
         (lambda c: c.on("move_leader", leads(c, 3)), 1, MOVE, MOVED),
         (lambda c: c.on("move_leader", leads(c, 3)), None, MOVE, "not the leader"),
     ],
@@ -233,7 +233,7 @@ def test_the_downgrade_api(cluster: Cluster, verb: str, under_way: str, sent: li
 
 
 def test_whether_a_downgrade_is_enabled_must_be_told(cluster: Cluster) -> None:
-    """etcdctl before 3.6 leaves it out, etcd before 3.6 has none."""
+    """etcdctl before 3.6 omits the field. etcd before 3.6 does not have it, which is fine."""
 
     def cancel(snapshot: ClusterSnapshot) -> str:
         cluster.fields["rows"] = snapshot.rows

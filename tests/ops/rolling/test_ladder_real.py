@@ -1,4 +1,4 @@
-"""A local cluster from 3.4 to 3.7 and back down to 3.5 under a writer, and a short part of that."""
+"""Upgrades a local cluster from 3.4 to 3.7 and downgrades it to 3.5 under write load, plus a shorter path."""
 
 from __future__ import annotations
 

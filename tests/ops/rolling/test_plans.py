@@ -1,4 +1,4 @@
-"""Rolling restarts: the order, and no step below quorum over random clusters."""
+"""Rolling restart plans: the node order, and that no step breaks the quorum in random clusters."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_broken_ones_and_learners_come_before_healthy_voters() -> None:
         "stop n4", "start n4", "start n5", "stop n6", "start n6", "stop n1", "start n1", "stop n3",
         "start n3", "move 1", "stop n2", "start n2",
     ]  # fmt: skip
-    # While n4 is started n5 may still be down; once it is started, everybody must be healthy.
+    # n5 may still be down while n4 starts. After n5 has started, all members must be healthy.
     settled = [s.verify for s in plan.steps if s.verb == "node.start"]
     assert [check.args["apart"] for check in settled if check] == [[4, 5], [5], [], [], [], []]
 
@@ -132,7 +132,7 @@ def test_leadership_moves_only_to_a_healthy_voter_that_is_up_to_date() -> None:
 @settings(max_examples=100, deadline=None)
 @given(worlds())
 def test_no_planned_step_takes_a_vote_that_quorum_needs(world: World) -> None:
-    """Each stop is judged in the world as planned before it: the guard must refuse what costs quorum."""
+    """The guards of each stop must refuse it if it would break the quorum."""
     try:
         plan = ROLLING_RESTART.plan(Request(world.snapshot, PlanningProvider()))
     except EtcdtuiError:
@@ -144,7 +144,7 @@ def test_no_planned_step_takes_a_vote_that_quorum_needs(world: World) -> None:
     for number, step in enumerate(plan.steps):
         if step.verb != "node.stop":
             continue
-        # Never two down at once: what was stopped before has been started and awaited.
+        # Two nodes are never down at once: every earlier stop has a matching start.
         stopped = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.stop"]
         started = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.start"]
         assert set(stopped) <= set(started)

@@ -1,4 +1,4 @@
-"""Rolling restarts of real etcd under a writer."""
+"""Rolling restarts of real etcd under write load."""
 
 from __future__ import annotations
 
@@ -54,14 +54,14 @@ def test_a_real_cluster_is_restarted_under_a_writer(tmp_path: Path, count: int, 
 
 
 def test_the_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
-    # An etcd of 3.5.0 to 3.5.2 that is killed while it applies a write may come back without it (13766).
+    # Use 3.4, because etcd 3.5.0 to 3.5.2 can lose a write if killed while applying it (etcd issue 13766).
     with demo(tmp_path, 1, "3.4") as provider:
         wait_healthy(provider)
         with Writer(provider.seeds()) as writer:
             writer.wait_for(5)
             provider.kill_node("n1")
             assert not healthy(provider.seeds()[0])
-            # It rests between two writes.
+            # The writer pauses between writes, so wait until one has failed.
             wait_until(lambda: bool(writer.errors), "a write fails")
             provider.start_node("n1")
             writer.wait_for(5)

@@ -1,4 +1,4 @@
-"""The steps of each node: stopped and started, or restarted by the one call of a StatefulSet."""
+"""The per-node steps of a rolling change: stop and start on hosts, or a single restart call for pods."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.ops.worlds import OrchestratedProvider, PlanningProvider
 
 
 class Releases:
-    """Nodes that run that release; empty where nobody can tell."""
+    """Fake provider mixin whose nodes all run `release`. An empty release means that it is unknown."""
 
     def __init__(self, release: str = "3.5.1") -> None:
         self.release = release
@@ -44,7 +44,7 @@ class Releases:
 
 
 class Pods(Releases, OrchestratedProvider):
-    """A StatefulSet."""
+    """A fake StatefulSet provider."""
 
     def describe_restart(self, node: str) -> str:
         return f"restart {node}"
@@ -54,7 +54,7 @@ class Pods(Releases, OrchestratedProvider):
 
 
 class Hosts(Releases, PlanningProvider):
-    """Nodes that are stopped and started."""
+    """A fake provider that stops and starts nodes separately."""
 
 
 def made(snapshot: ClusterSnapshot, provider: Provider, version: str = "") -> tuple[Step, ...]:
@@ -79,7 +79,7 @@ def test_pods_are_restarted_by_one_call_each() -> None:
         "settled", {"node": "n2", "member": 2, "apart": [], "hold": 5.0, "version": None, "run": "run 2"}
     )
     assert [guard.args.get("apart") for guard in first.guards] == [None, [2]]
-    # One that is stopped has nothing to restart.
+    # A stopped pod is started instead of restarted.
     start = made(seen(3, down=(3,)), Pods())[0]
     assert (start.verb, start.call) == ("node.start", "start n3")
 
@@ -88,7 +88,7 @@ def test_pods_are_upgraded_by_one_call_each_that_can_be_taken_back() -> None:
     found = made(runs(seen(3)), Pods(), "3.5.9")
     assert verbs(found) == ["node.renew n2", "node.renew n3", "leader.move 2", "node.renew n1"]
     step = found[0]
-    # The member is named: when the plan is undone later another one may run there.
+    # The step records the member ID, because another member may run on the node when it is undone.
     args = {"node": "n2", "member": 2}
     assert (step.call, step.args) == ("restart n2 with 3.5.9", {**args, "version": "3.5.9"})
     assert [guard.args.get("apart") for guard in step.guards] == [None, [2]]
@@ -97,13 +97,13 @@ def test_pods_are_upgraded_by_one_call_each_that_can_be_taken_back() -> None:
     assert step.undo.args == {**args, "version": "3.5.1"}
     assert step.undo.guards[0] == Check("way-back", {"version": "3.5.1"})
     assert step.undo.verify.args["version"] == "3.5.1"
-    # Nothing is taken back where nobody knows what ran, or the same did.
+    # There is no undo if the previous version is unknown or the same.
     assert made(runs(seen(3)), Pods(""), "3.5.9")[0].undo is None
     assert made(runs(seen(3)), Pods("3.5.9"), "3.5.9")[0].undo is None
-    # One that answers with that version already need not have been restarted.
+    # A pod that already reports the target version is not required to restart.
     again = made(says(runs(seen(3)), 2, version="3.5.9"), Pods(), "3.5.9")
     assert [s.verify.args["run"] for s in again[:2] if s.verify] == [None, "run 3"]
-    # One that is stopped is switched, and then started.
+    # A stopped pod is switched and then started.
     stopped = made(seen(3, down=(3,)), Pods(), "3.5.9")
     assert verbs(stopped)[:2] == ["release.switch n3", "node.start n3"]
 
@@ -144,7 +144,7 @@ def test_a_host_is_stopped_again_only_as_safely_before_it_is_switched_back() -> 
     assert verbs((stop, switch, start)) == ["node.stop n2", "release.switch n2", "node.start n2"]
     assert start.undo is not None
     assert start.undo.guards == (Check("way-back", {"version": "3.5.1"}), stop.guards[0])
-    # Whether it was switched is asked again: not every provider knows that of a stopped node.
+    # The switch is repeated on resume, because not every provider knows a stopped node's version.
     assert switch.again
 
 

@@ -1,4 +1,4 @@
-"""What upgrades and downgrades plan and refuse."""
+"""Upgrade and downgrade plans, and the conditions under which they are refused."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ from tests.ops.worlds import PlanningProvider, simple
 
 
 class ReleasesProvider(PlanningProvider):
-    """Knows releases and switches nothing."""
+    """A fake provider that lists releases but can only plan, not switch."""
 
     def __init__(self, *versions: str) -> None:
         self.versions = versions
         self.settings: tuple[Setting, ...] = ()
         self.settings_of = ""
-        """The only node with these settings; empty for all."""
+        """The only node that has `settings`, or empty for all nodes."""
 
     def releases(self) -> tuple[Release, ...]:
         return tuple(Release(version, f"/opt/etcd-{version}") for version in self.versions)
@@ -55,7 +55,7 @@ class ReleasesProvider(PlanningProvider):
 
 
 def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterSnapshot:
-    """A healthy cluster whose members n1, n2, ... run these versions."""
+    """Return a healthy cluster whose members n1, n2, ... run these versions."""
     snapshot = simple(len(texts), leader=leader)
     rows = []
     for row, version in zip(snapshot.rows, texts, strict=True):
@@ -112,7 +112,7 @@ def test_impossible_upgrades_are_refused_in_a_sentence(
 
 
 class Packaged(ReleasesProvider):
-    """One whose nodes have no link to a release, although it can install some."""
+    """A provider that can install releases, but whose nodes run a packaged etcd that cannot be switched."""
 
     def describe_switch(self, node: str, version: str) -> str:
         raise NodeError(
@@ -128,7 +128,7 @@ class Packaged(ReleasesProvider):
 
 @pytest.mark.parametrize("options", [{}, {"version": "3.6.9"}])
 def test_a_node_that_cannot_be_switched_is_the_reason(options: dict[str, str]) -> None:
-    """Not that the release is not available: with its tarball it would fail as well."""
+    """The error must not be "not available", because providing a tarball would not help."""
     request = Request(versions("3.6.4", "3.6.4"), Packaged(), options=options)
     for plan in (actions.plan_upgrade, actions.plan_downgrade):
         with pytest.raises(NodeError, match="n1: its etcd /usr/bin/etcd is not started through a link"):
@@ -145,7 +145,7 @@ def test_gates_look_at_health_alarms_and_the_patch_before_36() -> None:
     )
     raised = evaluate(check, replace(good, alarms=(Alarm(2, "NOSPACE"),)))
     assert (raised.ok, raised.overridable, raised.reason) == (False, True, "alarms are raised: NOSPACE of n2")
-    # One that nobody can open keeps the others shut, too.
+    # One gate that cannot be overridden makes the whole verdict non-overridable.
     skips = evaluate(check, replace(versions(*("3.4.23",) * 3), alarms=(Alarm(2, "NOSPACE"),)))
     assert (skips.ok, skips.overridable) == (False, False)
     assert "not healthy: n3" in evaluate(Check("upgrade-gates", {"version": "3.5.2"}), simple(3, (3,))).reason
@@ -171,7 +171,7 @@ def test_settings_that_the_next_release_refuses_are_found_before_anything_stops(
 
 
 class OlderSite(ReleasesProvider):
-    """Its nodes run the first of its releases."""
+    """A provider whose nodes run the first of its releases."""
 
     def node_release(self, node: str) -> str:
         return self.versions[0]
@@ -187,7 +187,7 @@ def test_there_is_a_way_back_until_the_last_member_was_upgraded() -> None:
     moved = evaluate(check, versions(*("3.5.1",) * 3))
     assert (moved.ok, moved.overridable) == (False, False)
     assert "every member runs etcd 3.5, so the cluster no longer accepts 3.4.23" in moved.reason
-    # One that is silent may be the one that holds the cluster back.
+    # An unresponsive member may still run the old version and keep the cluster version down.
     assert evaluate(check, simple(3, (3,))).ok
     on: dict[str, Any] = {"downgrade_enabled": True, "downgrade_target_version": "3.5.0"}
     older = Check("way-back", {"version": "3.5.26"})
@@ -243,7 +243,7 @@ def test_35_goes_back_to_a_34_that_is_told_to_accept_its_data() -> None:
     assert [s.verb for s in plan.steps[:3]] == ["node.stop", "release.switch", "node.start"]
     assert "without users and authentication" in " ".join(plan.consequences)
     assert evaluate(plan.steps[0].guards[0], all_new).ok
-    # The others need it, too, as long as their logs tell of 3.5; where an upgrade has not ended, none does.
+    # In a partial downgrade, all nodes need the setting. In an unfinished upgrade, none does.
     provider.settings_of = "n1"
     with pytest.raises(GuardRefused, match=r"true: n2, n3 \("):
         actions.plan_downgrade(Request(one_is_back, provider))
@@ -255,7 +255,7 @@ ENABLED: dict[str, Any] = {"downgrade_enabled": True, "downgrade_target_version"
 
 
 def test_a_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
-    """It would hold the cluster at 3.5: an upgrade to 3.6 would never end, and one to 3.7 skip a version."""
+    """The downgrade pins the cluster to 3.5, so 3.6 would never be reached and 3.7 would skip a version."""
     provider = ReleasesProvider("3.5.36", "3.6.17", "3.7.4")
     begun, one_is_back = (
         versions(*("3.6.17",) * 3, **ENABLED),
@@ -274,7 +274,7 @@ def test_a_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
     ]  # fmt: skip
     assert plan.steps[1].args["node"] == "n2"
     assert not run_check(plan.steps[0].verify or Check(""), begun).done
-    # The same for a return to another patch release; going on with the downgrade cancels nothing.
+    # A downgrade to another patch version also cancels it. Continuing the same downgrade does not.
     provider.versions = ("3.5.36", "3.6.16", "3.6.17")
     other = actions.plan_downgrade(Request(begun, provider, options={"version": "3.6.16"}))
     assert other.steps[0].verb == "downgrade.cancel"
@@ -284,12 +284,12 @@ def test_a_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
         actions.plan_upgrade(Request(versions(*("3.6.17",) * 3), provider, options={"version": "3.6.17"}))
 
 
-# -- the downgrade API, on a server that says what 3.6 says: proves our calls, not etcd 3.6 itself
+# -- the downgrade API against a fake server: tests our requests, not etcd 3.6 itself ---------
 
 
 @dataclass
 class OneEndpoint:
-    """A Context of one endpoint that stands for the leader n1."""
+    """A Context with a single endpoint that acts as the leader n1."""
 
     api: EtcdWriter
     state: ClusterSnapshot
