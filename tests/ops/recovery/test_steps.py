@@ -78,7 +78,7 @@ def running(*names: str) -> Check:
         (Check("alone", {"node": "n7"}), ALONE, (False, False, 0), "n7 does not answer yet"),
     ],
 )  # fmt: skip
-def test_verifications(
+def test_recovery_verification_results(
     check: Check, snapshot: ClusterSnapshot, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, snapshot)
@@ -99,7 +99,7 @@ def test_verifications(
         (hidden(seen(5, down=(2, 3, 4, 5)), 3, 4, 5), True, False, "1 of 5 voters healthy"),
     ],
 )
-def test_whether_the_quorum_is_gone_for_good(
+def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
     snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(GONE, snapshot)
@@ -107,7 +107,7 @@ def test_whether_the_quorum_is_gone_for_good(
     assert verdict.reason.startswith(reason), verdict.reason
 
 
-def test_old_disks_do_not_bring_the_quorum_back_without_loss() -> None:
+def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     """Starting those nodes would elect a leader that lacks acknowledged writes."""
     one = seen(3, down=(2, 3))
     assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may bring")
@@ -118,7 +118,7 @@ def asked(snapshot: ClusterSnapshot) -> Request:
     return Request(snapshot, PlanningProvider(), plan_id="p1")
 
 
-def test_which_nodes_take_part() -> None:
+def test_recovery_includes_only_reachable_member_nodes() -> None:
     def names(snapshot: ClusterSnapshot) -> list[str]:
         return [node.name for _, node in steps.pairs_of(asked(snapshot))]
 
@@ -133,7 +133,7 @@ def test_which_nodes_take_part() -> None:
         steps.pairs_of(asked(hidden(DOWN, 1, 2, 3)))
 
 
-def test_what_becomes_of_those_that_cannot_be_reached() -> None:
+def test_review_warns_about_unreachable_members() -> None:
     def said(snapshot: ClusterSnapshot, survivor: str = "") -> str:
         return " / ".join(steps.absent_sentences(asked(snapshot), survivor))
 
@@ -151,7 +151,7 @@ def test_what_becomes_of_those_that_cannot_be_reached() -> None:
     assert "keep their old data: n3" in said(shot)
 
 
-def test_what_the_silent_ones_hold_is_read() -> None:
+def test_data_is_inspected_only_for_unresponsive_members() -> None:
     shot = seen(3, down=(2, 3))
     site = Disks(n2=full(2), n3=None)
     assert steps.held_data(site, steps.pairs_of(asked(shot))) == {"n2": full(2)}
@@ -178,7 +178,7 @@ def test_peer_urls_come_from_the_member_or_else_from_its_node() -> None:
         steps.peer_urls(asked(seen(3)).provider, None, replace(node, peer_urls=()))
 
 
-def test_all_are_stopped_the_leader_last_and_started_again() -> None:
+def test_stop_steps_put_the_leader_last_and_can_be_undone() -> None:
     shot = with_node(seen(4, down=(3,)), 2, run_state=RunState.FROZEN)
     stops = steps.stop_steps(PlanningProvider(), steps.pairs_of(asked(shot)))
     assert [step.args["node"] for step in stops] == ["n2", "n4", "n1"]
@@ -226,7 +226,9 @@ class Archives(Disks):
         return f"restored {node} from {snapshot} with {dict(initial_cluster)}, {token}, {bump}"
 
 
-def test_what_a_provider_is_asked_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_executors_pass_their_arguments_to_the_provider(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     site = Archives(n1=full(1, 7), n2=EMPTY)
 
@@ -265,7 +267,7 @@ class Pods(Archives, OrchestratedProvider):
     """An orchestrated provider, for which inspecting data is slow."""
 
 
-def test_the_revision_at_which_a_new_cluster_begins_is_kept() -> None:
+def test_restore_records_the_initial_revision_except_for_pods() -> None:
     args = {"node": "n1", "snapshot": "s", "initial_cluster": {}, "token": "t", "bump": 5}
 
     def restored(provider: Disks) -> str:
@@ -312,7 +314,7 @@ class Forces(Archives):
         (full(1, members=1), ["start"]),
     ],
 )
-def test_plans_of_earlier_versions_are_carried_out(
+def test_force_new_step_from_older_plans_still_runs(
     held: StoredData, did: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))

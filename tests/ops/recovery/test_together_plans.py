@@ -69,7 +69,7 @@ def planned(down: tuple[int, ...], **options: str) -> Plan:
     return made
 
 
-def test_what_the_survivor_holds_is_saved_and_becomes_a_new_cluster_of_all(tmp_path: Path) -> None:
+def test_survivor_database_is_saved_and_restored_on_all_nodes(tmp_path: Path) -> None:
     made = planned((2, 3), directory=str(tmp_path))
     verbs = [step.verb for step in made.steps]
     assert verbs == [
@@ -88,7 +88,7 @@ def test_what_the_survivor_holds_is_saved_and_becomes_a_new_cluster_of_all(tmp_p
     assert made.founds is not None and made.member_ids == ()
 
 
-def test_where_none_answers_the_database_of_the_named_node_is_read_once_all_are_stopped(
+def test_named_node_database_is_read_after_all_nodes_are_stopped(
     tmp_path: Path,
 ) -> None:
     made = planned((1, 2, 3), node="n2", directory=str(tmp_path))
@@ -100,14 +100,14 @@ def test_where_none_answers_the_database_of_the_named_node_is_read_once_all_are_
     assert "its raft index is unknown" in made.consequences[0]
 
 
-def test_what_the_provider_lacks_is_told_before_anything_is_planned() -> None:
+def test_missing_provider_capability_is_reported_at_planning() -> None:
     with pytest.raises(NotOffered, match="no shell"):
         actions.plan_recover_quorum(
             Request(simple(3, down=(2, 3)), TogetherProvider(lacks="no shell"), plan_id="p1")
         )
 
 
-def test_a_node_that_its_manager_would_start_again_does_not_count_as_stopped() -> None:
+def test_failed_node_is_not_considered_stopped() -> None:
     stopped = simple(3, down=(1, 2, 3))
     gone = Check("nodes-stopped", {})
     assert run_check(gone, stopped).done
@@ -120,7 +120,7 @@ def test_a_node_that_its_manager_would_start_again_does_not_count_as_stopped() -
     assert not run_check(Check("nodes-run", {"nodes": ["n1", "n2"]}), simple(3, down=(2, 3))).done
 
 
-def test_a_database_with_its_sha256_is_a_snapshot(tmp_path: Path) -> None:
+def test_database_with_an_appended_sha256_is_a_valid_snapshot(tmp_path: Path) -> None:
     page = bytearray(4096)
     page[16:20] = bytes.fromhex("edda0ced")
     file = tmp_path / "one.db"

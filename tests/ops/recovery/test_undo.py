@@ -46,7 +46,7 @@ UNUSED = "new-cluster-unused"
         (UP, {"changes": 0, "revision": 1, "cluster_id": 7}, ""),
     ],
 )
-def test_what_the_new_cluster_has_taken(
+def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
     snapshot: ClusterSnapshot, args: dict[str, object], reason: str
 ) -> None:
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, **args}
@@ -64,13 +64,13 @@ def test_what_the_new_cluster_has_taken(
         (StoredData("/d", revision=100, members=3, raft_term=2, raft_index=60, replayed=60), 50),
     ],
 )
-def test_what_a_stopped_member_of_the_new_cluster_holds(data: StoredData, count: int) -> None:
+def test_writes_are_estimated_from_a_stopped_members_data(data: StoredData, count: int) -> None:
     # If the restore tool could not bump the revision, the lower initial revision applies.
     assert undo._stored_changes(data, [100, 1_000_000]) == count
     assert undo._stored_changes(replace(data, replayed=0), [1_000_000]) == data.revision
 
 
-def test_revisions_that_a_recovery_skipped_are_no_changes() -> None:
+def test_revision_bump_is_not_counted_as_writes() -> None:
     assert undo._since(100 + 2 * BUMP + 7, [100]) == 7
     assert undo._since(100 + BUMP, [100]) > 0
 
@@ -91,7 +91,7 @@ START = Step("node.start", {"node": "n1"}, "start n1", "")
         ("d", (START,), UP, False),
     ],
 )
-def test_only_a_new_cluster_that_has_run_is_asked_for(
+def test_undo_is_guarded_only_if_the_new_cluster_has_run(
     marks: str, steps: tuple[Step, ...], snapshot: ClusterSnapshot, guarded: bool
 ) -> None:
     interrupted = left(marks, *steps, founds=CLUSTER)
@@ -161,7 +161,7 @@ CHANGES = (
         (Disks(n1=replace(full(1), revision=12), n2=None), 5, DOWN, 0, None),
     ],
 )
-def test_what_clients_have_written_is_counted(
+def test_client_writes_are_counted(
     provider: PlanningProvider,
     begins: int,
     snapshot: ClusterSnapshot,
@@ -185,7 +185,7 @@ def test_what_clients_have_written_is_counted(
     )
 
 
-def test_a_member_that_says_nothing_is_not_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_counting_times_out_if_the_watch_sends_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     class Silent(Served):
         ended = threading.Event()
 
@@ -200,7 +200,7 @@ def test_a_member_that_says_nothing_is_not_waited_for(monkeypatch: pytest.Monkey
     assert undo._count(Silent(), "url", 6, 10, b"lock") == 5
 
 
-def test_the_new_cluster_is_the_one_that_was_founded_or_the_same() -> None:
+def test_guard_uses_the_new_cluster_id_or_else_the_old_one() -> None:
     """A recovery can keep the cluster ID, in which case the plan has no new ID."""
     unshelve = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK, replace(BACK, verb="node.start")))
     for founds, expected in ((None, CLUSTER), (7, 7)):
@@ -210,13 +210,13 @@ def test_the_new_cluster_is_the_one_that_was_founded_or_the_same() -> None:
         assert found.steps[0].guards[0].args["cluster_id"] == expected
 
 
-def test_the_newest_member_tells_what_was_written() -> None:
+def test_guard_uses_the_highest_revision_of_all_members() -> None:
     ahead = says(UP, 2, revision=NOW + 9)
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, "changes": 0}
     assert "has taken 7 changes" in guards.evaluate(Check(UNUSED, asked), ahead).reason
 
 
-def test_where_a_new_cluster_begins_is_told_by_its_plan() -> None:
+def test_initial_revision_falls_back_to_the_count_step() -> None:
     """This is the case in Kubernetes, where the data is not inspected after a restore."""
     count = Step("keys.count", {"revisions": [9, 5]}, "", "")
     interrupted = left("dd-", RESTORE, START, count, founds=CLUSTER)
@@ -225,7 +225,7 @@ def test_where_a_new_cluster_begins_is_told_by_its_plan() -> None:
     assert guard.args["changes"] == 1
 
 
-def test_without_a_beginning_changes_cannot_be_counted() -> None:
+def test_write_count_is_unknown_without_an_initial_revision() -> None:
     """Plans from older etcdtui versions do not record it."""
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     for snapshot in (UP, DOWN):
@@ -244,7 +244,9 @@ def test_without_a_beginning_changes_cannot_be_counted() -> None:
         ((6, 10), (6, 10), False),
     ],
 )
-def test_only_a_quorum_can_have_served_since(n2: tuple[int, int], n3: tuple[int, int], guarded: bool) -> None:
+def test_resume_is_guarded_only_if_a_quorum_has_accepted_writes(
+    n2: tuple[int, int], n3: tuple[int, int], guarded: bool
+) -> None:
     held = {
         name: replace(full(number), raft_term=term, revision=revision)
         for number, (name, (term, revision)) in enumerate({"n2": n2, "n3": n3}.items(), 2)

@@ -27,7 +27,7 @@ def put(provider: LocalProvider, name: str, count: int) -> None:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, version: str) -> None:
+def test_discarding_writes_to_a_restored_cluster_requires_an_override(tmp_path: Path, version: str) -> None:
     """Two of three members are serving when the restore is interrupted, and are down when it is undone."""
     with cluster(tmp_path / "c", 3, version) as provider:
         with console(provider, tmp_path) as session:
@@ -55,7 +55,7 @@ def test_writes_to_a_restored_cluster_are_given_up_only_by_name(tmp_path: Path, 
 
 
 @pytest.mark.timeout(120)
-def test_what_others_started_is_stopped_and_given_up_only_by_name(tmp_path: Path) -> None:
+def test_undo_stops_externally_started_nodes_and_requires_an_override(tmp_path: Path) -> None:
     """The restore is interrupted before any start. Two of three nodes are then started externally."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -89,7 +89,7 @@ def test_what_others_started_is_stopped_and_given_up_only_by_name(tmp_path: Path
 
 
 @pytest.mark.timeout(120)
-def test_what_the_old_cluster_took_meanwhile_is_given_up_only_by_name(tmp_path: Path) -> None:
+def test_resume_requires_an_override_if_the_old_cluster_accepted_writes(tmp_path: Path) -> None:
     """The restore is interrupted after archiving one node. The others are started, written to and stopped."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:

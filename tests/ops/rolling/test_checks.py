@@ -71,7 +71,9 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
         (Check("others-well", {"apart": []}), ClusterSnapshot("lab"), False, True, "the member list is not"),
     ],
 )  # fmt: skip
-def test_guards(check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str) -> None:
+def test_rolling_guard_verdicts(
+    check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
+) -> None:
     verdict = evaluate(check, snapshot)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
@@ -161,7 +163,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
         (ready(False), says(seen(3), 2, **ENABLED), (False, False, 0), "n2 reports that the"),
     ],
 )  # fmt: skip
-def test_verifications(
+def test_rolling_verification_results(
     check: Check, snapshot: ClusterSnapshot, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, snapshot)
@@ -198,7 +200,7 @@ def leads(cluster: Cluster, number: int) -> Callable[[], None]:
         (lambda c: c.on("move_leader", leads(c, 3)), None, MOVE, "not the leader"),
     ],
 )
-def test_a_transfer_of_leadership(
+def test_leadership_transfer_handles_lost_responses_and_elections(
     cluster: Cluster, script: Script, source: int | None, sent: list[str], said: str | Exception
 ) -> None:
     script(cluster)
@@ -221,7 +223,9 @@ def test_a_transfer_of_leadership(
         ("cancel", "3.5.0", ["n1: downgrade cancel"], "the downgrade is cancelled"),
     ],
 )
-def test_the_downgrade_api(cluster: Cluster, verb: str, under_way: str, sent: list[str], said: str) -> None:
+def test_downgrade_executors_are_idempotent(
+    cluster: Cluster, verb: str, under_way: str, sent: list[str], said: str
+) -> None:
     shot = says(cluster.snapshot(), downgrade_enabled=bool(under_way), downgrade_target_version=under_way)
     cluster.fields["rows"] = shot.rows
     try:
@@ -232,7 +236,7 @@ def test_the_downgrade_api(cluster: Cluster, verb: str, under_way: str, sent: li
     assert result.startswith(said)
 
 
-def test_whether_a_downgrade_is_enabled_must_be_told(cluster: Cluster) -> None:
+def test_downgrade_is_refused_if_its_status_is_not_reported(cluster: Cluster) -> None:
     """etcdctl before 3.6 omits the field. etcd before 3.6 does not have it, which is fine."""
 
     def cancel(snapshot: ClusterSnapshot) -> str:
@@ -281,13 +285,15 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
         ),
     ],
 )
-def test_the_way_back(snapshot: ClusterSnapshot, version: str, ok: bool, reason: str) -> None:
+def test_switching_back_requires_that_the_cluster_accepts_the_version(
+    snapshot: ClusterSnapshot, version: str, ok: bool, reason: str
+) -> None:
     verdict = evaluate(Check("way-back", {"version": version}), snapshot)
     assert verdict.ok == ok
     assert verdict.reason.startswith(reason)
 
 
-def test_without_a_leader_no_downgrade_is_asked_for(cluster: Cluster) -> None:
+def test_downgrade_is_refused_without_a_leader(cluster: Cluster) -> None:
     cluster.world.leader = 0
     cluster.fields["rows"] = says(cluster.fresh(1), downgrade_enabled=False).rows
     with pytest.raises(Refused, match="no leader"):
@@ -295,7 +301,7 @@ def test_without_a_leader_no_downgrade_is_asked_for(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("verb", ["release.switch", "release.install", "node.renew", "data.check-v2"])
-def test_what_a_provider_does_not_offer(cluster: Cluster, verb: str) -> None:
+def test_executor_raises_not_offered_without_the_capability(cluster: Cluster, verb: str) -> None:
     with pytest.raises(NotOffered):
         EXECUTORS[verb]({"node": "n1", "version": "3.5.9"}, cluster)
 

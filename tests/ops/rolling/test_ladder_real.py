@@ -14,7 +14,7 @@ from tests.support.writer import Writer
 
 @pytest.mark.long
 @pytest.mark.timeout(900)
-def test_three_members_go_from_34_to_37_and_back_to_35_under_a_writer(tmp_path: Path) -> None:
+def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(tmp_path: Path) -> None:
     with demo(tmp_path / "c", 3, version="3.4") as provider, console(provider, tmp_path) as session:
         ready(session)
         with Writer(provider.seeds()) as writer:

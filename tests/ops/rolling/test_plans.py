@@ -45,7 +45,7 @@ def test_followers_first_and_the_leader_last_after_moving_leadership() -> None:
     assert [s.undo.verb if s.undo else "" for s in plan.steps[:2]] == ["node.start", ""]
 
 
-def test_broken_ones_and_learners_come_before_healthy_voters() -> None:
+def test_unhealthy_members_and_learners_come_before_healthy_voters() -> None:
     numbers = (1, 2, 3, 4, 5)
     snapshot = picture(
         (*(member(n) for n in numbers), member(6, learner=True)),
@@ -67,7 +67,7 @@ def test_broken_ones_and_learners_come_before_healthy_voters() -> None:
     assert [check.args["apart"] for check in settled if check] == [[4, 5], [5], [], [], [], []]
 
 
-def test_a_cluster_without_quorum_or_members_is_not_rolled() -> None:
+def test_rolling_restart_needs_a_quorum_a_member_list_and_a_valid_pause() -> None:
     with pytest.raises(
         GuardRefused, match=r"0 of 3 voters healthy, quorum 2: quorum lost \(start the stopped"
     ):
@@ -78,7 +78,7 @@ def test_a_cluster_without_quorum_or_members_is_not_rolled() -> None:
         ROLLING_RESTART.plan(Request(simple(3), PlanningProvider(), options={"pause": 1.0}))
 
 
-def test_a_single_member_is_restarted_only_with_the_name_typed() -> None:
+def test_restarting_a_single_member_requires_an_override() -> None:
     plan = ROLLING_RESTART.plan(Request(simple(1), PlanningProvider()))
     assert plan.dangerous
     assert verbs(plan) == ["stop n1", "start n1"]
@@ -88,7 +88,7 @@ def test_a_single_member_is_restarted_only_with_the_name_typed() -> None:
     assert "the cluster rejects writes" in plan.consequences[1]
 
 
-def test_no_node_is_stopped_while_another_is_unwell() -> None:
+def test_no_node_is_stopped_while_another_is_unhealthy() -> None:
     plan = ROLLING_RESTART.plan(Request(simple(5), PlanningProvider()))
     stop = plan.steps[0]
     hurt = simple(5, down=(5,))
@@ -97,7 +97,7 @@ def test_no_node_is_stopped_while_another_is_unwell() -> None:
     assert all(evaluate(check, simple(5)).ok for check in stop.guards)
 
 
-def test_a_node_counts_as_back_after_five_seconds_with_all_others() -> None:
+def test_node_is_settled_after_all_members_are_healthy_for_five_seconds() -> None:
     check = Check("settled", {"node": "n2", "member": 2, "apart": [], "hold": 5.0, "version": None})
     assert (run_check(check, simple(3)).done, run_check(check, simple(3)).stable_for) == (True, 5.0)
     assert not run_check(check, simple(3, down=(3,))).done
@@ -131,7 +131,7 @@ def test_leadership_moves_only_to_a_healthy_voter_that_is_up_to_date() -> None:
 
 @settings(max_examples=100, deadline=None)
 @given(worlds())
-def test_no_planned_step_takes_a_vote_that_quorum_needs(world: World) -> None:
+def test_no_planned_stop_breaks_the_quorum(world: World) -> None:
     """The guards of each stop must refuse it if it would break the quorum."""
     try:
         plan = ROLLING_RESTART.plan(Request(world.snapshot, PlanningProvider()))

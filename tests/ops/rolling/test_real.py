@@ -31,7 +31,7 @@ def context_of(provider: LocalProvider, tmp_path: Path) -> DirectContext:
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("count", "version"), [(3, "3.4"), pytest.param(5, "3.5", marks=pytest.mark.long)])
 @pytest.mark.slow
-def test_a_real_cluster_is_restarted_under_a_writer(tmp_path: Path, count: int, version: str) -> None:
+def test_rolling_restart_loses_no_writes(tmp_path: Path, count: int, version: str) -> None:
     with demo(tmp_path / "c", count, version=version) as provider:
         wait_healthy(provider)
         context = context_of(provider, tmp_path)
@@ -75,7 +75,7 @@ def test_the_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
 
 
 @pytest.mark.timeout(90)
-def test_a_frozen_node_is_brought_back_first(tmp_path: Path) -> None:
+def test_frozen_node_is_restarted_first(tmp_path: Path) -> None:
     with demo(tmp_path / "c", 3) as provider:
         wait_healthy(provider)
         context = context_of(provider, tmp_path)

@@ -84,7 +84,7 @@ def test_pods_are_restarted_by_one_call_each() -> None:
     assert (start.verb, start.call) == ("node.start", "start n3")
 
 
-def test_pods_are_upgraded_by_one_call_each_that_can_be_taken_back() -> None:
+def test_pods_are_upgraded_by_one_undoable_call_each() -> None:
     found = made(runs(seen(3)), Pods(), "3.5.9")
     assert verbs(found) == ["node.renew n2", "node.renew n3", "leader.move 2", "node.renew n1"]
     step = found[0]
@@ -108,7 +108,7 @@ def test_pods_are_upgraded_by_one_call_each_that_can_be_taken_back() -> None:
     assert verbs(stopped)[:2] == ["release.switch n3", "node.start n3"]
 
 
-def test_who_need_not_be_healthy_meanwhile() -> None:
+def test_unmanaged_and_pending_unhealthy_members_are_excluded_from_health_checks() -> None:
     away = with_node(seen(5, down=(4, 5)), 4, run_state=RunState.FAILED)
     rows = tuple(replace(row, node=None) if row.name == "n5" else row for row in away.rows)
     rolling = plan_order(replace(away, rows=rows))
@@ -121,7 +121,7 @@ def test_who_need_not_be_healthy_meanwhile() -> None:
     assert found[1].guards[1] == Check("others-well", {"apart": [2, 5]})
 
 
-def test_what_cannot_be_rolled() -> None:
+def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
     nowhere = tuple(replace(row, node=None) for row in seen(3).rows)
     with pytest.raises(UsageError, match="no member runs on a node of this profile"):
         plan_order(replace(seen(3), rows=nowhere))
@@ -130,7 +130,7 @@ def test_what_cannot_be_rolled() -> None:
     assert plan_order(seen(3), 5.0).stable_for == 5.0
 
 
-def test_the_review_says_who_leads_meanwhile() -> None:
+def test_review_shows_the_order_and_the_interim_leader() -> None:
     order, leader = order_sentences(plan_order(seen(3)))
     assert order == "one node at a time: n2, n3, n1; the cluster must be healthy for 5 s in between"
     assert leader == "n1 is the leader and comes last: leadership is transferred to n2 first"
@@ -139,7 +139,7 @@ def test_the_review_says_who_leads_meanwhile() -> None:
     assert len(order_sentences(plan_order(replace(seen(3), rows=away)))) == 1
 
 
-def test_a_host_is_stopped_again_only_as_safely_before_it_is_switched_back() -> None:
+def test_undo_of_a_host_upgrade_has_the_version_and_quorum_guards() -> None:
     stop, switch, start = made(seen(3), Hosts(), "3.5.9")[:3]
     assert verbs((stop, switch, start)) == ["node.stop n2", "release.switch n2", "node.start n2"]
     assert start.undo is not None
@@ -148,7 +148,7 @@ def test_a_host_is_stopped_again_only_as_safely_before_it_is_switched_back() -> 
     assert switch.again
 
 
-def test_unhealthy_members_come_before_learners_and_healthy_ones_elsewhere_count() -> None:
+def test_unhealthy_members_precede_learners_and_healthy_unmanaged_ones_are_checked() -> None:
     mixed = seen(3, down=(3,), learner="answers")
     rows = tuple(
         replace(row, node=replace(row.node, name="z3")) if row.name == "n3" and row.node else row

@@ -82,7 +82,7 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
     assert Plan.from_json(plan.to_json()) == plan
 
 
-def test_an_upgrade_under_way_goes_on_with_what_is_left() -> None:
+def test_partial_upgrade_continues_with_the_remaining_nodes() -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1")
     plan = actions.plan_upgrade(Request(versions("3.4.23", "3.5.1", "3.5.1", leader=2), provider))
     assert [s.args.get("node") for s in plan.steps[:3]] == ["n1", "n1", "n1"]
@@ -103,7 +103,7 @@ def test_an_upgrade_under_way_goes_on_with_what_is_left() -> None:
         (("3.4.23",) * 3, "3.5.9", UsageError, "etcd 3.5.9 is not available"),
     ],
 )
-def test_impossible_upgrades_are_refused_in_a_sentence(
+def test_impossible_upgrades_are_refused_with_a_reason(
     now: tuple[str, ...], target: str, error: type[Exception], words: str
 ) -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1", "3.6.4")
@@ -127,7 +127,7 @@ class Packaged(ReleasesProvider):
 
 
 @pytest.mark.parametrize("options", [{}, {"version": "3.6.9"}])
-def test_a_node_that_cannot_be_switched_is_the_reason(options: dict[str, str]) -> None:
+def test_error_names_the_node_that_cannot_be_switched(options: dict[str, str]) -> None:
     """The error must not be "not available", because providing a tarball would not help."""
     request = Request(versions("3.6.4", "3.6.4"), Packaged(), options=options)
     for plan in (actions.plan_upgrade, actions.plan_downgrade):
@@ -135,7 +135,7 @@ def test_a_node_that_cannot_be_switched_is_the_reason(options: dict[str, str]) -
             plan(request)
 
 
-def test_gates_look_at_health_alarms_and_the_patch_before_36() -> None:
+def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
     check = Check("upgrade-gates", {"version": "3.6.4"})
     good = versions("3.5.32", "3.5.36", "3.5.32")
     assert evaluate(check, good).ok
@@ -152,7 +152,7 @@ def test_gates_look_at_health_alarms_and_the_patch_before_36() -> None:
     assert "upgrade-gates" in GUARDS
 
 
-def test_settings_that_the_next_release_refuses_are_found_before_anything_stops() -> None:
+def test_unsupported_settings_are_detected_at_planning() -> None:
     provider = ReleasesProvider("3.5.36", "3.6.17", "3.7.4")
     provider.settings = (
         *of_command(["etcd", "--name=n1", "--enable-v2=true"], "etcd.service"),
@@ -177,7 +177,7 @@ class OlderSite(ReleasesProvider):
         return self.versions[0]
 
 
-def test_there_is_a_way_back_until_the_last_member_was_upgraded() -> None:
+def test_upgrade_can_be_undone_until_the_last_member_is_upgraded() -> None:
     provider = OlderSite("3.4.23", "3.5.1")
     plan = actions.plan_upgrade(Request(versions(*("3.4.23",) * 3), provider))
     back = next(step.undo for step in plan.steps if step.verb == "node.start" and step.undo)
@@ -196,7 +196,7 @@ def test_there_is_a_way_back_until_the_last_member_was_upgraded() -> None:
     assert evaluate(Check("way-back", {"version": "3.5.0"}), versions(*("3.5.1",) * 3)).ok
 
 
-def test_from_36_the_downgrade_api_comes_first() -> None:
+def test_downgrade_from_36_starts_with_the_downgrade_api() -> None:
     provider = ReleasesProvider("3.5.26", "3.6.4")
     plan = actions.plan_downgrade(Request(versions(*("3.6.4",) * 3), provider))
     assert [s.verb for s in plan.steps[:5]] == [
@@ -220,7 +220,7 @@ def test_from_36_the_downgrade_api_comes_first() -> None:
     assert run_check(last, versions(*("3.5.26",) * 3)).done
 
 
-def test_35_offers_no_way_down_but_half_way_up_there_is_one() -> None:
+def test_downgrade_to_an_old_34_is_only_possible_during_a_partial_upgrade() -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1")
     way_out = r"3\.5 does not support a downgrade to 3\.4\.23: .* only 3\.4\.32 and newer .* a snapshot saved"
     with pytest.raises(GuardRefused, match=way_out):
@@ -232,7 +232,7 @@ def test_35_offers_no_way_down_but_half_way_up_there_is_one() -> None:
         actions.plan_downgrade(Request(versions(*("3.4.23",) * 3), provider))
 
 
-def test_35_goes_back_to_a_34_that_is_told_to_accept_its_data() -> None:
+def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
     provider = ReleasesProvider("3.4.45", "3.5.36")
     all_new, one_is_back = versions(*("3.5.36",) * 3), versions("3.4.45", "3.5.36", "3.5.36", leader=2)
     told = r"without ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true: n1, n2, n3 \(set .* 3\.5 ignores both\)"
@@ -311,7 +311,7 @@ class OneEndpoint:
         return self.api
 
 
-def test_the_downgrade_api_is_called_once_and_recognised_afterwards() -> None:
+def test_downgrade_requests_are_not_repeated_once_they_took_effect() -> None:
     off = versions(*("3.6.4",) * 3, downgrade_enabled=False)
     on = versions(*("3.6.4",) * 3, downgrade_enabled=True, downgrade_target_version="3.5.0")
     other = versions(*("3.6.4",) * 3, downgrade_enabled=True, downgrade_target_version="3.4.0")
