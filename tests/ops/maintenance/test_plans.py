@@ -49,7 +49,7 @@ def test_compacting_member_is_detected_by_its_bytes_in_use() -> None:
 
 @settings(max_examples=100, deadline=None)
 @given(worlds())
-def test_one_member_after_the_other_and_the_leader_last(world: World) -> None:
+def test_defrag_runs_one_at_a_time_with_the_leader_last(world: World) -> None:
     """Each responding voter is defragmented once, learners are skipped, and the leader hands over first."""
     options = {"min_free_percent": 0, "min_free_bytes": 0}
     try:
