@@ -124,7 +124,7 @@ def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
     found = []
     for name, child in tree.children():
         child.only(COMMAND_KEYS)
-        if not (run := child.texts("run", "a list of a program and its arguments")):
+        if not (run := child.command("run", "a list of a program and its arguments")):
             child.fail("expected the key run with a list of a program and its arguments")
         for word in re.findall(r"\{(\w+)\}", " ".join(run)):
             if word not in PLACEHOLDERS:
@@ -213,8 +213,8 @@ def profile(name: str, tree: Tree) -> Profile:
     tree.only(profile_keys(cls))
     common = _Common(
         name=name,
-        description=tree.text("description"),
-        groups=tree.texts("groups", "a group, or a list of them", one=True),
+        description=tree.raw_text("description"),
+        groups=tree.names("groups", "a group, or a list of them"),
         refresh=tree.seconds("refresh"),
         timeout=tree.seconds("timeout"),
         read_only=tree.boolean("read_only"),
@@ -249,7 +249,9 @@ _TIMES = {"m": 60, "h": 3600, "d": 86_400}
 
 def _snapshots(tree: Tree) -> Snapshots:
     tree.only(SNAPSHOTS_KEYS)
-    to, every = tree.text("to", _PLACE), tree.text("every", "a time such as 6h")
+    to, every = tree.raw_text("to", _PLACE), tree.text("every", "a time such as 6h")
+    # A variable may hold a whole address, so only the expanded value shows whether it is one.
+    to = tree.expand("to", to)
     span = re.fullmatch(r"(\d{1,5})([mhd])", every)
     if every and (span is None or not int(span[1])):
         tree.fail("expected a time such as 30m, 6h or 1d", name="every")
@@ -264,7 +266,7 @@ def _snapshots(tree: Tree) -> Snapshots:
 def _on_finding(tree: Tree) -> OnFinding:
     tree.only(ON_FINDING_KEYS)
     return OnFinding(
-        tree.texts("command", "a program, or a list of it and its arguments", one=True),
+        tree.command("command", "a program, or a list of it and its arguments", one=True),
         _http_url(tree, "url"),
     )
 
@@ -300,7 +302,7 @@ def _client(tree: Tree) -> _Client:
         user=tree.text("user", "the name of an etcd user"),
         password=tree.text("password", "a password") or None,
         password_file=tree.path("password_file"),
-        password_command=tree.texts("password_command", "a list of a command and its arguments"),
+        password_command=tree.command("password_command", "a list of a command and its arguments"),
     )
 
 
@@ -332,6 +334,9 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
         tree.fail("expected only one of etcd_password_file and etcd_password_command",
                   name="etcd_password_command")  # fmt: skip
     settings = tree.child("host_settings")
+    for _, host in settings.children() if settings and tls else ():
+        if host.has("host_tls"):
+            host.fail("expected only one of the profile's tls and host_tls", name="host_tls")
     one = _ssh_host(tree)
     return SshProfile(
         **common,
@@ -349,10 +354,9 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
         sudo=tree.boolean("sudo") if tree.has("sudo") else True,
         etcdctl=tree.boolean("etcdctl"),
         tls=_tls(tls) if tls else None,
-        host_tls=_host_tls(host_tls) if host_tls else None,
         etcd_user=tree.text("etcd_user", "the name of an etcd user"),
         etcd_password_file=tree.path("etcd_password_file"),
-        etcd_password_command=tree.texts("etcd_password_command", "a list of a command and its arguments"),
+        etcd_password_command=tree.command("etcd_password_command", "a list of a command and its arguments"),
         bootstrap=_hosts_bootstrap(section, hosts, bool(tls or host_tls)) if section else None,
     )
 
@@ -369,7 +373,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
     if single:
         tree.only(SSH_HOST_KEYS)
     empty = tree.has("jump") and isinstance(tree.items["jump"][1], yaml.SequenceNode)
-    jump = () if empty and not tree.items["jump"][1].value else tree.texts("jump", JUMP_EXPECTED, one=True)
+    jump = () if empty and not tree.items["jump"][1].value else tree.names("jump", JUMP_EXPECTED)
     ways = [key for key in ("unit", "manifest", "pid_file") if tree.has(key)]
     if len(ways) > 1:
         tree.fail(f"expected only one of {' and '.join(ways)}", name=ways[1])
@@ -380,12 +384,13 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         identity_file=tree.path("identity_file"),
         certificate_file=tree.path("certificate_file"),
         jump=jump if tree.has("jump") else None,
-        proxy_command=tree.text("proxy_command", "a command"),
+        proxy_command=tree.raw_text("proxy_command", "a command"),
         unit=tree.text("unit", "the name of a systemd unit"),
         manifest=tree.text("manifest", "a path on the host"),
         pid_file=tree.text("pid_file", "a path on the host"),
-        command=tree.texts("command", "a list of a command and its arguments"),
+        command=tree.command("command", "a list of a command and its arguments", local=False),
         log_file=tree.text("log_file", "a path on the host"),
+        host_tls=_host_tls(host_tls) if (host_tls := tree.child("host_tls")) else None,
     )
 
 

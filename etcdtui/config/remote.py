@@ -13,6 +13,16 @@ if TYPE_CHECKING:
     from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
 
 
+@dataclass(frozen=True, slots=True)
+class HostTls:
+    """Paths of TLS files on the hosts."""
+
+    ca: str = ""
+    cert: str = ""
+    key: str = ""
+    server_name: str = ""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SshHost:
     """SSH login and service manager of one host; the rest is detected."""
@@ -35,16 +45,7 @@ class SshHost:
     command: tuple[str, ...] = ()
     """The command that starts such an etcd."""
     log_file: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class HostTls:
-    """Paths of TLS files on the hosts."""
-
-    ca: str = ""
-    cert: str = ""
-    key: str = ""
-    server_name: str = ""
+    host_tls: HostTls | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

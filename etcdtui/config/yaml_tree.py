@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import difflib
+import os
+import re
 from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import NoReturn
@@ -20,6 +22,8 @@ _FLOAT = "tag:yaml.org,2002:float"
 _BOOL = "tag:yaml.org,2002:bool"
 _NULL = "tag:yaml.org,2002:null"
 _MERGE = "tag:yaml.org,2002:merge"
+_VARIABLE = re.compile(r"\$(?:\$|\{(?P<braced>\w+)\}|(?P<bare>[A-Za-z_]\w*)|[{(])", re.ASCII)
+_LOOKS_LIKE_VARIABLE = re.compile(r"\$\{\w+[^}]*\}|^\$\(.*\)$|(?:^|/)\$[A-Z_][A-Z0-9_]*(?:/|$)")
 _NAMES = {
     _STR: "text", _INT: "a number", _FLOAT: "a number", _BOOL: "true or false", _NULL: "nothing",
     "tag:yaml.org,2002:timestamp": "a date", "tag:yaml.org,2002:map": "a mapping",
@@ -154,12 +158,27 @@ class Tree:
             self._raise(node, name, f"expected {expected}, got {kind_of(node)}{quote}")
         return str(node.value)
 
+    def warn(self, name: str, text: str) -> None:
+        """Add a warning about a value that is valid but probably does not do what was intended."""
+        note = f"{self.dotted(name)} (line {self.items[name][1].start_mark.line + 1}): {text}"
+        if note not in self.notes:
+            self.notes.append(note)
+
     def text(self, name: str, expected: str = "text", default: str = "") -> str:
-        """Return a non-empty text."""
+        """Return a non-empty string. Warns if it looks like a variable, because only paths expand them."""
+        value = self.raw_text(name, expected)
+        if _LOOKS_LIKE_VARIABLE.search(value):
+            # The value is not quoted, because it may be a real password.
+            advice = "; use password_file or password_command" if name == "password" else ""
+            self.warn(name, f"variables are not expanded here, so the value is used as written{advice}")
+        return value or default
+
+    def raw_text(self, name: str, expected: str = "text") -> str:
+        """Return a non-empty string in which ``$`` is expected; an empty string if the key is absent."""
         value = self._scalar(name, (_STR,), expected)
         if value is not None and not value.strip():
             self.fail(f"expected {expected}, got nothing", name=name)
-        return default if value is None else value
+        return value or ""
 
     def boolean(self, name: str) -> bool:
         """Return a boolean; False by default."""
@@ -186,15 +205,58 @@ class Tree:
             self.fail(f"{error}, got {sanitize(str(value))!r}", name=name)
 
     def path(self, name: str) -> Path | None:
-        """Return a path; ``~`` is expanded, relative paths start at the directory of the file."""
-        value = self.text(name, "a path")
-        if not value:
-            return None
-        try:
-            path = Path(value).expanduser()
-        except RuntimeError:
-            self.fail(f"expected a path, got {sanitize(value)!r} with an unknown user", name=name)
-        return path if path.is_absolute() else Path(self.file).absolute().parent / path
+        """Return an expanded path on this machine. A relative one starts at the file's directory."""
+        value = self.raw_text(name, "a path")
+        return Path(self.file).absolute().parent / self.expand(name, value) if value else None
+
+    def expand(self, name: str, value: str) -> str:
+        """Expand a leading ``~``, ``$NAME`` and ``${NAME}`` in a key's value. ``$$`` stands for ``$``."""
+        # Earlier versions expanded no variables, so a file with such a name may be in use.
+        literal = os.path.join(Path(self.file).absolute().parent, os.path.expanduser(value))  # noqa: PTH111, PTH118
+        exists_literally = "$" in value and os.path.lexists(literal)
+
+        def substitute(match: re.Match[str]) -> str:
+            if match[0] == "$$":
+                return match[0] if exists_literally else "$"
+            variable = match["braced"] or match["bare"]
+            if variable and os.environ.get(variable):
+                if exists_literally:
+                    self.warn(name, f"${variable} is expanded, so {sanitize(literal)} is no longer used")
+                return os.environ[variable]
+            if not exists_literally:
+                problem = f"the variable {variable} is not set" if variable else "only $NAME and ${NAME} work"
+                self.fail(f"{problem} (write $$ for a literal $)", name=name)
+            return match[0]
+
+        if value.startswith("~"):
+            head, slash, rest = value.partition("/")
+            try:
+                return f"{Path(head).expanduser()}{slash}{_VARIABLE.sub(substitute, rest)}"
+            except RuntimeError:
+                self.fail(f"expected a path, got {sanitize(value)!r} with an unknown user", name=name)
+        return _VARIABLE.sub(substitute, value)
+
+    def command(self, name: str, expected: str, *, one: bool = False, local: bool = True) -> tuple[str, ...]:
+        """Return a command and its arguments.
+
+        Args:
+            local: whether it runs on this machine. If so, the path of the program is expanded.
+        """
+        words = self.texts(name, expected, one)
+        if not words:
+            return ()
+        if len(words) == 1 and len(words[0].split()) > 1 and not (local and os.path.lexists(words[0])):
+            self.warn(name, "the whole string is taken as the program's name; write [program, argument, ...]")
+            return words
+        return (self.expand(name, words[0]), *words[1:]) if local else words
+
+    def names(self, name: str, expected: str) -> tuple[str, ...]:
+        """Return a list of names, or a single one. Warns of a comma, which separates only inside brackets."""
+        names = self.texts(name, expected, one=True)
+        if any("," in word for word in names):
+            items = ", ".join(part.strip() for word in names for part in word.split(","))
+            self.warn(name, f"a comma is taken as part of the name; for a list, write [{sanitize(items)}]")
+        return names
 
     def texts(self, name: str, expected: str, one: bool = False) -> tuple[str, ...]:
         """Return a list of texts; with `one`, a single text is accepted too."""
@@ -205,7 +267,7 @@ class Tree:
             return
         node = self.items[name][1]
         if one and isinstance(node, yaml.ScalarNode):
-            yield self.text(name, expected), node
+            yield self.raw_text(name, expected), node
             return
         if not isinstance(node, yaml.SequenceNode):
             self.fail(f"expected {expected}", name=name, got=True)
@@ -221,7 +283,7 @@ class Tree:
         out = []
         for value, node in self._texts(name, "a list of host:port", one=False):
             try:
-                out.append(endpoint(value))
+                out.append(endpoint(self.expand(name, value) if value.startswith("unix") else value))
             except ValueError as error:
                 self._raise(node, name, f"{error}, got {sanitize(value)!r}")
         return tuple(out)
