@@ -1,6 +1,6 @@
 # All configuration keys of etcdtui. Copy this file to ~/.config/etcdtui/config.yaml
 # (or use --config FILE or ETCDTUI_CONFIG), keep what you need and run `etcdtui config check`.
-# Paths may start with ~; relative paths are relative to the directory of this file.
+# Paths on this machine may contain ~, $NAME and ${NAME}. Relative paths start at the directory of this file.
 
 # Default profile of `etcdtui launch`, `etcdtui status` and other commands.
 default: demo
@@ -65,7 +65,7 @@ profiles:
     #   every: 6h
     #   # Encrypt the snapshots with this age or SSH public key.
     #   recipient: age1...
-    # Told when a critical finding appears or ends: a program, and an address that gets JSON.
+    # Notified when a critical finding appears or is resolved: a command, and a webhook that receives JSON.
     # on_finding:
     #   command: [/usr/local/bin/page, ops]
     #   url: https://chat.example/hooks/ops
@@ -146,7 +146,7 @@ profiles:
     # Command line and log file of a plain process.
     # command: [/opt/etcd/etcd, --config-file, /etc/etcd.yaml]
     # log_file: /var/log/etcd.log
-    # TLS files on the hosts, read with sudo and kept in memory; those of kubeadm are detected.
+    # TLS files on the hosts, read with sudo and kept in memory; those of kubeadm and kubespray are detected.
     # For local files use `tls` as above.
     host_tls:
       ca: /etc/etcd/pki/ca.pem
@@ -165,6 +165,10 @@ profiles:
         # An empty list: direct connection.
         jump: []
         unit: kvstore.service
+        # Take the route, user, port and keys from another host.
+        # like: etcd-a
+        # TLS files that have other names on this host. `ca` defaults to the profile's host_tls.
+        # host_tls: {cert: /etc/etcd/pki/admin-c.pem, key: /etc/etcd/pki/admin-c-key.pem}
       bastion.example.net: {identity_file: ~/.ssh/bastion}
     # Plan of a new cluster. `etcdtui render hosts` prints the resulting files.
     bootstrap:

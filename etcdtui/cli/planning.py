@@ -38,8 +38,10 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
 
 
 def _find_row(snapshot: ClusterSnapshot, word: str) -> EndpointRow:
-    """Return the row with this name, ID or endpoint. Raises UsageError."""
-    row = snapshot.find(word)
+    """Return the row with this name, ID, endpoint or discovered address. Raises UsageError."""
+    row = snapshot.find(word) or next(
+        (row for row in snapshot.rows if row.node is not None and ("address", word) in row.node.details), None
+    )
     if row is not None:
         return row
     if snapshot.answers and not snapshot.members_known:

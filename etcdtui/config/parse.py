@@ -342,7 +342,7 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
         **common,
         hosts=hosts,
         jump=one.jump or (),
-        **{key: getattr(one, key) for key in SSH_HOST_KEYS if key not in ("address", "jump")},
+        **{key: getattr(one, key) for key in SSH_HOST_KEYS if key not in ("address", "like", "jump")},
         identities_only=tree.boolean("identities_only"),
         known_hosts=tree.path("known_hosts"),
         strict_host_keys=tree.boolean("strict_host_keys") if tree.has("strict_host_keys") else None,
@@ -379,6 +379,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         tree.fail(f"expected only one of {' and '.join(ways)}", name=ways[1])
     return SshHost(
         address=tree.text("address", "a host name or address") if single else "",
+        like=tree.text("like", "a host, as in hosts") if single else "",
         user=tree.text("user", "a user name"),
         port=tree.integer("port", 1, 65535),
         identity_file=tree.path("identity_file"),

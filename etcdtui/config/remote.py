@@ -29,6 +29,8 @@ class SshHost:
 
     address: str = ""
     """Address to connect to instead of the host's name."""
+    like: str = ""
+    """Another host whose route, user, port and keys are the defaults for this one."""
     user: str = ""
     port: int | None = None
     identity_file: Path | None = None

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls, SshProfile
@@ -33,10 +33,8 @@ from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.ssh.connection.tunnel import AutoTlsConnection, Tunnel
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 from etcdtui.providers.ssh.urls import served_at
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
@@ -101,6 +99,9 @@ class Hosts(Protocol):
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         """Return the profile's local TLS files, or the TLS files on the host."""
 
+    def host_tls(self, host: EtcdHost) -> HostTls | None:
+        """Return the TLS files that the profile names on a host."""
+
     def login(self) -> Login:
         """Return the etcd login, which can be updated later."""
 
@@ -141,6 +142,8 @@ class TunneledEndpoint:
         """The host of the last request. It is cached because a lookup may take longer than the request's
         timeout.
         """
+        self._dialed_host: EtcdHost | None = None
+        """The host that the open connection goes through."""
         self._inner: EtcdWriter | None = None
         self._tunnel: Tunnel | None = None
         self._callbacks: list[Callable[[], None]] = []
@@ -192,6 +195,10 @@ class TunneledEndpoint:
             try:
                 answer = getattr(inner, name)(*args, **kwargs)
             except (Unreachable, DeadlineExceeded) as error:
+                if reading and not last and self._dialed_host is not host:
+                    # The member's own host was discovered meanwhile, and the failure may be the other host's.
+                    self._reconnect()
+                    continue
                 reason = self._reason(host, error, reading)
                 if isinstance(reason, Forbidden) and not last:
                     self._provider.forbidden(host, reason.message)
@@ -216,6 +223,9 @@ class TunneledEndpoint:
                 f"{host.name}: etcdctl runs there without a client certificate: set the host's TLS files in "
                 "host_tls, or allow forwarding"
             )
+        if isinstance(error, TlsFailed) and "--c" in error.hint and self._provider.profile.tls is None:
+            # The hint names flags for local files, but this connection uses files on the host.
+            error = type(error)(error.message, host_tls_hint(host.name), error.details)
         if isinstance(error, CertificateRefused):
             return error
         tunnel_error = self._tunnel.error if self._tunnel is not None else None
@@ -259,13 +269,13 @@ class TunneledEndpoint:
             inner.on_disconnect(callback)
 
     def _make(self, host: EtcdHost) -> tuple[EtcdWriter, Tunnel | None]:
-        url = self.target.url
+        url, self._dialed_host = self.target.url, host
         self._dialed_before_probe = is_tls(url) and not host.probed
         if self._provider.uses_etcdctl(host):
             served, login = served_at(host, url), self._provider.login()
             if self._provider.uses_auto_tls(host, url):
                 return etcdctl_endpoint(served, host, HostTls(), login, SKIP_VERIFY_FLAGS), None
-            return etcdctl_endpoint(served, host, self._provider.profile.host_tls, login), None
+            return etcdctl_endpoint(served, host, self._provider.host_tls(host), login), None
         from etcdtui.etcd.rpc import dial
 
         auto_tls = is_tls(url) and self._provider.uses_auto_tls(host, url)
@@ -388,8 +398,8 @@ def etcdctl_endpoint(
 def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     """Return the paths of the TLS files on the host, or None if etcd does not use TLS.
 
-    In order of preference: the profile's paths, the distribution's or kubeadm's files, or only the CA that
-    etcd trusts.
+    In order of preference: the profile's paths, the distribution's or kubeadm's files, the files in
+    the host's ``ETCDCTL_*`` variables, or only the CA that etcd trusts.
     """
     if configured is not None:
         return configured
@@ -402,4 +412,15 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
         return HostTls(
             f"{KUBEADM}/ca.crt", f"{KUBEADM}/healthcheck-client.crt", f"{KUBEADM}/healthcheck-client.key"
         )
-    return HostTls(ca=host.etcd.settings.get("trusted-ca-file", ""))
+    variables, trusted_ca = host.etcdctl_variables(), host.etcd.settings.get("trusted-ca-file", "")
+
+    def path(name: str, v2_name: str) -> str:
+        return variables.get(f"ETCDCTL_{name}") or variables.get(f"ETCDCTL_{v2_name}", "")
+
+    ca, cert, key = (
+        path("CACERT", "CA_FILE") or trusted_ca,
+        path("CERT", "CERT_FILE"),
+        path("KEY", "KEY_FILE"),
+    )
+    # etcd asks for a client certificate whenever it has a trusted CA.
+    return HostTls(ca, cert, key) if trusted_ca and cert and key else HostTls(ca)

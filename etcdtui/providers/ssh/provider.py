@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import threading
 import time
 import weakref
@@ -13,13 +14,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
-from etcdtui.config.remote import SshHost, SshProfile
+from etcdtui.config.remote import HostTls, SshHost, SshProfile
 from etcdtui.errors import EtcdtuiError, NodesLocked, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, Node, RunState
+from etcdtui.model.cluster import ClusterSnapshot, Member, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
@@ -40,6 +41,8 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.provisioning import Provisioning
 
 CLIENT_PORT = 2379
+DISCOVERY_INTERVAL = 10.0
+_NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
 
@@ -79,6 +82,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._discovered = float("-inf")
+        self._discovered_hosts: dict[str, SshHost] = {}
+        """The settings of hosts from the member list, by ``[user@]name[:port]``."""
+        self._member_urls: dict[str, tuple[str, ...]] = {}
+        """The client URLs of discovered hosts according to the member list, by name."""
+        self._host_tls: dict[str, HostTls] = {}
+        """The `host_tls` of hosts that have their own, by name."""
         self._events: list[Event] = []
         self._on_change: Callable[[], None] = lambda: None
         self._directory: Path | None = None
@@ -104,29 +113,39 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def profile_keys(self) -> Mapping[str, object]:
         """Return the hosts as profile keys, including hosts discovered from the member list."""
-        given = {parse_host(text).host: text for text in self.profile.hosts}
-        return {"hosts": [given.get(name, name) for name in self._hosts] or list(self.profile.hosts)}
+        discovered = dict(self._discovered_hosts)
+        keys: dict[str, object] = {"hosts": [*self.profile.hosts, *discovered]}
+        inherited = {text: {"address": s.address, "like": s.like} for text, s in discovered.items() if s.like}
+        return keys | ({"host_settings": inherited} if inherited else {})
 
     def _open(self, texts: Sequence[str]) -> None:
-        from etcdtui.providers.ssh.connection.route import host_settings
-
         # Start `ssh -G` now, so that it runs while paramiko is being imported.
         route = self._route
         from etcdtui.providers.ssh.connection.shell import Shell
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-        routes = {text: route.hops(text) for text in texts}
+        routes = {text: route.hops(text, self._settings(text)) for text in texts}
         if route.note and route.note not in self.notes:
             self.notes += (route.note,)
             self.add_event(Severity.WARNING, route.note)
         for text, hops in routes.items():
             name = parse_host(text).host
             connection = self._connection(hops)
-            configured = self._service_settings(name, host_settings(self.profile, text))
+            configured = self._service_settings(name, settings := self._settings(text))
             shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
-            self._hosts.setdefault(name, EtcdHost(name, connection, shell, configured))
+            host = self._hosts.setdefault(name, EtcdHost(name, connection, shell, configured))
+            host.address = settings.address if settings.like or text in self._discovered_hosts else ""
+            if own_tls := settings.host_tls:
+                shared = self.profile.host_tls or HostTls()
+                server_name = own_tls.server_name or shared.server_name
+                self._host_tls[name] = replace(own_tls, ca=own_tls.ca or shared.ca, server_name=server_name)
         for host in self._hosts.values():
             host.connection.open()
+
+    def _settings(self, text: str) -> SshHost:
+        from etcdtui.providers.ssh.connection.route import host_settings
+
+        return self._discovered_hosts.get(text) or host_settings(self.profile, text)
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
         """Return a host's service settings from its `host_settings`, falling back to
@@ -286,41 +305,67 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None)
 
     def _discover(self) -> None:
-        """Connect to the hosts of members that are not in the profile. Runs at most every ten seconds."""
-        now = time.monotonic()
-        if now - self._discovered < 10:
-            return
-        seed = next(iter(self._hosts.values()))
-        if not seed.probed:
+        """Connect to the hosts of members that are not in the profile."""
+        now, seed = time.monotonic(), next(iter(self._hosts.values()))
+        if now - self._discovered < DISCOVERY_INTERVAL or not seed.probed:
             return
         self._discovered = now
-        known = {host.connection.hop.host for host in self._hosts.values()} | set(self._hosts)
-        api = self.dial(self._urls(seed)[0])
         try:
-            members = api.member_list(1.0)
+            with contextlib.closing(self.dial(self._urls(seed)[0])) as api:
+                members = api.member_list(1.0)
         except EtcdtuiError:
             return
-        finally:
-            api.close()
-        first = parse_host(self.profile.hosts[0])
         for member in members:
-            host = next((urlsplit(u).hostname for u in (*member.peer_urls, *member.client_urls)), None)
-            if host and host not in known and not is_loopback(f"//{host}"):
-                text = f"[{host}]" if ":" in host else host
-                user = f"{first.user}@" if first.user else ""
-                port = f":{first.port}" if first.port else ""
-                try:
-                    with self._lock:
-                        self._open((f"{user}{text}{port}",))
-                except EtcdtuiError as error:
-                    self.notes += (f"{host}: {error.message}",)
-                known.add(host)
+            address = next(iter(_addresses(member)), "")
+            if not address or is_loopback(f"//{address}") or self._has_host(member, address):
+                continue
+            try:
+                name = self._node_name(member, members) or address
+                self._member_urls[name] = tuple(url for url in member.client_urls if not is_loopback(url))
+                self._add_discovered(name, address)
+            except EtcdtuiError as error:
+                if (note := f"{address}: {error.message}") not in self.notes:
+                    self.notes += (note,)
+
+    def _has_host(self, member: Member, address: str) -> bool:
+        """Return whether a member's host is already connected, possibly under another of its addresses."""
+        return any(
+            address in (host.name, host.address, host.connection.hop.host)
+            or set(member.peer_urls) & set(host.etcd.peer_urls)
+            for host in list(self._hosts.values())
+        )
+
+    def _node_name(self, member: Member, members: Sequence[Member]) -> str:
+        """Return the member's name, or an empty string if it could be mistaken for another host."""
+        taken = {link.hop.name for host in list(self._hosts.values()) for link in host.connection.chain()}
+        taken |= {
+            word for other in members if other is not member for word in (other.name, *_addresses(other))
+        }
+        is_usable = _NODE_NAME.fullmatch(member.name) and member.name.lower() not in map(str.lower, taken)
+        return member.name if is_usable else ""
+
+    def _add_discovered(self, name: str, address: str) -> None:
+        """Connect to a host the way the first host is reached, unless ssh_config has an entry for it."""
+        seed, by_name = parse_host(self.profile.hosts[0]), self.profile.host_settings
+        settings = by_name.get(name) or by_name.get(address) or SshHost()
+        text = f"[{name}]" if ":" in name else name
+        if name != address and self._route.is_alias(name, address):
+            text = f"{f'{seed.user}@' if seed.user else ''}{text}{f':{seed.port}' if seed.port else ''}"
+        else:
+            settings = replace(settings, like=settings.like or self.profile.hosts[0])
+        settings = replace(settings, address=settings.address or address)
+        # Resolved before the lock is taken, because `ssh -G` may be slow. Its answers are cached.
+        self._route.hops(text, settings)
+        with self._lock:
+            if not self._closed:
+                self._discovered_hosts[text] = settings
+                self._open((text,))
 
     # -- endpoints -----------------------------------------------------------------------------------
 
     def _usual_url(self, host: EtcdHost) -> str:
         """Return the default client URL of a host."""
-        scheme = "https" if self._tls or self.profile.host_tls else "http"
+        scheme = "https" if self._tls or self.host_tls(host) else "http"
         name = host.connection.hop.host
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
 
@@ -328,7 +373,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the client URLs of a host's etcd, with loopback addresses replaced so that
         they are unique.
         """
-        return tuple(own_urls(host)) or (self._usual_url(host),)
+        return tuple(own_urls(host)) or self._member_urls.get(host.name) or (self._usual_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
@@ -339,6 +384,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         serving = [host for host in hosts.values() if url in (*own_urls(host), *host.etcd.client_urls)]
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
+            if not host.probed and url in self._member_urls.get(host.name, ()):
+                # The login to a discovered host may never succeed. Until it does, the seed is the way in.
+                return next(iter(hosts.values()))
             if host not in serving and not host.probed and url == self._usual_url(host) and not self._tls:
                 self._verify_default_url(host)
             return host
@@ -361,7 +409,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
             return self._tls
         from etcdtui.providers.ssh.endpoint import tls_files
 
-        return host.client_tls(tls_files(host, self.profile.host_tls))
+        return host.client_tls(tls_files(host, self.host_tls(host)))
+
+    def host_tls(self, host: EtcdHost) -> HostTls | None:
+        """Return the TLS files that the profile names on a host."""
+        return self._host_tls.get(host.name, self.profile.host_tls)
 
     def renew_credentials(self) -> None:
         """See `etcdtui.providers.base.Credentialed`. TLS files on the hosts are reread on next use."""
@@ -394,12 +446,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
         certificate.
         """
         here = self._tls is not None and bool(self._tls.cert)
-        return here and self.profile.host_tls is None and self.uses_etcdctl(host)
+        return here and self.host_tls(host) is None and self.uses_etcdctl(host)
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
         """Return whether the host's etcd runs with ``--auto-tls`` and the profile has no TLS files."""
         auto_tls = host.etcd.settings.get("auto-tls")
-        configured = self._tls is not None or self.profile.host_tls is not None
+        configured = self._tls is not None or self.host_tls(host) is not None
         # The certificate is not verified, so allow only this host's own etcd. Traffic to another host could
         # be intercepted.
         is_own_url = _is_at(host, url) or url in host.etcd.client_urls
@@ -501,6 +553,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def archive_old_data(self, node: str) -> str:
         return self._own(node).data_dir.archive_old_data()
+
+
+def _addresses(member: Member) -> list[str]:
+    """Return the hosts in a member's URLs, those of its peer URLs first."""
+    return [host for url in (*member.peer_urls, *member.client_urls) if (host := urlsplit(url).hostname)]
 
 
 def _is_at(host: EtcdHost, url: str) -> bool:

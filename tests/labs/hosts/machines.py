@@ -7,6 +7,7 @@ import hashlib
 import os
 import shutil
 import signal
+import socket
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
@@ -139,7 +140,8 @@ class Machine:
         """Attach it to its bridges as soon as it has its interfaces."""
         deadline = time.monotonic() + patience(timeout)
         for name, nic in zip(self._interfaces(), self.nics, strict=True):
-            while not Path(f"/sys/class/net/{name}").exists():
+            # Not /sys/class/net: after `unshare -n` it still shows the outer namespace.
+            while name not in dict(socket.if_nameindex()).values():
                 if time.monotonic() > deadline:
                     log = (self.home / "console.log").read_text(errors="replace")[-1500:]
                     raise RuntimeError(f"{self.name} has no interface {name}:\n{log}")

@@ -304,3 +304,45 @@ def test_a_jump_host_goes_its_own_way_only_when_it_is_the_first(tmp_path: Path) 
     }
     assert [hop.name for hop in route.hops("other")] == ["d", "other"]
     assert [hop.name for hop in route.hops("direct")] == ["direct"]
+
+
+SEED = (
+    "Host seed\n HostName 10.0.0.1\n User op\n Port 2200\n IdentityFile /k/seed\n HostKeyAlias one\n {way}\n"
+)
+INHERITED = [("gate", "gate", 22), ("op", "10.0.0.2", 2200)]
+
+
+@pytest.mark.parametrize(
+    ("more", "settings", "expected"),
+    [
+        ("", {}, INHERITED),
+        ("Host *\n User everyone\n", {}, INHERITED),
+        ("Host 10.0.0.*\n User subnet\n", {}, INHERITED),
+        ("Host 10.0.0.1\n User other\n", {}, INHERITED),
+        ("Host 10.0.0.2\n ServerAliveInterval 1\n", {}, INHERITED),
+        ("Host n2\n HostName 10.9.9.9\n User stranger\n", {}, INHERITED),
+        ("Host 10.0.0.2\n User own\n", {}, [("own", "10.0.0.2", 22)]),
+        ("", {"user": "admin", "jump": ()}, [("admin", "10.0.0.2", 2200)]),
+    ],
+)
+def test_host_inherits_from_the_seed_unless_it_has_its_own_entry(tmp_path, more, settings, expected):
+    (tmp_path / "config").write_text(SEED.format(way="ProxyJump gate@gate") + more)
+    route = Route(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
+    hops = route.hops("n2", SshHost(address="10.0.0.2", like="seed", **settings))
+    assert [(hop.user, hop.host, hop.port) for hop in hops] == expected
+    assert (hops[-1].name, hops[-1].key_alias) == ("n2", "")
+    assert (hops[-1].identity_files == ("/k/seed",)) == (hops[-1].user != "own")
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("nc %h %p", [("10.0.0.2", "nc 10.0.0.2 2200")]),
+        ("ssm i-1", [("10.0.0.1", "ssm i-1"), ("10.0.0.2", "")]),
+    ],
+)
+def test_inherited_proxy_command_leads_to_the_new_host(tmp_path, command, expected):
+    (tmp_path / "config").write_text(SEED.format(way=f"ProxyCommand {command}"))
+    route = Route(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
+    hops = route.hops("n2", SshHost(address="10.0.0.2", like="seed"))
+    assert [(hop.host, hop.proxy_command) for hop in hops] == expected

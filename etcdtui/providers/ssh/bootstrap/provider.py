@@ -112,7 +112,7 @@ class SshBootstrapProvider(SshProvider):
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         """Return the profile's TLS files, else the generated ones."""
-        if self._tls is not None or self.profile.host_tls is not None:
+        if self._tls is not None or self.host_tls(host) is not None:
             return super().client_tls(host)
         if self.boot.tls is Tls.GENERATED:
             return self._store.client()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable
 from concurrent.futures import Future
 from dataclasses import replace
@@ -33,6 +34,15 @@ from etcdtui.providers.ssh.connection.ssh_config import (
 DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 _KNOWN = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
 _GLOBAL_FILES = ("/etc/ssh/ssh_known_hosts", "/etc/ssh/ssh_known_hosts2")
+_LOGIN_OPTIONS = (
+    "user",
+    "port",
+    "proxyjump",
+    "proxycommand",
+    "identityfile",
+    "certificatefile",
+    "hostkeyalias",
+)
 MAX_HOPS = 8
 
 
@@ -61,7 +71,7 @@ class Route:
         """
         return self._config.note
 
-    def hops(self, text: str) -> tuple[Hop, ...]:
+    def hops(self, text: str, own: SshHost | None = None) -> tuple[Hop, ...]:
         """Return the hops to a host: its jump hosts, outermost first, and then the host itself.
 
         The host's `jump` setting overrides the profile's, which overrides ssh_config. An empty `jump` means a
@@ -69,18 +79,69 @@ class Route:
 
         Args:
             text: ``[user@]host[:port]``.
+            own: the host's settings; by default, its `host_settings` in the profile.
 
         Raises:
             UsageError: the text is not a valid host, or its jump hosts form a loop.
             ConfigError: ssh rejects its configuration.
         """
         last = parse_host(text)
-        own = host_settings(self._profile, text)
+        own = own or host_settings(self._profile, text)
+        if own.like:
+            return self._hops_like(last, own)
         jump = own.jump if own.jump is not None else self._profile.jump or None
         hops = self._hops(last, own, jump, (), is_jump=False)
         if len(hops) > MAX_HOPS:
             raise UsageError(f"{sanitize(text)}: more than {MAX_HOPS} hops")
         return hops
+
+    def is_alias(self, name: str, address: str) -> bool:
+        """Return whether ssh_config maps a name to an address. Raises like `hops`."""
+        return self._config.ask(name).result().text("hostname").lower() == address.lower()
+
+    def _hops_like(self, spec: HostSpec, own: SshHost) -> tuple[Hop, ...]:
+        """Return the hops to a host that takes its defaults from the seed, the host named in `like`."""
+        seed_spec = parse_host(own.like)
+        seed_settings = replace(host_settings(self._profile, own.like), like="")
+        *jumps, seed = self.hops(own.like, seed_settings)
+        address = own.address.replace("%h", spec.host) or spec.host
+        user, port = spec.user or own.user, spec.port or own.port
+        # The lookup uses the address: an ssh_config entry with a member's name may belong to another cluster.
+        settings = replace(own, like="", address="", user=user or seed_spec.user, port=port or seed_spec.port)
+        *own_jumps, hop = self.hops(f"[{address}]" if ":" in address else address, settings)
+        if self._has_own_entry(address, seed.host):
+            return (*own_jumps, replace(hop, name=spec.host))
+        login = replace(
+            seed, name=spec.host, host=hop.host, user=user or seed.user, port=port or seed.port,
+            identity_files=hop.identity_files if own.identity_file else seed.identity_files,
+            certificate_files=hop.certificate_files if own.certificate_file else seed.certificate_files,
+            key_alias="", proxy_command="",
+        )  # fmt: skip
+        if own.jump is not None or own.proxy_command:
+            return (*own_jumps, replace(login, proxy_command=hop.proxy_command, passes_socket=False))
+        if not seed.proxy_command:
+            return (*jumps, login)
+        seed_options = self._options(seed_spec, seed_settings, self._profile).result()
+        template = (
+            seed_settings.proxy_command or self._profile.proxy_command or seed_options.text("proxycommand")
+        )
+        if not {"%h", "%n"} & set(re.findall("%.", template)):
+            # This command always leads to the seed, so the seed has to serve as the jump host.
+            return seed, login
+        tokens = tokens_for(address, login.host, login.port, login.user)
+        return (replace(login, proxy_command=replace_tokens(template, tokens)),)
+
+    def _has_own_entry(self, address: str, seed_address: str) -> bool:
+        """Return whether ssh_config has login settings that are meant for this address.
+
+        ``ssh -G`` does not show which entry matched. Settings that any host gets, or that the seed's address
+        gets too, come from a wildcard.
+        """
+        lookups = [self._config.ask(host) for host in (address, seed_address, "unmatched.invalid")]
+        own, *others = (lookup.result() for lookup in lookups)
+        if own.text("hostname").lower() not in ("", address.lower()):
+            return True
+        return all(any(own.all(key) != other.all(key) for key in _LOGIN_OPTIONS) for other in others)
 
     def _hops(
         self,

@@ -32,6 +32,11 @@ UNRESPONSIVE_GRACE = 5.0
 """
 
 
+def host_tls_hint(name: str) -> str:
+    """Return the hint for a host whose TLS files are missing or rejected."""
+    return f"name the CA, client certificate and key on the host in host_tls or host_settings.{name}.host_tls"
+
+
 class EtcdHost(Host):
     """A host from the profile, with the helpers that start, stop and reconfigure its etcd. Thread-safe."""
 
@@ -144,10 +149,10 @@ class EtcdHost(Host):
                 return b""
             try:
                 return self.shell.read(path)
-            except NodeError:
+            except NodeError as error:
                 # The key may be readable only by root. If sudo needs a password, prompt for it and retry.
                 if self.shell.has_passwordless_root() or not self.shell.unlock():
-                    raise
+                    raise NodeError(error.message, host_tls_hint(self.name)) from None
                 return self.shell.read(path)
 
         with self._client_tls_lock:
@@ -191,9 +196,10 @@ class EtcdHost(Host):
     def _node(self, state: RunState, detail: str, pid: int | None) -> Node:
         detected = self.etcd
         disks = [f"{si_bytes(free)} free of {si_bytes(size)}" for free, size in dict.fromkeys(self.space)]
+        details = ("address", self.address), ("disk", ", ".join(disks))
         return Node(
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
-            details=(("disk", ", ".join(disks)),) if disks else (), disks=self.space,
+            details=tuple((title, text) for title, text in details if text), disks=self.space,
             memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
         )  # fmt: skip

@@ -23,13 +23,14 @@ from etcdtui.providers.ssh.host.detect import (
     ServiceSettings,
     unit_process,
 )
-from etcdtui.providers.ssh.host.flags import parse_flags, read_settings
+from etcdtui.providers.ssh.host.flags import parse_flags, read_environment_file, read_settings
 from etcdtui.providers.ssh.host.manifest import MANIFEST
 from etcdtui.providers.ssh.host.other_pods import exclude_known_others, exclude_others
 from etcdtui.providers.ssh.host.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, supervisor_named
 from etcdtui.providers.ssh.host.survey import SURVEY
+from etcdtui.providers.ssh.host.unit import environment_files, unit_variables
 
 FULL_PROBE_INTERVAL = 120.0
 """Interval in seconds between full probes. They run as root if possible, and sudo logs every call."""
@@ -42,6 +43,7 @@ PROBE_TIMEOUT = 4.0
 FULL_PROBE_TIMEOUT = 15.0
 """Timeout in seconds for a full probe. It is generous because the probe matters most on an overloaded host.
 """
+KUBESPRAY_ENVIRONMENT = "/etc/etcd.env"
 RETIRED = "retired"
 """Name of the record that stores a decommissioned host's former service, for setting the host up again."""
 RECORDS = ".local/state/etcdtui"
@@ -58,6 +60,8 @@ class Host:
 
     def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
         self.name = name
+        self.address = ""
+        """For a host that is named after its member, the address from the member list."""
         self.connection = connection
         self.shell = shell
         self.configured = configured
@@ -271,6 +275,16 @@ class Host:
         """The ``--name`` of the etcd on this host. Defaults to the node name."""
         return self.etcd.member_name or self.name
 
+    def etcdctl_variables(self) -> dict[str, str]:
+        """Return the ``ETCDCTL_*`` variables in the unit's environment, or else in kubespray's file."""
+        unit = self._last_probe.unit if self._last_probe else {}
+        variables = unit_variables(unit)
+        for path in environment_files(unit):
+            variables |= read_environment_file(self._read(path))
+        if not any(name.startswith("ETCDCTL_") for name in variables):
+            variables = read_environment_file(self._read(KUBESPRAY_ENVIRONMENT))
+        return {name: value for name, value in variables.items() if name.startswith("ETCDCTL_")}
+
     def unit_property(self, name: str) -> str:
         """Return a property of the unit as of the last probe."""
         return self._last_probe.unit.get(name, "") if self._last_probe else ""
@@ -328,7 +342,7 @@ class Host:
 
     @property
     def _record(self) -> str:
-        return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.name)
+        return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.address or self.name)
 
     def _recorded(self, detected: DetectedService) -> DetectedService:
         raw = self.kept()
