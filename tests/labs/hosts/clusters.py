@@ -1,4 +1,4 @@
-"""An etcd cluster on the lab's nodes, run as operators run it: systemd, a static pod, a process by hand."""
+"""An etcd cluster on the lab's nodes, run by systemd, as a static pod, or as a manually started process."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ from tests.support.releases import DEBIAN
 from tests.support.tools import release
 
 KINDS = ("systemd", "unit", "static", "process")
-"""Debian's ``etcd.service`` set by /etc/default/etcd; a unit of another name with flags; a kubeadm
-manifest; a process with a pid file."""
+"""Debian's ``etcd.service`` configured in /etc/default/etcd; a custom unit with flags; a kubeadm manifest; a
+process with a PID file.
+"""
 
 MIXED = ("unit", "static", "process")
 
@@ -85,7 +86,7 @@ MANIFEST_FILE = "/etc/kubernetes/manifests/etcd.yaml"
 ASIDE = "/etc/kubernetes/etcd.yaml.stopped-by-etcdtui"
 UNITS = {"systemd": "etcd", "unit": "kvstore"}
 OLDER = f"ln -sfn etcd-v{DEBIAN} /opt/etcd"
-"""The link leads to the oldest release."""
+"""A command that points the link to the oldest etcd version."""
 WIPE = f"""
 units='etcd kvstore kubelet brought containerd'
 # Killed until nothing is left: a unit that is being started while it is killed has a process yet.
@@ -108,12 +109,12 @@ PID_FILE, COMMAND_FILE, LOG_FILE = "/home/op/etcd.pid", "/home/op/etcd.cmd", "/h
 
 
 class LabCluster:
-    """A fresh cluster of three members on the nodes.
+    """A new three-member cluster on the lab's nodes.
 
     Args:
-        kinds: how each node runs its etcd, see `KINDS`.
-        tls: directory with ``ca.pem``, ``server.pem``, ``server-key.pem``; None for plain text.
-        options: further flags of etcd, ``--name=value``.
+        kinds: how each node runs etcd; see `KINDS`.
+        tls: a directory with ``ca.pem``, ``server.pem`` and ``server-key.pem``; None for plain text.
+        options: additional etcd flags, as ``--name=value``.
     """
 
     def __init__(
@@ -137,7 +138,7 @@ class LabCluster:
         return ",".join(f"{m.name}=http://{m.address}:2380" for m in self.lab.nodes)
 
     def settings(self, machine: Machine) -> dict[str, str]:
-        """etcd's settings, by the names of its flags."""
+        """Return etcd's settings, keyed by flag name."""
         peer, client = f"http://{machine.address}:2380", self.client_url(machine)
         out = {
             "name": machine.name, "data-dir": DATA[self.kinds[machine.name]],
@@ -153,17 +154,16 @@ class LabCluster:
         return out | self.options
 
     def data_of(self, machine: Machine) -> str:
-        """The data directory of a node's member."""
         return DATA[self.kinds[machine.name]]
 
     def flags(self, machine: Machine) -> list[str]:
         return [f"--{name}={value}" for name, value in self.settings(machine).items()]
 
     def up(self, before: str = "") -> None:
-        """Wipe the nodes, lay the files and start all members; until every one is healthy.
+        """Wipe the nodes, write the files, start all members and wait until they are healthy.
 
         Args:
-            before: a shell script that every node runs before its etcd is started.
+            before: a shell script that runs on every node before etcd is started.
         """
         with ThreadPoolExecutor(len(self.lab.nodes) + 1) as pool:
             list(pool.map(self.clear, (*self.lab.nodes, self.lab.spare)))
@@ -175,7 +175,7 @@ class LabCluster:
 
     @staticmethod
     def clear(machine: Machine) -> None:
-        """End whatever etcd runs and take away its data and its files."""
+        """Stop any etcd on the machine and remove its data and files."""
         machine.run("sh", "-c", WIPE)
 
     def _lay(self, machine: Machine) -> None:
@@ -207,11 +207,11 @@ class LabCluster:
         machine.write("/usr/local/sbin/kubelet", KUBELET, 0o755)
         machine.write("/etc/systemd/system/kubelet.service", KUBELET_UNIT)
         machine.run("systemctl", "daemon-reload")
-        # A kubelet runs again after a power cut.
+        # Enable the kubelet, so that it starts again after a power cut.
         machine.run("systemctl", "enable", "-q", "kubelet")
 
     def give_kubelet(self, machine: Machine) -> None:
-        """A host that runs what is in its manifests folder, and nothing is."""
+        """Start a kubelet with an empty manifest directory on the machine."""
         machine.run("mkdir", "-p", "/etc/kubernetes/manifests")
         self._lay_kubelet(machine)
         machine.run("systemctl", "start", "kubelet")
@@ -232,19 +232,19 @@ class LabCluster:
             machine.run("runuser", "-u", "op", "--", "sh", "-c", script)
 
     def etcdctl(self, machine: Machine, *args: str) -> str:
-        """etcdctl on the machine itself, at its plain loopback listener."""
+        """Run etcdctl on the machine against its plain-text loopback listener."""
         port = 2381 if self.tls else 2379
         return machine.run(
             "env", "ETCDCTL_API=3", "/opt/etcd/etcdctl", f"--endpoints=http://127.0.0.1:{port}", *args
         )
 
     def etcdctl_from_jump(self, urls: Sequence[str], *args: str) -> str:
-        """etcdctl on the jump host, which reaches all of them."""
+        """Run etcdctl on the jump host, which can reach all nodes."""
         endpoints = f"--endpoints={','.join(urls)}"
         return self.lab.jump.run("env", "ETCDCTL_API=3", "/opt/etcd/etcdctl", endpoints, *args)
 
     def stays_dead(self, machine: Machine) -> None:
-        """Kill a node's etcd, and have nothing start it again by itself."""
+        """Kill a node's etcd and prevent it from being restarted automatically."""
         if self.kinds[machine.name] == "static":
             machine.run("mv", MANIFEST_FILE, ASIDE)
         machine.run("pkill", "-9", "-x", "etcd", check=False)
@@ -252,7 +252,7 @@ class LabCluster:
             machine.run("systemctl", "stop", unit)
 
     def is_well(self) -> bool:
-        """Whether all three members, and they alone, are healthy and called after their nodes."""
+        """Return whether exactly the three original members exist and are healthy."""
         asked = ("--dial-timeout=1s", "--command-timeout=1s")
         try:
             urls = [self.client_url(machine) for machine in self.lab.nodes]
@@ -267,7 +267,7 @@ class LabCluster:
         return names == [m.name for m in self.lab.nodes] and "true" not in "".join(told) and not spare
 
     def wait_healthy(self, timeout: float = 40) -> None:
-        """Until every member serves a linearizable read."""
+        """Wait until every member serves a linearizable read."""
         deadline = time.monotonic() + patience(timeout)
         for machine in self.lab.nodes:
             while True:

@@ -1,4 +1,4 @@
-"""The lab as a fixture: up once a session, down at its end unless it was up before."""
+"""Fixtures for the hosts lab. It starts once per session, and stops at the end unless it was already up."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.tools import missing
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Tests that share a cluster follow each other, so that it is made once."""
+    """Group the tests that share a cluster, so that the cluster is created only once."""
     places = [at for at, item in enumerate(items) if "/labs/hosts/" in str(item.path)]
     ours = sorted((items[at] for at in places), key=_shares)
     for at, item in zip(places, ours, strict=True):
@@ -28,7 +28,7 @@ def _shares(item: pytest.Item) -> int:
 
 @pytest.fixture(scope="session")
 def lab() -> Iterator[Lab]:
-    """A jump host and three nodes; the test run has them for itself."""
+    """Yield the lab, with a jump host and three nodes, for exclusive use by this test run."""
     if reason := can_run():
         missing("the lab of hosts", reason)
     with ready() as machines:
@@ -36,14 +36,14 @@ def lab() -> Iterator[Lab]:
 
 
 class Standing:
-    """The cluster on the lab, made anew only where it is not what a test wants."""
+    """The lab's current cluster, which is recreated only if a test needs a different one."""
 
     def __init__(self, lab: Lab) -> None:
         self._lab = lab
         self._cluster: LabCluster | None = None
 
     def of(self, kinds: tuple[str, ...]) -> LabCluster:
-        """A healthy cluster whose nodes run their etcd so."""
+        """Return a healthy cluster whose nodes run etcd in these ways."""
         stands = self._cluster
         if stands is None or tuple(stands.kinds.values()) != kinds or not stands.is_well():
             self._cluster = None
@@ -54,7 +54,7 @@ class Standing:
         return stands
 
     def gone(self) -> None:
-        """A test has made another one."""
+        """Forget the cluster, because a test is creating its own."""
         self._cluster = None
 
 
@@ -65,18 +65,18 @@ def standing(lab: Lab) -> Standing:
 
 @pytest.fixture
 def cluster(standing: Standing) -> LabCluster:
-    """A healthy cluster under Debian's etcd.service; a test that has it leaves it so."""
+    """Return a healthy cluster that uses Debian's etcd.service. The test must leave it healthy."""
     return standing.of(("systemd",) * 3)
 
 
 @pytest.fixture
 def mixed(standing: Standing) -> LabCluster:
-    """A healthy cluster of a unit, a static pod and a process; a test that has it leaves it so."""
+    """Return a healthy cluster of a unit, a static pod and a process. The test must leave it healthy."""
     return standing.of(MIXED)
 
 
 @pytest.fixture
 def hosts(lab: Lab, standing: Standing) -> Lab:
-    """The lab for a test that makes a cluster of its own."""
+    """Return the lab for a test that creates its own cluster."""
     standing.gone()
     return lab

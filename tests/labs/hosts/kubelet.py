@@ -1,6 +1,6 @@
-"""A real kubelet with containerd on a host of the lab: it runs the static pods of a folder.
+"""Runs a real kubelet with containerd on a lab host, for the static pods in a directory.
 
-The Kubernetes lab builds it, and the images. It has no API server, and proves nothing about mirror pods.
+The Kubernetes lab builds the kubelet and the images. There is no API server, so mirror pods are not tested.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ version = 2
     snapshotter = "native"
 """
 
-# As its package and kubeadm's have it.
+# The unit as installed by the kubelet and kubeadm packages.
 _UNIT = """\
 [Unit]
 Description=kubelet: The Kubernetes Node Agent
@@ -55,7 +55,7 @@ ExecStartPre=/bin/sh /usr/local/lib/before-kubelet
 """
 
 _ROOT = f"{LAB}-NAME-kubelet"
-"""The control group of its pods, in trees that machines may share: a kubelet ends the pods of others."""
+"""A separate cgroup root per machine. Machines may share cgroup trees, and a kubelet kills unknown pods."""
 
 _PREPARE = f"""\
 # A machine has these read-only.
@@ -109,12 +109,12 @@ rm -rf /var/lib/kubelet /etc/systemd/system/kubelet.service* /usr/bin/kubelet
 
 
 def put(machine: Machine, config_file: str, folder: str, names: Mapping[str, str], flag: str = "") -> None:
-    """Lay the programs, the unit, the configuration and the images.
+    """Install the binaries, the unit, the configuration and the images.
 
     Args:
-        folder: that of the static pods.
-        names: images of the Kubernetes lab, by what the manifests call them.
-        flag: names the folder, instead of the configuration.
+        folder: the static pod directory.
+        names: maps the image names in the manifests to images of the Kubernetes lab.
+        flag: a kubelet flag that sets the directory, instead of the configuration file.
     """
     program = settings.from_environment().cache_dir / "bin" / "kubelet"
     if not program.exists():
@@ -135,7 +135,7 @@ def put(machine: Machine, config_file: str, folder: str, names: Mapping[str, str
 
 
 def copy_images(machine: Machine, names: Mapping[str, str]) -> None:
-    """Copy images of the Kubernetes lab to ``/root/images.tar``, by other names."""
+    """Copy images from the Kubernetes lab to ``/root/images.tar`` under new names."""
     archives = [*settings.from_environment().cache_dir.glob("images-*.tar")]
     if not archives:
         missing("the images", "make lab-kube makes them")

@@ -1,4 +1,4 @@
-"""Five machines and two networks: from outside only the jump host is reached, from it the nodes."""
+"""Five machines on two networks. The nodes are reachable only through the jump host."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ GATEWAY = "10.213.0.1/24"
 JUMP = Machine("jump", (Nic(OUTER, "10.213.0.2/24"), Nic(INNER, "10.213.1.2/24")))
 NODES = tuple(Machine(f"n{i}", (Nic(INNER, f"10.213.1.{10 + i}/24"),)) for i in (1, 2, 3))
 SPARE = Machine("n4", (Nic(INNER, "10.213.1.14/24"),))
-"""A host on which no member runs."""
+"""A host without a member."""
 MACHINES = (JUMP, *NODES, SPARE)
 
 SSH_CONFIG = """\
@@ -51,8 +51,8 @@ Host n4
 class Lab:
     """The machines, their keys, and an ssh_config that reaches them (`ssh -F CONFIG n1`).
 
-    Accounts: ``ops`` on the jump host; on the nodes ``op`` (sudo without a password), ``pat`` (sudo
-    with), ``nosudo``; the password of each is its name and ``-secret``.
+    The jump host has the account ``ops``. The nodes have ``op`` (sudo without a password), ``pat`` (sudo with
+    a password) and ``nosudo``. Each password is the account name followed by ``-secret``.
     """
 
     def __init__(self) -> None:
@@ -66,9 +66,9 @@ class Lab:
         return self.machines[name]
 
     def up(self) -> None:
-        """Boot everything that does not run, and wait until every sshd answers."""
+        """Boot the machines unless they are already running, and wait until every sshd responds."""
         if all(m.pid for m in MACHINES):
-            # Machines that a test left frozen or broken are made anew.
+            # If a test left machines frozen or broken, fall through and recreate them.
             with contextlib.suppress(RuntimeError):
                 self.wait_ssh(timeout=5)
                 return
@@ -94,7 +94,7 @@ class Lab:
         self.wait_ssh()
 
     def wait_ssh(self, *names: str, timeout: float = 30) -> None:
-        """Until sshd answers on those machines (all of them), seen from the jump host's side."""
+        """Wait until sshd responds on these machines (default: all), as seen from the jump host."""
         deadline = time.monotonic() + patience(timeout)
         for machine in [self[name] for name in names] or list(MACHINES):
             while not self._answers(machine):
@@ -116,7 +116,7 @@ class Lab:
         return False
 
     def down(self) -> None:
-        """End the machines and take away what they were made of; the cached base tree stays."""
+        """Stop and delete the machines and networks. The cached base tree is kept."""
         with ThreadPoolExecutor(len(MACHINES)) as pool:
             list(pool.map(Machine.halt, MACHINES))
         for machine in MACHINES:
@@ -126,11 +126,11 @@ class Lab:
         shutil.rmtree(RUN, ignore_errors=True)
 
     def status(self) -> list[str]:
-        """One line a machine."""
+        """Return one status line per machine."""
         return [f"{m.name:5} {m.address:12} {'pid ' + str(m.pid) if m.pid else 'down'}" for m in MACHINES]
 
     def home(self, folder: Path) -> dict[str, str]:
-        """The environment of a user whose ~/.ssh/config is the lab's; it has the nodes' addresses too."""
+        """Return the environment of a user with the lab's ~/.ssh/config, extended to the nodes' addresses."""
         ssh = folder / ".ssh"
         ssh.mkdir(parents=True)
         (ssh / "config").write_text(f"Host 10.213.1.*\n    User op\n{self.ssh_config.read_text()}")
@@ -138,7 +138,7 @@ class Lab:
 
     @contextlib.contextmanager
     def alone(self) -> Iterator[Lab]:
-        """Hold the lab for one test run; a second one waits."""
+        """Lock the lab for one test run. Other runs wait."""
         RUN.parent.mkdir(parents=True, exist_ok=True)
         with RUN.with_suffix(".used").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
@@ -147,7 +147,7 @@ class Lab:
 
 @contextlib.contextmanager
 def ready() -> Iterator[Lab]:
-    """The lab, built and up, for one user at a time; down again at the end unless it was up before."""
+    """Build, lock and start the lab. Stop it afterwards unless it was already up."""
     build()
     lab = Lab()
     with lab.alone():

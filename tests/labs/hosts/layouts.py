@@ -1,4 +1,4 @@
-"""How etcd runs on hosts as others set them up: files as each project's source has them, and a real etcd."""
+"""Runs a real etcd with the files that third-party installers use, as found in each project's source."""
 
 from __future__ import annotations
 
@@ -13,31 +13,34 @@ from tests.labs.hosts.packages import install
 
 @dataclass(frozen=True, kw_only=True)
 class Layout:
-    """One way of running etcd; in its texts, FLAGS, VARIABLES and SETTINGS stand for those of the member."""
+    """One way of running etcd.
+
+    In the files, FLAGS, VARIABLES and SETTINGS are replaced with the member's settings.
+    """
 
     name: str
     files: Mapping[str, str]
     start: str
-    """A shell script that starts it, for root."""
+    """A shell script, run as root, that starts etcd."""
     end: str
-    """One that ends it and takes away what it has left."""
+    """A shell script that stops etcd and cleans up."""
     data: str
     shown: str
-    """How the console says that it is run."""
+    """The description of the service that the console is expected to show."""
     refused: Mapping[str, str] = field(default_factory=dict)
-    """What is not offered, and words of the reason: ``stop`` stands for start, stop, restart and kill."""
+    """Refused actions, each with part of the reason. ``stop`` stands for start, stop, restart and kill."""
     returns: bool = True
-    """Whether it is started again after a kill."""
+    """Whether etcd is restarted automatically after a kill."""
     unit: str = ""
-    """What the profile has to name for a console that has never seen it run."""
+    """The unit that the profile must name if the console has never seen etcd running."""
     packages: tuple[str, ...] = ()
     settings: Mapping[str, str] = field(default_factory=dict)
     prepare: Callable[[Machine], None] = lambda _: None
-    """What is laid besides the packages and files."""
+    """Installs anything that is needed besides the packages and files."""
 
 
 class LayoutCluster(LabCluster):
-    """A cluster whose nodes run etcd as their layouts say."""
+    """A cluster whose nodes run etcd according to their layouts."""
 
     def __init__(self, lab: Lab, layouts: Sequence[Layout]) -> None:
         super().__init__(lab, ("unit",) * len(layouts))
@@ -68,11 +71,11 @@ class LayoutCluster(LabCluster):
         machine.run("sh", "-c", self.layouts[machine.name].start)
 
     def wait_healthy(self, timeout: float = 90) -> None:
-        # Some have an image to unpack first.
+        # Some layouts have to unpack an image first.
         super().wait_healthy(timeout)
 
     def down(self) -> None:
-        """End what the layouts have started, and take away their files."""
+        """Stop everything that the layouts started and remove their files."""
         for machine in self.lab.nodes:
             machine.run("sh", "-c", self.layouts[machine.name].end, check=False)
             self.clear(machine)

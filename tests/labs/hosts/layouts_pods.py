@@ -1,4 +1,4 @@
-"""etcd in static pods, run by a real kubelet: manifests as kubeadm, RKE2 and OpenShift write them."""
+"""Layouts that run etcd as a static pod under a real kubelet, with kubeadm, RKE2 and OpenShift manifests."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ spec:
     command: [sh, -c, exec sleep 7004, kube-apiserver, --etcd-servers=https://127.0.0.1:2379]
   hostNetwork: true
 """
-"""Another pod of the same folder, which goes on running; it is none of Kubernetes' programs."""
+"""Another pod in the same directory, which must keep running. It only imitates kube-apiserver."""
 
 
 def _static_pod(
@@ -185,7 +185,7 @@ spec:
 status: {{}}
 """,
 )
-"""As its server writes it; its data directory holds the configuration file."""
+"""The manifest as written by the RKE2 server. The configuration file is inside the data directory."""
 
 OPENSHIFT = _static_pod(
     called="openshift",

@@ -1,4 +1,4 @@
-"""containerd's client nerdctl, which Debian does not have: built once by Go from its module proxy."""
+"""Builds nerdctl, the containerd client, once from the Go module proxy, because Debian does not ship it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _GO = Path(__file__).parent / "go"
 
 
 def put(machine: Machine) -> None:
-    """Lay it into a machine, and an image."""
+    """Install nerdctl and an etcd image on a machine."""
     program = CACHE / "nerdctl-2.4.2"
     with (CACHE / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

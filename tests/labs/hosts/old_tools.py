@@ -1,4 +1,4 @@
-"""Every host of the lab refuses what the systemd 219 of CentOS 7 does not know."""
+"""Wrappers that make every lab host reject the options that systemd 219 (CentOS 7) does not support."""
 
 from __future__ import annotations
 

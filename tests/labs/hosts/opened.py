@@ -1,4 +1,4 @@
-"""A session on the lab's cluster as a console has it, and waiting for what it shows."""
+"""Opens a session on the lab's cluster, as a console would, and waits for expected states."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.patience import patience
 
 
 class Answers:
-    """Answers what is asked, by what the prompt says, and remembers the prompts."""
+    """A prompter that picks its answer by a word in the prompt, and records the prompts."""
 
     def __init__(self, accept: bool = False, **secrets: str) -> None:
         self.prompts: list[str] = []
@@ -40,7 +40,7 @@ class Answers:
 
 
 class Seen:
-    """A session and every snapshot it has published."""
+    """A session with helpers to wait for its state and run actions."""
 
     def __init__(self, session: Session, provider: SshProvider) -> None:
         self.session = session
@@ -54,7 +54,7 @@ class Seen:
             self._cv.notify_all()
 
     def until(self, true: Callable[[ClusterSnapshot], Any], timeout: float = 20) -> float:
-        """Wait for a snapshot of which something is true; the seconds it took."""
+        """Wait until the condition holds for the cluster state, and return the seconds waited."""
         began, timeout = time.monotonic(), patience(timeout)
         with self._cv:
             while not true(self.session.snapshot()):
@@ -65,7 +65,7 @@ class Seen:
         return time.monotonic() - began
 
     def told(self) -> str:
-        """The rows in words."""
+        """Describe the rows, for error messages."""
         snapshot = self.session.snapshot()
         rows = [
             f"{row.name}: {row.state} ({row.reading.reason}); "
@@ -75,7 +75,7 @@ class Seen:
         return " | ".join([*rows, snapshot.provider_error])
 
     def settled(self, answering: int = 3, timeout: float = 30) -> float:
-        """Until so many members answer and agree, and their nodes are known to run."""
+        """Wait until this many members respond, a leader is known, and their nodes are running."""
         return self.until(
             lambda s: (
                 sum(r.reading.answered for r in s.rows) == answering
@@ -87,16 +87,16 @@ class Seen:
         )
 
     def row(self, name: str) -> Any:
-        """The row of a node or member."""
+        """Return the row of a node or member."""
         return self.session.snapshot().find(name)
 
     def act(self, action: str, node: str = "", override: str | None = None, **options: Any) -> Result:
-        """Plan an action on a node or the cluster and carry it out."""
+        """Plan and run an action on a node or the cluster."""
         row = self.row(node) if node else None
         return self.session.execute(self.session.prepare(action, row, options), override=override)
 
     def done(self, action: str, node: str = "", override: str | None = None, **options: Any) -> str:
-        """The same, and it must succeed."""
+        """Like `act`, but assert that the action succeeds."""
         result = self.act(action, node, override, **options)
         assert result.outcome is Outcome.DONE, result.message
         return result.message
@@ -106,7 +106,7 @@ class Seen:
 def opened(
     lab: Lab, tmp: Path, *, prompter: Prompter | None = None, connect: float = 15, **profile: Any
 ) -> Iterator[Seen]:
-    """A session on the three nodes, closed without waiting for anybody whatever happened."""
+    """Yield a session on the three nodes, and assert that it always closes promptly."""
     settings = {"hosts": ("n1", "n2", "n3"), "ssh_config": lab.ssh_config, **profile}
     provider = open_provider(SshProfile(name="lab", **settings), prompter=prompter)
     assert isinstance(provider, SshProvider)

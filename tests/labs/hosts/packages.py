@@ -1,4 +1,4 @@
-"""Debian packages for single machines of the lab: downloaded once, unpacked into a running machine."""
+"""Debian packages for individual lab machines, downloaded once and unpacked into a running machine."""
 
 from __future__ import annotations
 
@@ -9,20 +9,20 @@ from tests.labs.hosts.base import BASE, CACHE
 from tests.labs.hosts.machines import Machine
 
 CONTAINERS = "[containers]\nkeyring = false\n"
-"""The lab's machines may not make one."""
+"""The lab's machines may not create a keyring."""
 DOCKER = '{"iptables": false, "bridge": "none", "storage-driver": "vfs"}\n'
 DOCKER_UNIT = """[Service]
 ExecStartPre=/bin/sh -c "for each in /sys/fs/cgroup/*/; do mount -o remount,rw,bind $each; done"
 """
-"""A machine has the control groups read-only."""
+"""The cgroup trees are mounted read-only in a machine, so remount them."""
 STORAGE = (
     '[storage]\ndriver="vfs"\nrunroot="/run/containers/storage"\ngraphroot="/var/lib/containers/storage"\n'
 )
-"""podman's usual driver does not work on the overlay that a machine is."""
+"""podman's default storage driver does not work on a machine's overlay file system."""
 
 
 def install(machine: Machine, *packages: str) -> None:
-    """Unpack packages and what they need; their own scripts are not run, and nothing is started."""
+    """Unpack packages and their dependencies, without running maintainer scripts or starting anything."""
     archives = CACHE / "-".join(("packages", *packages))
     (archives / "partial").mkdir(parents=True, exist_ok=True)
     with (CACHE / "lock").open("w") as lock:
@@ -33,7 +33,7 @@ def install(machine: Machine, *packages: str) -> None:
             argv = ["apt-get", "-y", "-q", "--no-install-recommends", "--download-only", *options]
             subprocess.run([*argv, "install", *packages], check=True, stdout=subprocess.DEVNULL)
             (archives / "complete").touch()
-    # Its /bin and /lib are links, which must stay.
+    # Keep the machine's /bin and /lib, which are symlinks.
     unpack = 'for each in "$1"/*.deb; do dpkg-deb --fsys-tarfile "$each" |'
     script = f'{unpack} tar -x --keep-directory-symlink -C "$2" || exit 1; done'
     subprocess.run(["sh", "-c", script, "sh", str(archives), str(machine.root)], check=True)

@@ -1,8 +1,8 @@
-"""A ProxyCommand that makes a line slow: `slow.py HOST PORT DELAY LOSS`.
+"""A ProxyCommand that simulates a slow link: `slow.py HOST PORT DELAY LOSS`.
 
-It delays every piece in both directions by DELAY seconds, and stalls with the probability LOSS for as long
-as TCP's first retransmission would. It proves nothing about reordering or what congestion control makes of
-a loss; where the kernel has netem, that is the better test.
+It delays every chunk in both directions by DELAY seconds. With probability LOSS, it also stalls for as long
+as TCP's first retransmission would take. It does not simulate reordering or congestion control, so netem is
+the better test if the kernel has it.
 """
 
 import os
@@ -18,7 +18,7 @@ STALL = 0.3
 
 
 def carry(read: Callable[[], bytes], write: Callable[[bytes], object], delay: float, loss: float) -> None:
-    """Copy until the end, each piece after its delay."""
+    """Copy until end of stream, delaying each chunk."""
     bootstrap_steps: Queue[tuple[float, bytes]] = Queue()
 
     def deliver() -> None:

@@ -1,4 +1,4 @@
-"""What users and root of an etcd host try against a console that logs in there with root's rights."""
+"""Tests that neither users nor root on an etcd host can abuse a console that logs in with root access."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ fi
 
 @contextmanager
 def fake(machine: Machine, data_dir: str, how: str) -> Iterator[None]:
-    """A program called etcd that an ordinary user runs, as what he would like to be taken for."""
+    """Run an unprivileged process named etcd that poses as the member."""
     pid = machine.run("bash", "-c", FAKE, how, data_dir).strip()
     try:
         yield
@@ -64,7 +64,7 @@ def fake(machine: Machine, data_dir: str, how: str) -> Iterator[None]:
 def test_a_users_program_called_etcd_is_not_the_member(
     lab: Lab, cluster: LabCluster, tmp_path: Path, how: str
 ) -> None:
-    """Neither does root run it, nor is its address asked; it was there before the real one."""
+    """Root must not run its binary or contact its address, even though it started before the real etcd."""
     n1 = lab["n1"]
     n1.run("systemctl", "stop", "etcd")
     with fake(n1, cluster.data_of(n1), how):
@@ -85,7 +85,7 @@ def test_a_users_program_called_etcd_is_not_the_member(
 def test_root_restores_with_no_tool_that_others_can_replace(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """Beside an etcd that a service account may update lies its etcdutl, which that account wrote."""
+    """A service account owns the etcd directory and has placed its own etcdutl there."""
     n1 = lab["n1"]
     n1.run("sh", "-c", "mkdir -p /srv/etcd; cp /opt/etcd/etcd /srv/etcd/")
     n1.write("/srv/etcd/etcdutl", "#!/bin/sh\nid -u >> /tmp/ran\nexit 1\n", 0o755)
@@ -97,7 +97,7 @@ def test_root_restores_with_no_tool_that_others_can_replace(
 
 
 def test_a_strangers_process_is_no_node_of_this_machine(tmp_path: Path) -> None:
-    """Any account may name the data directory of a stopped node in a command line."""
+    """Any account can put a stopped node's data directory on its own command line."""
     with demo(tmp_path, nodes=1) as provider:
         provider.stop_node("n1", 20)
         flag = f"--data-dir={tmp_path.resolve()}/n1"
@@ -111,14 +111,14 @@ def test_a_strangers_process_is_no_node_of_this_machine(tmp_path: Path) -> None:
 
 
 def test_a_users_program_is_no_release_to_upgrade_to(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
-    """He may write to a folder beside the releases; what he calls a version is more than one line."""
+    """The user owns a directory next to the releases, and the fake binary prints several version lines."""
     n1 = lab["n1"]
     lines = "etcd Version: 9.9.9\\netcd Version: link /etc/shop\\netcd Version: release 9.9.8 /opt/shop"
     n1.run("mkdir", "-p", "/opt/shop")
     n1.write("/opt/shop/etcd", f"#!/bin/sh\nid -u >> /tmp/ran\nprintf '{lines}\\n'\n", 0o755)
     n1.run("sh", "-c", "chown -R nobody /opt/shop; touch /tmp/ran; chmod 666 /tmp/ran")
     try:
-        # Whoever logs in with a password for sudo is soon root, too.
+        # Also test an account that needs a sudo password, since it gains root access too.
         for account in ("op", "pat"):
             with opened(lab, tmp_path, hosts=(f"{account}@n1",)) as seen:
                 found = seen.provider.hosts()["n1"].releases.find()
@@ -130,14 +130,14 @@ def test_a_users_program_is_no_release_to_upgrade_to(lab: Lab, mixed: LabCluster
 
 
 def test_a_host_answers_for_no_other(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """Its root says that the neighbor's address is served there, and gives it to his own machine."""
+    """Root on n1 advertises n2's client URL and assigns n2's address to its own loopback interface."""
     n1, n2 = lab["n1"], lab["n2"]
     before = n1.run("cat", "/etc/default/etcd")
     url = cluster.client_url(n2)
     both = before.replace(f"{cluster.client_url(n1)}", f"{cluster.client_url(n1)},{url}")
     n1.write("/etc/default/etcd", both)
     n1.run("ip", "address", "add", f"{n2.address}/32", "dev", "lo")
-    # Where the neighbor leads, it waits for him.
+    # Do not block: if n2 is the leader, n1 cannot reach it and would not finish starting.
     n1.run("sh", "-c", "systemctl stop etcd; systemctl start --no-block etcd")
     try:
         with opened(lab, tmp_path) as seen:
@@ -168,7 +168,7 @@ runuser -u op -- bash -c 'exec -a /usr/bin/perl /tmp/hostile/etcd -e "$@"' bash 
 
 
 def test_a_host_chooses_no_program_for_the_next_one(hosts: Lab, tmp_path: Path) -> None:
-    """What its root shows as the command line of etcd is what a further host is set up like."""
+    """A new host is set up from a sibling's etcd command line, which that sibling's root can forge."""
     cluster = LabCluster(hosts, MIXED)
     cluster.up()
     hosts["n3"].run("bash", "-c", HOSTILE)

@@ -1,4 +1,4 @@
-"""Hosts whose disks are empty get their cluster back from object storage, by one restore."""
+"""Tests restoring a cluster from object storage onto hosts with empty disks."""
 
 from __future__ import annotations
 

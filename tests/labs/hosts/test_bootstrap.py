@@ -1,4 +1,4 @@
-"""A cluster brought up on real hosts behind a jump host, under systemd, from a tarball, with TLS."""
+"""Bootstraps a cluster on real hosts behind a jump host, with systemd, a tarball and TLS."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.consoles import bring_up, cut_off, do, done, ready
 
 @pytest.fixture
 def boot(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[HostsBootstrap]:
-    """Four hosts with nothing on them, and what is to be on three."""
+    """Provide four empty hosts and yield a bootstrap plan for three of them."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     with bare(hosts, 4) as machines:
         yield plan_for(machines[:3], tarball(tmp_path), tls=Tls.GENERATED)
@@ -31,7 +31,7 @@ def boot(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
 def test_from_nothing_under_systemd_and_cut_off_on_the_way(
     lab: Lab, tmp_path: Path, boot: HostsBootstrap, cuts: Sequence[int]
 ) -> None:
-    """It goes on, grows by a host that has nothing on it, and is torn down with that one."""
+    """The cluster is then scaled onto an empty host, and destroyed including that host."""
     for steps in cuts:
         session = console(lab, tmp_path, boot, (lab.spare,))
         result = bring_up(session, stop_after=steps)
@@ -44,7 +44,7 @@ def test_from_nothing_under_systemd_and_cut_off_on_the_way(
     assert result.outcome is Outcome.DONE, result.message
     node = lab.nodes[0]
     assert_laid(node)
-    # Once more: nothing is done; the console's other actions work on what stands.
+    # A second run changes nothing, and other actions work on the running cluster.
     pid = node.run("pidof", "etcd").strip()
     result = bring_up(session)
     assert result.outcome is Outcome.DONE, result.message
@@ -52,11 +52,11 @@ def test_from_nothing_under_systemd_and_cut_off_on_the_way(
     done(do(session, "scale", voters=4))
     ready(session, 4)
     assert_laid(lab.spare)
-    # From its next start on, it does not start without its data either.
+    # After a restart, the new member also refuses to start without its data.
     done(do(session, "restart-node", f"m-{lab.spare.name}"))
     (line,) = lab.spare.run("sh", "-c", "grep -h ^initial-cluster: /etc/brought/*.yaml").splitlines()
     assert line.count("=") == 1
-    # Torn down only when the name is typed; the data is out of the way and nothing else is left.
+    # Destroy needs the override. It archives the data and leaves nothing else behind.
     plan = session.prepare("destroy")
     assert session.execute(plan).outcome is Outcome.REFUSED
     result = session.execute(plan, override="new")
@@ -103,7 +103,7 @@ readlink /opt/brought/current; pidof etcd; systemctl is-enabled brought 2>/dev/n
 def test_undone_by_the_next_console_wherever_it_stopped(
     lab: Lab, tmp_path: Path, boot: HostsBootstrap
 ) -> None:
-    """Unit, configuration, certificates and directories are gone; what was there is as it was."""
+    """The unit, configuration, certificates and directories are removed. Existing files are unchanged."""
     for node in lab.nodes:
         node.run(
             "sh", "-c", "mkdir -p /opt/brought/v3.0.0 && ln -sfn /opt/brought/v3.0.0 /opt/brought/current"
@@ -119,7 +119,7 @@ def test_undone_by_the_next_console_wherever_it_stopped(
         (left,) = session.interrupted()
         plan = session.undo(left)
         if steps == 6:
-            # Cut off as well, it is finished by the one after.
+            # Interrupt the undo too. The next console finishes it.
             cut_off(session, plan, 2, override="new")
             session.close()
             session = console(lab, tmp_path, boot)
@@ -132,5 +132,5 @@ def test_undone_by_the_next_console_wherever_it_stopped(
         session.close()
         assert [node.run("sh", "-c", STATE) for node in lab.nodes] == before
     for node in lab.nodes:
-        # The data of members that ran is kept, once.
+        # The data of members that ran is archived exactly once.
         assert node.run("sh", "-c", "ls /var/lib/brought | grep -c undone").strip() == "1"

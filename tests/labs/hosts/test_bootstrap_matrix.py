@@ -1,7 +1,7 @@
-"""Bootstraps on real hosts in every pair of sizes, bootstraps, kinds of TLS, users and versions of etcd.
+"""Pairwise bootstrap tests on real hosts: size, discovery, TLS mode, authentication and etcd version.
 
-Twelve combinations in which each value of one meets each of every other. The ordinary run has those that
-no other test has; all of them: ``pytest -m hosts --matrix tests/labs/hosts/test_bootstrap_matrix.py``.
+Twelve combinations cover every pair of values. A normal run includes only the combinations that no other test
+covers. To run all: ``pytest -m hosts --matrix tests/labs/hosts/test_bootstrap_matrix.py``.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ STATIC, SRV, SERVICE = Discovery.STATIC, Discovery.SRV, Discovery.SERVICE
 
 @dataclass(frozen=True)
 class Combination:
-    """One way of bringing a cluster up."""
+    """One combination of bootstrap settings."""
 
     size: int
     by: Discovery
@@ -50,7 +50,7 @@ class Combination:
     users: bool
     version: str
     ordinary: bool = False
-    """Whether the ordinary run has it too."""
+    """Whether a normal run includes this combination."""
 
     def __str__(self) -> str:
         users = "users" if self.users else "open"
@@ -89,7 +89,7 @@ def test_every_pair_is_there() -> None:
 
 @contextlib.contextmanager
 def discovery_service(folder: Path, size: int) -> Iterator[str]:
-    """The URL of a token at a real etcd with its old API, which the hosts reach."""
+    """Run a real etcd with the v2 API that the hosts can reach, and yield a discovery URL on it."""
     with here() as address:
         cluster = make_cluster(folder, 1, "3.4", extra=["--enable-v2"])
         (port,) = free_ports(1)
@@ -115,7 +115,7 @@ def discovery_service(folder: Path, size: int) -> Iterator[str]:
 
 @contextlib.contextmanager
 def met(way: Combination, machines: tuple[Machine, ...], folder: Path) -> Iterator[DiscoveryConfig]:
-    """What the members need to find each other."""
+    """Set up the discovery mechanism and yield its configuration."""
     if way.by is SRV:
         with zone(machines) as served:
             service = "_etcd-server" + ("" if way.tls is Tls.NONE else "-ssl")
@@ -131,7 +131,7 @@ def met(way: Combination, machines: tuple[Machine, ...], folder: Path) -> Iterat
 def planned(
     way: Combination, machines: tuple[Machine, ...], discovery: DiscoveryConfig, folder: Path
 ) -> tuple[HostsBootstrap, dict[str, Any]]:
-    """The plan, and what else the profile says."""
+    """Return the bootstrap plan and the additional profile settings."""
     more: dict[str, Any] = {}
     release = tarball(folder) if way.version == NEW else ReleasePlan("", Source.INSTALLED, OLDER)
     boot = plan_for(machines, release, tls=way.tls, auth=way.users, discovery=discovery)
@@ -156,7 +156,7 @@ def planned(
     [pytest.param(c, id=str(c), marks=() if c.ordinary else pytest.mark.matrix) for c in COMBINATIONS],
 )
 def test_a_whole_life(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, way: Combination) -> None:
-    """Brought up, healthy, written to, a member restarted, torn down; nothing is left."""
+    """The cluster must be healthy in between, and nothing may be left afterwards."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     with bare(hosts, way.size) as machines, met(way, machines, tmp_path) as discovery:
         boot, more = planned(way, machines, discovery, tmp_path)
@@ -174,7 +174,7 @@ def test_a_whole_life(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatc
             first.put(b"written", b"yes", 5)
             found = last.get(b"written", 5)
             assert found is not None and found.value == b"yes"
-            # The only member of one is restarted by the word of who knows that it is down meanwhile.
+            # Restarting the only member causes downtime, so it needs the override.
             plan = session.prepare("restart-node", session.fresh(5).find(machines[-1].name))
             result = session.execute(plan, override="new" if way.size == 1 else None)
             assert result.outcome is Outcome.DONE, result.message

@@ -1,4 +1,4 @@
-"""A seeded selection of what ``make chaos PROVIDER=hosts`` runs in full."""
+"""Runs a seeded selection of the cases of ``make chaos PROVIDER=hosts``."""
 
 from __future__ import annotations
 

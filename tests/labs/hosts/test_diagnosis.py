@@ -1,4 +1,4 @@
-"""What only a host can tell of its member."""
+"""Tests findings that need information from the member's host."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.timeout(240)
 
 
 def test_a_member_at_its_memory_limit(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """Where the limit is enforced it is killed at once, which its journal tells."""
+    """If the limit is enforced, the member is killed immediately and its journal shows that."""
     node = lab.nodes[1]
 
     def limit(size: str) -> None:

@@ -1,4 +1,4 @@
-"""The life of a cluster that was brought up under systemd, with TLS and users: it grows by a further host."""
+"""Tests the lifecycle of a cluster bootstrapped with systemd, TLS and authentication."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ALL = {"m-n1", "m-n2", "m-n3", "m-n4"}
 
 @contextmanager
 def bootstrapped(lab: Lab, root: Path) -> Iterator[tuple[Session, tuple[Machine, ...]]]:
-    """A console on a healthy cluster of three hosts, with a fourth in its profile that has nothing on it."""
+    """Yield a session on a healthy three-host cluster whose profile has a fourth, empty host."""
     (root / "secret").write_text("s3cret\n")
     with bare(lab, 4) as machines:
         boot = plan_for(machines[:3], tarball(root), tls=Tls.GENERATED, auth=True)
@@ -41,25 +41,25 @@ def row_of(session: Session, node: str) -> EndpointRow:
 
 
 def put(session: Session, value: bytes) -> None:
-    """Give the color."""
+    """Write the `color` key."""
     session.writer(session.fresh(5).members[0].id).put(b"color", value, 5)
 
 
 def colors(session: Session) -> set[str]:
-    """The color that every member gives, by linearizable reads."""
+    """Return the values of `color` on all members, using linearizable reads."""
     found = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
     return {pair.value.decode() if pair else "" for pair in found}
 
 
 def grow(session: Session, further: Machine) -> None:
-    """A member more on the further host, which is set up as the bootstrap did."""
+    """Add a member on the spare host, and check that it is set up like the bootstrapped ones."""
     done(do(session, "scale", voters=4))
     assert {member.name for member in ready(session, 4).members} == ALL
     assert_laid(further)
 
 
 def heal(session: Session, node: Machine) -> None:
-    """A member is killed and its disk lost: systemd starts it again and again, and it is replaced."""
+    """Kill a member and delete its data, so that it crash-loops under systemd. Then replace it."""
     old = row_of(session, node.name).member_id
     node.run("sh", "-c", f"systemctl kill -s KILL brought; rm -rf /var/lib/brought/m-{node.name}/member")
     wait_until(lambda: not row_of(session, node.name).reading.answered, "it is down")
@@ -69,7 +69,7 @@ def heal(session: Session, node: Machine) -> None:
 
 
 def end(session: Session, machines: tuple[Machine, ...], kept: str = "") -> None:
-    """The member that came later is torn down with the others; data that was set aside before is kept."""
+    """Destroy the cluster, including the added member. Data that was archived earlier is kept."""
     plan = session.prepare("destroy", None, {"data": "delete"})
     assert any(
         "members added later are removed too, their nodes decommissioned: n4" in said
