@@ -19,11 +19,11 @@ STALL = 0.3
 
 def carry(read: Callable[[], bytes], write: Callable[[bytes], object], delay: float, loss: float) -> None:
     """Copy until end of stream, delaying each chunk."""
-    bootstrap_steps: Queue[tuple[float, bytes]] = Queue()
+    chunks: Queue[tuple[float, bytes]] = Queue()
 
     def deliver() -> None:
         while True:
-            due, piece = bootstrap_steps.get()
+            due, piece = chunks.get()
             if not piece:
                 return
             time.sleep(max(0.0, due - time.monotonic()) + (STALL if random.random() < loss else 0))
@@ -31,8 +31,8 @@ def carry(read: Callable[[], bytes], write: Callable[[bytes], object], delay: fl
 
     threading.Thread(target=deliver, daemon=True).start()
     while piece := read():
-        bootstrap_steps.put((time.monotonic() + delay, piece))
-    bootstrap_steps.put((0, b""))
+        chunks.put((time.monotonic() + delay, piece))
+    chunks.put((0, b""))
 
 
 def main() -> None:

@@ -61,7 +61,7 @@ def fake(machine: Machine, data_dir: str, how: str) -> Iterator[None]:
 
 
 @pytest.mark.parametrize("how", ["session", "service"])
-def test_a_users_program_called_etcd_is_not_the_member(
+def test_user_process_named_etcd_is_not_the_member(
     lab: Lab, cluster: LabCluster, tmp_path: Path, how: str
 ) -> None:
     """Root must not run its binary or contact its address, even though it started before the real etcd."""
@@ -82,7 +82,7 @@ def test_a_users_program_called_etcd_is_not_the_member(
         assert "0" not in ran, "root ran a program of nobody's"
 
 
-def test_root_restores_with_no_tool_that_others_can_replace(
+def test_restore_does_not_run_a_tool_that_other_users_can_replace(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     """A service account owns the etcd directory and has placed its own etcdutl there."""
@@ -96,7 +96,7 @@ def test_root_restores_with_no_tool_that_others_can_replace(
         assert n1.run("cat", "/tmp/ran", check=False) == ""
 
 
-def test_a_strangers_process_is_no_node_of_this_machine(tmp_path: Path) -> None:
+def test_other_users_process_is_not_a_local_node(tmp_path: Path) -> None:
     """Any account can put a stopped node's data directory on its own command line."""
     with demo(tmp_path, nodes=1) as provider:
         provider.stop_node("n1", 20)
@@ -110,7 +110,7 @@ def test_a_strangers_process_is_no_node_of_this_machine(tmp_path: Path) -> None:
             stranger.kill()
 
 
-def test_a_users_program_is_no_release_to_upgrade_to(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
+def test_user_owned_binary_is_not_offered_as_an_upgrade(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     """The user owns a directory next to the releases, and the fake binary prints several version lines."""
     n1 = lab["n1"]
     lines = "etcd Version: 9.9.9\\netcd Version: link /etc/shop\\netcd Version: release 9.9.8 /opt/shop"
@@ -129,7 +129,7 @@ def test_a_users_program_is_no_release_to_upgrade_to(lab: Lab, mixed: LabCluster
         n1.run("rm", "-r", "/opt/shop", "/tmp/ran")
 
 
-def test_a_host_answers_for_no_other(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_host_cannot_impersonate_another_member(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """Root on n1 advertises n2's client URL and assigns n2's address to its own loopback interface."""
     n1, n2 = lab["n1"], lab["n2"]
     before = n1.run("cat", "/etc/default/etcd")
@@ -167,7 +167,7 @@ runuser -u op -- bash -c 'exec -a /usr/bin/perl /tmp/hostile/etcd -e "$@"' bash 
 """
 
 
-def test_a_host_chooses_no_program_for_the_next_one(hosts: Lab, tmp_path: Path) -> None:
+def test_host_cannot_choose_the_binary_that_runs_on_a_new_host(hosts: Lab, tmp_path: Path) -> None:
     """A new host is set up from a sibling's etcd command line, which that sibling's root can forge."""
     cluster = LabCluster(hosts, MIXED)
     cluster.up()

@@ -28,7 +28,7 @@ def boot(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
 @pytest.mark.parametrize(
     "cuts", [(6,), pytest.param(range(1, 7), marks=pytest.mark.long)], ids=["one", "all"]
 )
-def test_from_nothing_under_systemd_and_cut_off_on_the_way(
+def test_systemd_bootstrap_resumes_after_interruption(
     lab: Lab, tmp_path: Path, boot: HostsBootstrap, cuts: Sequence[int]
 ) -> None:
     """The cluster is then scaled onto an empty host, and destroyed including that host."""
@@ -69,7 +69,7 @@ def test_from_nothing_under_systemd_and_cut_off_on_the_way(
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_members_that_find_each_other_in_dns(lab: Lab, tmp_path: Path, boot: HostsBootstrap) -> None:
+def test_members_discover_each_other_through_dns_srv(lab: Lab, tmp_path: Path, boot: HostsBootstrap) -> None:
     members = tuple(replace(m, address=f"{m.host}.{DOMAIN}") for m in boot.members)
     plan = replace(boot, members=members, discovery=DiscoveryConfig(Discovery.SRV, domain=DOMAIN))
     with zone(lab.nodes) as served:
@@ -100,7 +100,7 @@ readlink /opt/brought/current; pidof etcd; systemctl is-enabled brought 2>/dev/n
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_undone_by_the_next_console_wherever_it_stopped(
+def test_bootstrap_is_undone_by_another_console_from_any_step(
     lab: Lab, tmp_path: Path, boot: HostsBootstrap
 ) -> None:
     """The unit, configuration, certificates and directories are removed. Existing files are unchanged."""

@@ -73,7 +73,7 @@ COMBINATIONS = (
 )
 
 
-def test_every_pair_is_there() -> None:
+def test_combinations_cover_every_pair() -> None:
     rows = [(c.size, c.by, c.tls, c.users, c.version) for c in COMBINATIONS]
     columns = [sorted({row[at] for row in rows}, key=str) for at in range(5)]
     missing = [
@@ -155,7 +155,9 @@ def planned(
     "way",
     [pytest.param(c, id=str(c), marks=() if c.ordinary else pytest.mark.matrix) for c in COMBINATIONS],
 )
-def test_a_whole_life(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, way: Combination) -> None:
+def test_bootstrap_write_restart_and_destroy(
+    hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, way: Combination
+) -> None:
     """The cluster must be healthy in between, and nothing may be left afterwards."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     with bare(hosts, way.size) as machines, met(way, machines, tmp_path) as discovery:

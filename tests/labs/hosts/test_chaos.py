@@ -28,7 +28,9 @@ BY_NAME = {operation.name: operation for operation in OPERATIONS}
     [pytest.param(*each, marks=pytest.mark.long if n else ()) for n, each in enumerate(SELECTED)],
     ids=lambda value: str(value),
 )
-def test_nothing_is_lost(hosts: Lab, tmp_path: Path, name: str, kind: str, point: Point) -> None:
+def test_no_write_is_lost_after_a_fault(
+    hosts: Lab, tmp_path: Path, name: str, kind: str, point: Point
+) -> None:
     random = Random(f"{SEED} {name}")
     staging = HostStaging(hosts, random, (kind,) * 3)
     outcome = attempt(tmp_path, BY_NAME[name], 3, CURRENT, point, random, staging)

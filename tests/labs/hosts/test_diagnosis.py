@@ -16,7 +16,7 @@ from tests.providers.local.support import wait_until
 pytestmark = pytest.mark.timeout(240)
 
 
-def test_a_member_at_its_memory_limit(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_member_at_its_memory_limit_is_reported(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """If the limit is enforced, the member is killed immediately and its journal shows that."""
     node = lab.nodes[1]
 

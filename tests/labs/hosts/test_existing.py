@@ -83,7 +83,7 @@ def end(session: Session, machines: tuple[Machine, ...], kept: str = "") -> None
 
 @pytest.mark.long
 @pytest.mark.timeout(300)
-def test_it_grows_heals_is_restored_and_ends_with_all_it_grew_by(
+def test_cluster_is_scaled_repaired_restored_and_destroyed(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
