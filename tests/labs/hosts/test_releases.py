@@ -1,4 +1,4 @@
-"""Upgrades on hosts that a bring-up has made: the release is installed first, and nothing stops in vain."""
+"""Upgrades on bootstrapped hosts: the release is installed first, and no node is stopped needlessly."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PIN = "/etc/systemd/system/brought.service.d/pin.conf"
 
 @contextmanager
 def served(folder: Path) -> Iterator[str]:
-    """A folder of this machine over HTTP."""
+    """Serve a local directory over HTTP."""
     handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=str(folder))
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -37,7 +37,7 @@ def served(folder: Path) -> Iterator[str]:
 
 
 def pin(machine: Machine) -> None:
-    """Somebody has its unit start one certain etcd."""
+    """Pin the unit to a fixed etcd binary with a drop-in, as an administrator might."""
     program = machine.run("readlink", "-f", "/opt/brought/current/etcd").strip()
     command = f"{program} --config-file=/etc/brought/m-{machine.name}.yaml"
     machine.write(PIN, f"[Service]\nExecStart=\nExecStart={command}\n")
@@ -45,12 +45,12 @@ def pin(machine: Machine) -> None:
 
 
 def unpin(machine: Machine) -> None:
-    """The unit is as it was brought up."""
+    """Remove the drop-in that `pin` created."""
     machine.run("sh", "-c", f"rm -r {Path(PIN).parent}; systemctl daemon-reload")
 
 
 def processes(machines: tuple[Machine, ...]) -> list[str]:
-    """The process of every etcd."""
+    """Return the etcd PID on each machine."""
     return [machine.run("pidof", "etcd").strip() for machine in machines]
 
 
@@ -59,7 +59,7 @@ def processes(machines: tuple[Machine, ...]) -> list[str]:
 def test_an_upgrade_installs_the_release_and_finds_a_pinned_program_before_it_stops_anything(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """With a host in the profile that has no etcd at all."""
+    """The profile also contains a host without any etcd."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     (tmp_path / "secret").write_text("s3cret\n")
     file = Path(tarball(tmp_path, NEWER).where)
@@ -88,7 +88,8 @@ def test_an_upgrade_installs_the_release_and_finds_a_pinned_program_before_it_st
             assert result.outcome is Outcome.FAILED and "is not started through a link" in result.message
             assert processes(members) == before
             unpin(n2)
-            # One that is pinned once it was stopped runs on as before; finishing does not skip the switch.
+            # A node that gets pinned after it was stopped restarts with its old version. Resume must still
+            # switch it.
             plan = prepare(session, "upgrade", "", asked)
             pinned: list[Machine] = []
 

@@ -1,4 +1,4 @@
-"""What a further host lacks is told before the membership changes."""
+"""Missing prerequisites on a new host are reported before the membership changes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rights that `etcdtui rights` prints for hosts: an account that has these and nothing else."""
+"""An account that has only the sudo permissions printed by `etcdtui rights` can operate a cluster."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ FILE = "/etc/sudoers.d/etcdtui"
 
 @pytest.fixture
 def clerk(lab: Lab) -> Iterator[None]:
-    """An ordinary account on every host."""
+    """Create an unprivileged account on every host."""
     make = "useradd -m -s /bin/sh clerk && cp -r /home/op/.ssh /home/clerk/ && chown -R clerk: /home/clerk"
     machines = [lab[name.partition("@")[2]] for name in HOSTS]
     for machine in machines:
@@ -34,7 +34,7 @@ def clerk(lab: Lab) -> Iterator[None]:
 def test_an_account_with_the_printed_sudoers_lines_operates_a_cluster(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
-    """However etcd is run: under a unit, as a static pod, or by another account."""
+    """Covers etcd run by a systemd unit, as a static pod, and as a process of another user."""
     cli = Cli(tmp_path)
     watching = cli("rights", "--read-only", "--ssh", ",".join(HOSTS)).stdout
     assert all(line.startswith("#") for line in watching.splitlines())

@@ -1,4 +1,4 @@
-"""What a unit would start is read as systemd and the shell read it: both are asked, on generated units."""
+"""Compares our parsing of generated unit files with the command that systemd and the shell really run."""
 
 from __future__ import annotations
 
@@ -47,11 +47,11 @@ SCRIPTS = (
     "cd /; set -a; . {folder}/more; {etcd} --name ${{ETCD_A:-none}} 2>&1 | cat",
     'test -d /nowhere || export ETCD_B="x y"; nice -n 5 {etcd} "$ETCD_B" # the end',
 )
-"""Texts for a shell's -c; systemd has replaced their ${{NAMES}} before."""
+"""Scripts for a shell's -c option. systemd expands ${{NAMES}} in them before the shell runs."""
 
 
 DISTRIBUTIONS = (
-    # Debian and Ubuntu, RHEL 7, SUSE, Arch, kubespray, and what guides and charts of others have.
+    # Units from Debian, Ubuntu, RHEL 7, SUSE, Arch, Kubespray, and third-party guides and charts.
     "Environment=ETCD_C=/var/lib/etcd\nEnvironmentFile=-ENV\nUser=etcd\nExecStart=ETCD $DAEMON_ARGS\n",
     "WorkingDirectory=/var/lib/etcd/\nEnvironmentFile=-ENV\nUser=etcd\n"
     'ExecStart=/bin/bash -c "GOMAXPROCS=$(nproc) '
@@ -63,13 +63,13 @@ DISTRIBUTIONS = (
     "EnvironmentFile=ENV\nExecStartPre=/bin/true\nExecStart=ETCD-wrapper.sh --name=x $ETCD_B\n",
     "ExecStart=/usr/bin/env ETCD_A=1 nice -n -5 ETCD --config-file=/etc/etcd/%p.yml\n",
     "EnvironmentFile=ENV\nExecStart=/bin/sh -ec 'exec ETCD --name \"$$ETCD_A\" --data-dir $$ETCD_B'\n",
-    # Other accounts, a pattern for the files, blanks everywhere.
+    # Other users, a glob for the environment files, and extra whitespace.
     "EnvironmentFile=ENV\nExecStart=/bin/su -s /bin/sh -c 'exec ETCD --name=\"$$ETCD_A\"' etcd\n",
     "EnvironmentFile=ENV\nExecStart=/sbin/runuser -u etcd -- ETCD --name=${ETCD_A}\n",
     "EnvironmentFile=ENV\nExecStart=/sbin/start-stop-daemon -S -c etcd -x ETCD -- --name=${ETCD_A} $ETCD_B\n",
     "  EnvironmentFile = -PATTERN\n ExecStart =\n  ExecStart = -ETCD  --name=${ETCD_A}\t--x=$ETCD_B \n",
 )
-"""What units that people have say, with names of ours for the program, its variables and their file."""
+"""Unit settings modeled on real installations, with placeholders for the binary, variables and file."""
 WRAPPER = f"""#!/bin/bash
 # Starts etcd.
 set -eu
@@ -80,7 +80,7 @@ exec {FOLDER}/etcd --data-dir="$ETCD_B" "$@"
 
 
 def quoted(value: str, how: random.Random) -> str:
-    """A value as somebody writes it into an environment file."""
+    """Quote a value for an environment file in a randomly chosen valid style."""
     escaped = value.replace("\\", "\\\\").replace('"', '\\"')
     ways = [f'"{escaped}"', f'"{escaped[:2]}\\\n{escaped[2:]}"']
     if "'" not in value:
@@ -91,7 +91,7 @@ def quoted(value: str, how: random.Random) -> str:
 
 
 def unit_text(number: int, how: random.Random) -> str:
-    """A unit that nobody has written."""
+    """Generate a random unit file."""
     etcd = f"{FOLDER}/etcd"
     if how.random() < 0.4:
         script = how.choice(SCRIPTS).format(etcd=etcd, folder=FOLDER)
@@ -107,7 +107,7 @@ def unit_text(number: int, how: random.Random) -> str:
 
 
 def read_back(text: str, files: Mapping[str, str]) -> Start:
-    """How etcdtui says that a unit starts etcd, by what a probe has printed."""
+    """Return etcd's start command as etcdtui derives it from probe output."""
     return start_of(parse_probe(text).unit, lambda path: files.get(path, ""))
 
 

@@ -1,4 +1,4 @@
-"""The kit's command line: build, up, down, status and kubeconfig."""
+"""The lab's command line: build, up, down, status and kubeconfig."""
 
 import argparse
 import os

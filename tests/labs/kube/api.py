@@ -1,4 +1,7 @@
-"""A small client of the API server for the lab itself: JSON and a watch, on the standard library."""
+"""A minimal API server client for the lab itself.
+
+Supports JSON requests and watches, using only the stdlib.
+"""
 
 import json
 import ssl
@@ -15,7 +18,7 @@ Store = dict[tuple[str, str], Any]
 
 
 class Api:
-    """Requests as one of the lab's users."""
+    """Sends requests as one of the lab's users."""
 
     def __init__(self, s: Settings, user: str = "admin"):
         self.url = s.api_url
@@ -42,7 +45,7 @@ class Api:
             return False
 
     def create(self, path: str, body: dict[str, Any]) -> None:
-        """Creates the object, unless it is there already."""
+        """Create an object unless it already exists."""
         try:
             self.open(path, body).close()
         except urllib.error.HTTPError as e:
@@ -50,7 +53,7 @@ class Api:
                 raise
 
     def follow(self, path: str, store: Store, lock: threading.Lock) -> None:
-        """Keeps store, {(namespace, name): object}, like the collection at path; never returns."""
+        """Keep `store` in sync with the collection at `path`. Never returns."""
         while True:
             try:
                 first = self.get(path)

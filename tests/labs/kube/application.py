@@ -1,4 +1,4 @@
-"""Makes an image of etcdtui by hand, with what `packaging/Dockerfile` puts there."""
+"""Builds an etcdtui image without Docker, with the same contents as `packaging/Dockerfile`."""
 
 import subprocess
 import sys
@@ -21,7 +21,7 @@ _LEFT_OUT = {"__pycache__", "site-packages", "test", "idlelib", "ensurepip", "tk
 
 
 def write(out: Path) -> None:
-    """Write the archive of the image; its folder must be empty."""
+    """Write the image archive. The directory that contains `out` must be empty."""
     with tarfile.open(out, "w") as tar:
         archive = images.Archive(tar)
         python = Path(sys.base_prefix) / "bin" / f"python{sysconfig.get_python_version()}"
@@ -32,7 +32,9 @@ def write(out: Path) -> None:
 
 
 def _python(program: Path) -> dict[str, Path]:
-    """The interpreter that runs this, where it is here, without packages; and CA certificates."""
+    """Return the files of the running Python, at their current paths and without packages, plus CA
+    certificates.
+    """
     library = Path(sysconfig.get_path("stdlib"))
     files = [
         file
@@ -44,7 +46,7 @@ def _python(program: Path) -> dict[str, Path]:
 
 
 def _application(room: Path) -> dict[str, Path]:
-    """The wheel of this checkout and all that it needs, as ``pip install --target /app .[backup]`` has it."""
+    """Return the files that ``pip install --target /app .[backup]`` would install from this checkout."""
     build = [sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", str(room)]
     subprocess.run(build, cwd=CHECKOUT, capture_output=True, check=True)
     with zipfile.ZipFile(next(room.glob("*.whl"))) as wheel:
@@ -60,7 +62,7 @@ def _application(room: Path) -> dict[str, Path]:
 
 
 def _needed() -> Iterator[Distribution]:
-    """Yield the packages that the project needs, with its extra ``backup``."""
+    """Yield the project's dependencies, including the ``backup`` extra."""
     project = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]
     left, seen = [*project["dependencies"], *project["optional-dependencies"]["backup"]], set()
     while left:

@@ -1,4 +1,4 @@
-"""Puts Kubernetes, the pause program and the images into the cache."""
+"""Builds Kubernetes, the pause binary and the images into the cache."""
 
 import fcntl
 import os
@@ -11,11 +11,11 @@ from tests.labs.kube.settings import Settings
 from tests.support import releases
 
 PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kubectl")
-"""What the lab starts. Go links them into one program, which knows by its name what it is to be."""
+"""The binaries that the lab starts. The Go build links them into one multi-call binary."""
 
 
 def build(s: Settings) -> None:
-    """Make what is missing in the cache; a second build waits for the first and then finds it all."""
+    """Build everything that is missing from the cache. A concurrent build waits for the first one."""
     s.cache_dir.mkdir(parents=True, exist_ok=True)
     with (s.cache_dir / "build.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -23,7 +23,7 @@ def build(s: Settings) -> None:
         if not (s.bin_dir / PROGRAMS[-1]).exists():
             get = _compile if K8S_VERSION == COMPILED else _fetch
             get(s)
-        # Nothing to do where `make tools` has run meanwhile.
+        # This does nothing if `make tools` has already run.
         releases.main()
         images.make(s)
     step(f"built in {s.cache_dir}")

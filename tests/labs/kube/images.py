@@ -1,4 +1,4 @@
-"""Makes the lab's container images by hand, in one docker archive, and imports them into containerd."""
+"""Builds the lab's container images without Docker, in one archive, and imports them into containerd."""
 
 import functools
 import hashlib
@@ -16,7 +16,7 @@ from tests.support.releases import BUILT, DEBIAN, FOLDER
 
 PAUSE = "localhost/pause:lab"
 AS_IN_THE_WILD = "docker.io/cnych/etcd:v3.4.13"
-"""The name under which manifests/self-managed asks for Debian's etcd."""
+"""The image name that manifests/self-managed uses. The lab fills it with Debian's etcd."""
 BUSYBOX = Path("/bin/busybox")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 DIRS = (
@@ -31,13 +31,13 @@ ETC = {
 
 
 def name(version: str, *, shell: bool = True) -> str:
-    """The image of a release of etcd, with busybox's shell or with nothing but etcd."""
+    """Return the image name for an etcd version, with a busybox shell or distroless."""
     return f"localhost/etcd{'' if shell else '-distroless'}:v{version}"
 
 
 def make(s: Settings) -> None:
-    """Write the archive, unless it is there."""
-    # Debian's cannot be had everywhere.
+    """Write the image archive unless it already exists."""
+    # Debian's etcd is not available on every machine.
     versions = [v for v in (DEBIAN, *BUILT.values()) if (FOLDER / v / "etcd").exists()]
     out = s.cache_dir / f"images-{'-'.join(versions)}.tar"
     if out.exists():
@@ -60,7 +60,7 @@ def make(s: Settings) -> None:
 
 
 def load(s: Settings) -> None:
-    """Have containerd import the archive, unless it was given that very one."""
+    """Import the archive into containerd, unless this exact archive was already imported."""
     (tar,) = s.cache_dir.glob("images-*.tar")
     given, stamp = s.state_dir / "imported", f"{tar.name} {tar.stat().st_mtime_ns}"
     if given.exists() and given.read_text() == stamp:
@@ -70,39 +70,39 @@ def load(s: Settings) -> None:
 
 
 def containerd(s: Settings, *words: str) -> None:
-    """Import or remove images."""
+    """Run `ctr images` to import or remove images."""
     ctr = ["ctr", "-a", str(s.containerd_socket), "-n", "k8s.io", "images"]
     subprocess.run([*ctr, *words], check=True, stdout=subprocess.DEVNULL)
 
 
 def _etcd(folder: Path) -> dict[str, Path]:
-    """etcd's programs, and the shared libraries of Debian's."""
+    """Return the etcd binaries and the shared libraries that Debian's build needs."""
     programs = sorted(folder.glob("etcd*"))
     return {f"usr/local/bin/{p.name}": p for p in programs} | libraries(programs)
 
 
 def libraries(programs: Iterable[Path]) -> dict[str, Path]:
-    """The shared libraries of programs and of other libraries, where they are here."""
+    """Return the shared libraries that these binaries need, at their paths on this machine."""
     text = subprocess.run(["ldd", *programs], capture_output=True, text=True, check=False).stdout
     return {path.lstrip("/"): Path(path) for path in dict.fromkeys(re.findall(r"(/\S+) \(0x", text))}
 
 
 def _shell() -> dict[str, Path]:
-    """Busybox, and its programs as links to it."""
+    """Return busybox and a symlink for each of its applets."""
     names = subprocess.run([BUSYBOX, "--list"], capture_output=True, text=True, check=True).stdout.split()
     links = {f"bin/{each}": Path("busybox") for each in names if each != "busybox"}
     return {"bin/busybox": BUSYBOX, **links}
 
 
 class Archive:
-    """What ``docker save`` writes: layers, a configuration an image, and a manifest of them all."""
+    """An archive in ``docker save`` format: layers, one config per image, and a manifest."""
 
     def __init__(self, tar: tarfile.TarFile) -> None:
         self.tar = tar
         self.images: list[dict[str, Any]] = []
 
     def layer(self, files: dict[str, Path]) -> str:
-        """A layer of these files, a relative path being a link's; its digest."""
+        """Add a layer with these files and return its digest. A relative source path becomes a symlink."""
         buffer = io.BytesIO()
         with tarfile.open(fileobj=buffer, mode="w") as layer:
             add = functools.partial(_add, layer)
@@ -121,7 +121,7 @@ class Archive:
         return digest
 
     def image(self, tags: list[str], layers: list[str], command: str, **more: Any) -> None:
-        """An image of layers that are there, with more in its configuration, such as ``Entrypoint``."""
+        """Add an image made of existing layers. `more` adds config fields such as ``Entrypoint``."""
         config = {
             "architecture": "amd64",
             "os": "linux",
@@ -137,7 +137,7 @@ class Archive:
         )
 
     def end(self) -> None:
-        """Write what there is."""
+        """Write the manifest that lists all images."""
         _add(self.tar, "manifest.json", tarfile.REGTYPE, 0o644, json.dumps(self.images).encode())
 
 

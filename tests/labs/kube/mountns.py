@@ -1,8 +1,9 @@
-"""A daemon that holds the mount namespace in which containerd, kubelet and controller manager run.
+"""A daemon that holds the mount namespace for containerd, the kubelet and the controller manager.
 
-The fixed directories that these programs write (PRIVATE) are the lab's own there, and the pods'
-mounts are seen there only: they all vanish with the namespace, and nothing is shared with another
-containerd or kubelet of the machine.
+These components write to fixed directories (PRIVATE), which are bind-mounted from the lab's state in this
+namespace. Pod mounts are visible only there and disappear with it, so nothing is shared with another
+containerd or kubelet on the machine.
+
 Run as: unshare --mount --propagation private python -m tests.labs.kube.mountns FLAGS
 """
 
@@ -40,7 +41,7 @@ def main() -> None:
         "/etc/ssl",
         *PRIVATE,
     ]
-    # copies of other programs' mounts (pods and network namespaces of another lab) would pin them here
+    # Unmount inherited mounts, such as another lab's pods, because our copies would keep them alive.
     mounts = [
         re.sub(r"\\([0-7]{3})", lambda m: chr(int(m[1], 8)), line.split()[1])
         for line in Path("/proc/self/mounts").read_text().splitlines()
@@ -56,9 +57,7 @@ def main() -> None:
     for target, source in PRIVATE.items():
         (s.state_dir / source).mkdir(parents=True, exist_ok=True)
         subprocess.run(["mount", "--bind", s.state_dir / source, target], check=True)
-    subprocess.run(
-        ["mount", "--make-rshared", "/"], check=True
-    )  # within this namespace; the host is not reached
+    subprocess.run(["mount", "--make-rshared", "/"], check=True)  # affects only this namespace, not the host
     (s.state_dir / "run/mountns.ready").touch()
     signal.pause()
 

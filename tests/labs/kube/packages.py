@@ -1,4 +1,4 @@
-"""What the lab takes from Debian: packages, by apt-get."""
+"""Installs the Debian packages that the lab needs."""
 
 import os
 import subprocess
@@ -12,7 +12,7 @@ POLICY = Path("/usr/sbin/policy-rc.d")
 
 
 def missing() -> list[str]:
-    """Those that are not installed."""
+    """Return the required packages that are not installed."""
 
     def installed(name: str) -> bool:
         r = subprocess.run(
@@ -24,7 +24,7 @@ def missing() -> list[str]:
 
 
 def install() -> None:
-    """Install what is missing, keeping containerd's own daemon from being started."""
+    """Install the missing packages without starting containerd's system daemon."""
     names = missing()
     if not names:
         return

@@ -1,4 +1,4 @@
-"""Makes the lab's keys, certificates and kubeconfigs with openssl, once."""
+"""Creates the lab's keys, certificates and kubeconfigs with openssl on first use."""
 
 import base64
 import subprocess
@@ -8,7 +8,7 @@ from typing import Any
 
 from tests.labs.kube.settings import Settings
 
-CLIENTS = {  # certificate: its subject
+CLIENTS = {  # certificate name -> subject
     "admin": "/O=system:masters/CN=lab-admin",
     "controller-manager": "/CN=system:kube-controller-manager",
     "scheduler": "/CN=system:kube-scheduler",

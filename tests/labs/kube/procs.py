@@ -1,4 +1,4 @@
-"""The lab's processes: in their own sessions, recorded by pid, start time and boot, stopped by that alone."""
+"""Manages the lab's daemons. Each is identified by PID, start time and boot ID, so only ours are stopped."""
 
 import json
 import os
@@ -16,7 +16,7 @@ def _boot() -> str:
 
 
 def _started(pid: int) -> str | None:
-    """When the process was started, in clock ticks since the boot; None when it has ended."""
+    """Return a process's start time in clock ticks since boot, or None if it has exited."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     except OSError:
@@ -25,13 +25,13 @@ def _started(pid: int) -> str | None:
 
 
 class Processes:
-    """The processes whose records lie under a state directory."""
+    """The processes that are recorded in a state directory."""
 
     def __init__(self, state: Path):
         self.run, self.log = state / "run", state / "log"
 
     def pid(self, name: str) -> int | None:
-        """The recorded process's id, when that very process still runs."""
+        """Return the recorded PID if that same process is still running."""
         try:
             r = json.loads((self.run / f"{name}.json").read_text())
         except (OSError, ValueError):
@@ -61,7 +61,7 @@ class Processes:
         pid = self.pid(name)
         if pid:
             try:
-                fd = os.pidfd_open(pid)  # a signal sent by it cannot reach a later process of the same number
+                fd = os.pidfd_open(pid)  # a pidfd cannot signal a later process that reuses the PID
             except ProcessLookupError:
                 fd = None
             if fd is not None and self.pid(name) == pid:
@@ -73,7 +73,7 @@ class Processes:
         (self.run / f"{name}.json").unlink(missing_ok=True)
 
     def wait(self, what: str, ready: Callable[[], object], seconds: float, name: str) -> None:
-        """Waits until ready() is true; gives up when the process ends or the time is over."""
+        """Wait until `ready()` is true. Exit with an error if the process exits or the time runs out."""
         end = time.monotonic() + seconds
         while not ready():
             if not self.pid(name):

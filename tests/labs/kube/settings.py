@@ -1,4 +1,4 @@
-"""The lab's settings: one dataclass whose every field is a flag and an environment variable."""
+"""The lab's settings. Each dataclass field can be set by a flag or an environment variable."""
 
 import argparse
 import ipaddress
@@ -16,7 +16,7 @@ def _opt(default: Any, text: str) -> Any:
 
 @dataclass(frozen=True)
 class Settings:
-    """Where the lab lies and which names and ports it takes."""
+    """The lab's directories, names and ports."""
 
     cache: str = _opt(f"~/.cache/etcdtui-lab/kube-{K8S_VERSION}", "built programs and image archives")
     state: str = _opt(
@@ -73,7 +73,7 @@ class Settings:
 
     @property
     def static_pods(self) -> Path:
-        """Where the kubelet looks for static pods."""
+        """The kubelet's static pod manifest directory."""
         return self.state_dir / "static-pods"
 
     @property
@@ -81,12 +81,12 @@ class Settings:
         return f"https://127.0.0.1:{self.api_port}"
 
     def as_flags(self) -> list[str]:
-        """The settings as flags, for the lab's own Python daemons."""
+        """Return the settings as flags for the lab's Python daemons."""
         return [f"--{f.name.replace('_', '-')}={getattr(self, f.name)}" for f in fields(self)]
 
 
 def add_flags(parser: argparse.ArgumentParser) -> None:
-    """A flag for every field; its variable gives the default."""
+    """Add a flag for each field, with its environment variable as the default."""
     for f in fields(Settings):
         env = "KUBE_LAB_" + f.name.upper()
         kind = int if isinstance(f.default, int) else str
@@ -99,12 +99,12 @@ def add_flags(parser: argparse.ArgumentParser) -> None:
 
 
 def from_args(args: argparse.Namespace) -> Settings:
-    """The settings that a command line gives."""
+    """Build the settings from parsed arguments."""
     return Settings(**{f.name: getattr(args, f.name) for f in fields(Settings)})
 
 
 def from_environment() -> Settings:
-    """The settings that the variables give."""
+    """Build the settings from environment variables."""
     parser = argparse.ArgumentParser()
     add_flags(parser)
     return from_args(parser.parse_args([]))

@@ -1,4 +1,4 @@
-"""What the tests of the Kubernetes provider share: providers and sessions on a namespace."""
+"""Helpers for the Kubernetes provider's tests: providers and sessions in a test namespace."""
 
 from __future__ import annotations
 
@@ -40,11 +40,12 @@ from tests.support.kube import CHECKOUT, Place, wait_until
 from tests.support.patience import patience
 
 READING = 4.0
-"""Seconds of a reading in these tests: the pods of several of them start on the same two cores."""
+"""Poll timeout in seconds. It is generous because the pods of several tests start on the same two cores."""
 SHORT = 4.0
-"""Seconds for which what will not come is waited for once more."""
+"""Verification timeout in seconds for steps that are expected to fail."""
 PATIENT = 400.0
-"""Seconds for a command that waits for pods to go: a busy kubelet takes a minute, or two."""
+"""Timeout in seconds for a command that waits for pods to terminate. A busy kubelet takes one or two minutes.
+"""
 
 
 def where(place: Place, **more: Any) -> KubeProfile:
@@ -71,13 +72,12 @@ def provider_on(place: Place, **more: Any) -> Iterator[KubeProvider]:
 
 
 def names(place: Place, pod: str = "etcd-0") -> list[str]:
-    """The members, as etcdctl in a pod names them."""
+    """Return the member names that etcdctl in a pod reports."""
     return sorted(m["name"] for m in place.members(pod))
 
 
 def prepared(session: Session, action: str, name: str = "", **options: Any) -> Plan:
-    """The plan of an action that must be possible, as the command makes it: a member may be silent for a
-    moment, or there is an election, and what then stands against it is looked at again."""
+    """Plan an action that must be possible. Like the CLI, retry temporary refusals such as an election."""
     deadline = time.monotonic() + GUARD_WAIT
     while True:
         shot = session.fresh(5)
@@ -92,20 +92,20 @@ def prepared(session: Session, action: str, name: str = "", **options: Any) -> P
 
 
 def hurried(plan: Plan) -> Plan:
-    """The plan for what will not come, once it was told why: it waits no longer than to tell so again."""
+    """Shorten the verification timeouts of a plan that is expected to fail."""
     steps = [replace(step, verify_timeout=min(step.verify_timeout, SHORT)) for step in plan.steps]
     return replace(plan, steps=tuple(steps))
 
 
 def leader_of(session: Session) -> str:
-    """Who led when the session last looked."""
+    """Return the leader's name in the session's latest snapshot."""
     row = session.snapshot().leader_row
     assert row is not None
     return row.name
 
 
 class Console:
-    """A session and what it showed."""
+    """A session and a record of its snapshots."""
 
     def __init__(self, session: Session) -> None:
         self.session = session
@@ -117,7 +117,7 @@ class Console:
         return self.watch.until(wanted, timeout, self.since)[1]
 
     def from_now(self) -> None:
-        """What was seen before does not count any more."""
+        """Make `until` ignore all earlier snapshots."""
         self.since = time.monotonic()
 
     def ready(self, count: int) -> ClusterSnapshot:
@@ -133,13 +133,13 @@ class Console:
         return prepared(self.session, action, name, **options)
 
     def do(self, action: str, name: str = "", **options: Any) -> str:
-        """Carry an action out; its last message. It must succeed."""
+        """Run an action, assert that it succeeds, and return its result message."""
         result = self.session.execute(self.prepare(action, name, **options))
         assert result.outcome is Outcome.DONE, result.message
         return result.message
 
     def endpoints(self) -> list[str]:
-        """Where a writer finds members: those that answer, or all while none does."""
+        """Return the endpoints of the responding members, or all endpoints if none responds."""
         rows = [row for row in self.session.snapshot().rows if row.endpoint]
         return [row.endpoint for row in rows if row.reading.answered] or [row.endpoint for row in rows]
 
@@ -167,7 +167,7 @@ def console_on(place: Place, root: Path, **more: Any) -> Iterator[Console]:
 
 @contextlib.contextmanager
 def setting_back(place: Place, replicas: int) -> Iterator[None]:
-    """Somebody sets the replicas back whenever they change, as operators do."""
+    """Simulate a Kubernetes operator that reverts every change of the replica count."""
     ended = threading.Event()
 
     def watch() -> None:
@@ -187,7 +187,7 @@ def setting_back(place: Place, replicas: int) -> Iterator[None]:
 
 
 def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
-    """The command with a profile ``new`` that says what its cluster is to be."""
+    """Return a CLI with a profile ``new`` that has this bootstrap section."""
     cli = Cli(root, timeout=PATIENT)
     said = {
         "image": boot.image,
@@ -206,7 +206,7 @@ def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
 
 
 def specs(place: Place) -> dict[str, Any]:
-    """What is wanted of each object, without who manages it."""
+    """Return the spec or data of each etcd object, without metadata."""
     found = place.get("pdb,service,configmap,statefulset")["items"]
     return {
         f"{o['kind']} {o['metadata']['name']}": o.get("spec") or o.get("data")
@@ -217,7 +217,7 @@ def specs(place: Place) -> dict[str, Any]:
 
 @contextlib.contextmanager
 def on_a_terminal(cli: Cli, *words: str) -> Iterator[int]:
-    """The command on a terminal of its own; it is quit afterwards, and ends well."""
+    """Run the command in a pty. Afterwards, quit it and assert that it exits with code 0."""
     master, slave = pty.openpty()
     fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", 40, 200, 0, 0))
     environ = cli.environ(TERM="xterm-256color", TEXTUAL_ANIMATIONS="none")
@@ -236,7 +236,7 @@ def on_a_terminal(cli: Cli, *words: str) -> Iterator[int]:
 
 
 def read_until(master: int, wanted: bytes, timeout: float = 60) -> None:
-    """Until the console has written that."""
+    """Read from the pty until the console has written `wanted`."""
     got, deadline = b"", time.monotonic() + patience(timeout)
     while wanted not in got:
         assert time.monotonic() < deadline, got[-3000:]
@@ -245,8 +245,8 @@ def read_until(master: int, wanted: bytes, timeout: float = 60) -> None:
 
 
 def as_somebody(place: Place, file: Path, rules: Sequence[Mapping[str, object]]) -> Path:
-    """A kubeconfig that impersonates a user with these rights in the namespace, which hold by now."""
-    # Not of digits and an `e` alone: to some that is a number.
+    """Return a kubeconfig that impersonates a user with these RBAC rules, once the rules are in effect."""
+    # The prefix keeps YAML parsers from reading a hex string such as 12e45678 as a number.
     mark = f"mark-{secrets.token_hex(4)}"
     place.apply(
         [
@@ -274,11 +274,14 @@ def as_somebody(place: Place, file: Path, rules: Sequence[Mapping[str, object]])
 
 
 MARKS = "marks.etcdtui"
-"""API group of what is nowhere: a right on it shows that the rules beside it are in force."""
+"""A dummy API group. A permission on it marks when the other rules of the same Role are in effect."""
 
 
 def _may_get(place: Place, mark: str) -> bool:
-    """Whether the API server, which learns of roles a moment after they were written, knows that one."""
+    """Return whether the marker permission is in effect.
+
+    The API server applies new roles with a short delay.
+    """
     attributes = {"namespace": place.name, "verb": "get", "group": MARKS, "resource": mark}
     review = {
         "apiVersion": "authorization.k8s.io/v1",
@@ -290,7 +293,7 @@ def _may_get(place: Place, mark: str) -> bool:
 
 
 def token_of(place: Place, account: str) -> str:
-    """A token of a service account, good for ten minutes."""
+    """Return a service account token that is valid for ten minutes."""
     path = f"/api/v1/namespaces/{place.name}/serviceaccounts/{account}/token"
     asked = {
         "apiVersion": "authentication.k8s.io/v1",
@@ -302,7 +305,7 @@ def token_of(place: Place, account: str) -> str:
 
 
 def as_printed(place: Place, folder: Path, *words: str) -> Path:
-    """A kubeconfig for a service account that is bound to the Role which `etcdtui rights` prints."""
+    """Return a kubeconfig for a service account that is bound to the Role printed by `etcdtui rights`."""
     printed = Cli(folder)("rights", "--context", place.kube.context, *words).stdout
     place.run("apply", "-f", "-", stdin=printed)
     role = str(yaml.safe_load(printed)["metadata"]["name"])
@@ -325,7 +328,7 @@ def as_printed(place: Place, folder: Path, *words: str) -> Path:
 
 
 def documented_rules() -> list[list[dict[str, object]]]:
-    """The rules of the roles in the documentation, read-only and operating."""
+    """Return the rules of the read-only and operating roles in docs/kubernetes.md."""
     text = (CHECKOUT / "docs" / "kubernetes.md").read_text()
     roles = [yaml.safe_load(block) for block in re.findall(r"```yaml\n(apiVersion: rbac.*?)```", text, re.S)]
     assert [role["metadata"]["name"] for role in roles] == ["etcdtui-read-only", "etcdtui-operating"]

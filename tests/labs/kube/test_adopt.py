@@ -1,4 +1,4 @@
-"""A StatefulSet that somebody made becomes a profile that opens, changes and renders nothing of its own."""
+"""Adopting an existing StatefulSet creates a profile that can open and change it, but not render it."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ def test_the_profile_opens_without_what_the_command_line_said(three: Place, tmp_
     told = yaml.safe_load(file.read_text())["profiles"]["shop"]
     assert (told["kind"], told["namespace"], told["statefulset"]) == ("kube", three.name, "etcd")
     assert file.read_text().startswith("# mine\n")
-    # From here on without the variable: the profile says it all.
+    # From here on KUBECONFIG is not set, so the profile must contain everything.
     rows = cli.json("status", "shop", "-o", "json", "--timeout", "10s")
     assert sorted(row["name"] for row in rows) == ["etcd-0", "etcd-1", "etcd-2"]
     with on_a_terminal(cli, "launch", "shop") as master:
         read_until(master, b"3 of 3 voters healthy")
-    # What runs can be changed by it, and is nothing that it would bring up.
+    # The profile can change the running cluster, but has no bootstrap section to render.
     uid = three.pods()["etcd-2"]["metadata"]["uid"]
     done = cli("restart", "etcd-2", "shop", "--yes")
     assert done.returncode == 0 and three.pods()["etcd-2"]["metadata"]["uid"] != uid, done.stderr

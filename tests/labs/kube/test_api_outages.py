@@ -1,4 +1,4 @@
-"""An API server silent, gone or cut off for a while: nobody is called dead for it, all comes back itself."""
+"""During API server outages, no member is reported as down, and the console recovers automatically."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def behind_a_gate(three: Place, root: Path) -> Iterator[tuple[Console, Gate]]:
 
 
 def nobody_died(console: Console) -> None:
-    """Since the last `from_now` no snapshot called a member down."""
+    """Assert that no snapshot since the last `from_now` has shown a member as down."""
     seen = [shot for at, shot in console.watch.seen if at >= console.since]
     assert not any(row.state is State.DOWN for shot in seen for row in shot.rows)
 
@@ -71,7 +71,7 @@ def test_a_silent_api_server_makes_nobody_dead(three: Place, tmp_path: Path) -> 
 
 
 def rests(provider: KubeProvider, before: StatefulSetState) -> bool:
-    """Whether a younger state is known without asking: the watch stands, and nothing has changed since."""
+    """Return whether a newer state is cached: the watch is running and has reported no change since."""
     provider.reader().refresh()
     known = provider.reader()._known(READ_INTERVAL)
     return known is not None and known is not before
@@ -82,10 +82,10 @@ def test_no_look_waits_for_the_api_server_while_all_rests(three: Place, tmp_path
     with gated(three.kube, file) as gate, provider_on(three, kubeconfig=file) as provider:
         first = provider.nodes()
         before = provider.state()
-        # A state this young is shown as it is: another one was read by nobody who looks.
+        # A state this recent is served from the cache, so a newer one must come from the background refresh.
         wait_until(lambda: rests(provider, before), "it is read again by itself", 30, 0.2)
         with gate.silent():
-            # Whoever asks the server now waits for some seconds, and is told so.
+            # A request to the API server would now block for seconds and then fail.
             assert [node.name for node in provider.nodes()] == [node.name for node in first]
             with pytest.raises(ProviderError, match="no answer in time"):
                 wait_until(lambda: not provider.nodes(), "the silence is told", 30, 0.2)
@@ -116,7 +116,7 @@ def test_a_change_that_another_thread_is_reading_is_waited_for(
 def test_an_api_server_that_is_gone_makes_nobody_dead(three: Place, tmp_path: Path) -> None:
     with behind_a_gate(three, tmp_path) as (console, gate):
         with gate.shut():
-            # What was under way when it went is told as cut off first.
+            # Requests that were in flight report a broken connection first, so wait for "refused".
             shot = console.until(lambda s: all_are(State.UNKNOWN)(s) and "refused" in s.provider_error)
             assert "API server" in shot.provider_error
         nobody_died(console)
@@ -134,7 +134,7 @@ def test_a_port_forward_that_is_cut_is_made_again_by_itself(three: Place, tmp_pa
 
 
 def logged_in(place: Place, file: Path) -> None:
-    """A kubeconfig with the token of a service account that may do all, created again."""
+    """Create the service account `operator` and write a kubeconfig with a new token for it."""
     place.run("create", "serviceaccount", "operator")
     token = token_of(place, "operator")
     config = json.loads(place.kube.run("config", "view", "--minify", "--flatten", "-o", "json"))

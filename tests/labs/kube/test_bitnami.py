@@ -1,4 +1,7 @@
-"""Pods as Bitnami's chart makes them, with a start script of our own: their image is not there."""
+"""Pods modeled on Bitnami's chart.
+
+They use our own start script, because Bitnami's image is not available.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +41,7 @@ def test_pods_that_add_themselves_are_scaled_restarted_and_stopped(place: Place,
         result = console.session.execute(console.prepare("stop-all"), override="test")
         assert result.outcome is Outcome.DONE and not place.pods(), result.message
         console.do("start-all")
-        # As with removeMemberOnContainerTermination: whoever ends a pod would remove its member.
+        # Like removeMemberOnContainerTermination: terminating a pod would remove its member.
         hook = {"preStop": {"exec": {"command": ["sh", "/opt/bitnami/scripts/etcd/prestop.sh"]}}}
         spec = {"template": {"spec": {"containers": [{"name": "etcd", "lifecycle": hook}]}}}
         place.run("patch", "statefulset", "db-etcd", "-p", json.dumps({"spec": spec}))
