@@ -56,7 +56,7 @@ def processes(machines: tuple[Machine, ...]) -> list[str]:
 
 @pytest.mark.long
 @pytest.mark.timeout(900)
-def test_an_upgrade_installs_the_release_and_finds_a_pinned_program_before_it_stops_anything(
+def test_upgrade_installs_the_release_and_detects_a_pinned_binary_before_stopping(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The profile also contains a host without any etcd."""

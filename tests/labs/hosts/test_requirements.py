@@ -14,7 +14,7 @@ from tests.labs.hosts.opened import opened
 pytestmark = pytest.mark.timeout(240)
 
 
-def test_a_host_without_etcd_or_room_gets_no_member(hosts: Lab, tmp_path: Path) -> None:
+def test_add_member_is_refused_without_etcd_or_disk_space(hosts: Lab, tmp_path: Path) -> None:
     cluster, spare = LabCluster(hosts, ("unit",) * 3), hosts.spare
     cluster.up()
     with opened(hosts, tmp_path, hosts=("n1", "n2", "n3", "n4")) as seen:

@@ -121,7 +121,7 @@ done
 """
 
 
-def test_units_are_read_as_systemd_reads_them(hosts: Lab) -> None:
+def test_units_are_parsed_like_systemd(hosts: Lab) -> None:
     machine, how = hosts["n1"], random.Random(29)
     files = {
         f"{FOLDER}/etcd": ETCD,

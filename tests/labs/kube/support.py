@@ -41,7 +41,7 @@ from tests.support.patience import patience
 
 READING = 4.0
 """Poll timeout in seconds. It is generous because the pods of several tests start on the same two cores."""
-SHORT = 4.0
+EXPECTED_FAILURE_TIMEOUT = 4.0
 """Verification timeout in seconds for steps that are expected to fail."""
 PATIENT = 400.0
 """Timeout in seconds for a command that waits for pods to terminate. A busy kubelet takes one or two minutes.
@@ -93,7 +93,10 @@ def prepared(session: Session, action: str, name: str = "", **options: Any) -> P
 
 def hurried(plan: Plan) -> Plan:
     """Shorten the verification timeouts of a plan that is expected to fail."""
-    steps = [replace(step, verify_timeout=min(step.verify_timeout, SHORT)) for step in plan.steps]
+    steps = [
+        replace(step, verify_timeout=min(step.verify_timeout, EXPECTED_FAILURE_TIMEOUT))
+        for step in plan.steps
+    ]
     return replace(plan, steps=tuple(steps))
 
 

@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
 @pytest.mark.long
-def test_the_profile_opens_without_what_the_command_line_said(three: Place, tmp_path: Path) -> None:
+def test_adopted_profile_works_without_the_original_flags(three: Place, tmp_path: Path) -> None:
     cli = Cli(tmp_path, timeout=PATIENT)
     file = cli.config("# mine\nprofiles:\n  old: {kind: endpoints, endpoints: ['127.0.0.1:1']}\n")
     env = {"KUBECONFIG": three.kube.kubeconfig} if three.kube.kubeconfig else {}

@@ -55,7 +55,7 @@ def nobody_died(console: Console) -> None:
     assert not any(row.state is State.DOWN for shot in seen for row in shot.rows)
 
 
-def test_a_silent_api_server_makes_nobody_dead(three: Place, tmp_path: Path) -> None:
+def test_unresponsive_api_server_does_not_mark_members_down(three: Place, tmp_path: Path) -> None:
     with behind_a_gate(three, tmp_path) as (console, gate):
         with gate.silent():
             shot = console.until(
@@ -77,7 +77,7 @@ def rests(provider: KubeProvider, before: StatefulSetState) -> bool:
     return known is not None and known is not before
 
 
-def test_no_look_waits_for_the_api_server_while_all_rests(three: Place, tmp_path: Path) -> None:
+def test_polls_use_the_cached_state_while_nothing_changes(three: Place, tmp_path: Path) -> None:
     file = tmp_path / "kubeconfig"
     with gated(three.kube, file) as gate, provider_on(three, kubeconfig=file) as provider:
         first = provider.nodes()
@@ -91,7 +91,7 @@ def test_no_look_waits_for_the_api_server_while_all_rests(three: Place, tmp_path
                 wait_until(lambda: not provider.nodes(), "the silence is told", 30, 0.2)
 
 
-def test_a_change_that_another_thread_is_reading_is_waited_for(
+def test_refresh_waits_for_a_read_in_progress_in_another_thread(
     three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with provider_on(three) as provider:
@@ -113,7 +113,7 @@ def test_a_change_that_another_thread_is_reading_is_waited_for(
         other.join()
 
 
-def test_an_api_server_that_is_gone_makes_nobody_dead(three: Place, tmp_path: Path) -> None:
+def test_unreachable_api_server_does_not_mark_members_down(three: Place, tmp_path: Path) -> None:
     with behind_a_gate(three, tmp_path) as (console, gate):
         with gate.shut():
             # Requests that were in flight report a broken connection first, so wait for "refused".
@@ -124,7 +124,7 @@ def test_an_api_server_that_is_gone_makes_nobody_dead(three: Place, tmp_path: Pa
         console.until(well)
 
 
-def test_a_port_forward_that_is_cut_is_made_again_by_itself(three: Place, tmp_path: Path) -> None:
+def test_broken_port_forward_is_reopened_automatically(three: Place, tmp_path: Path) -> None:
     with behind_a_gate(three, tmp_path) as (console, gate):
         for _ in range(3):
             console.from_now()
@@ -143,9 +143,7 @@ def logged_in(place: Place, file: Path) -> None:
     file.chmod(0o600)
 
 
-def test_a_token_that_has_expired_leaves_etcd_in_sight_and_a_new_login_is_taken(
-    three: Place, tmp_path: Path
-) -> None:
+def test_expired_token_keeps_etcd_visible_and_a_new_token_is_picked_up(three: Place, tmp_path: Path) -> None:
     file = tmp_path / "kubeconfig"
     logged_in(three, file)
     three.run(
@@ -160,7 +158,7 @@ def test_a_token_that_has_expired_leaves_etcd_in_sight_and_a_new_login_is_taken(
         console.until(well)
 
 
-def test_rights_that_are_taken_away_stop_the_change_and_not_the_picture(three: Place, tmp_path: Path) -> None:
+def test_revoked_permissions_block_changes_but_not_monitoring(three: Place, tmp_path: Path) -> None:
     reading, acting = documented_rules()
     file = as_somebody(three, tmp_path / "kubeconfig", [*reading, *acting])
     with console_on(three, tmp_path, kubeconfig=file) as console:

@@ -25,7 +25,7 @@ pytestmark = [
 ]
 
 
-def test_pods_that_add_themselves_are_scaled_restarted_and_stopped(place: Place, tmp_path: Path) -> None:
+def test_self_registering_pods_can_be_scaled_restarted_and_stopped(place: Place, tmp_path: Path) -> None:
     made = place.manifests("bitnami-like")
     made[-1]["spec"]["template"]["spec"]["containers"][0]["image"] = image()
     place.apply(made)
