@@ -1,4 +1,4 @@
-"""The way to a host, compared with what OpenSSH itself makes of the same configuration."""
+"""Compares the route to a host with OpenSSH's own interpretation of the same configuration."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ INCLUDED = "Host edge\n    HostName edge.example.net\nHost mid\n    HostName 10.
 
 @pytest.fixture
 def config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """As after ``su`` without a dash, or in a container: ssh goes by the passwd entry alone."""
+    """Set a misleading HOME and LOGNAME, as after plain ``su``. ssh uses only the passwd entry."""
     own = pwd.getpwuid(os.getuid())
     monkeypatch.setenv("HOME", str(tmp_path / "elsewhere"))
     monkeypatch.setenv("LOGNAME", "somebody")
@@ -73,7 +73,7 @@ def config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def openssh(config: Path, host: str, *words: str) -> dict[str, list[str]]:
-    """``ssh -G``."""
+    """Return the options that ``ssh -G`` prints for a host."""
     if shutil.which("ssh") is None:
         missing("ssh", "apt-get install openssh-client")
     argv = ["ssh", "-F", str(config), *words, "-G", host]
@@ -147,7 +147,7 @@ def test_a_profile_can_say_all_of_it_without_a_file(tmp_path: Path) -> None:
         },
     )
     route = Route(profile)
-    # An empty `jump` of its own is a direct connection, whatever the profile says.
+    # A host's empty `jump` means a direct connection, overriding the profile's.
     (a,) = route.hops("a")
     assert (a.host, a.port, a.user, a.identity_files) == ("10.1.1.1", 2022, "op", ("/k/id",))
     bastion, b = route.hops("root@b")
@@ -182,7 +182,7 @@ def test_what_is_no_host_and_circles_and_broken_files_are_one_line(tmp_path: Pat
 
 
 def test_a_name_that_a_shell_would_take_apart_is_given_to_no_command(tmp_path: Path) -> None:
-    """Hosts may come from the member list of a cluster that somebody else has written."""
+    """Host names can come from a cluster's member list, which is untrusted."""
     file = tmp_path / "config"
     for text in ("Host *\n ProxyCommand nc %h %p\n", 'Match exec "test %h"\n Port 1\n'):
         file.write_text(text)
@@ -194,7 +194,7 @@ def test_a_name_that_a_shell_would_take_apart_is_given_to_no_command(tmp_path: P
 
 
 def fake_ssh(folder: Path, monkeypatch: pytest.MonkeyPatch, script: str) -> None:
-    """Put a script before ssh."""
+    """Put a fake ssh script first on PATH."""
     (folder / "bin").mkdir()
     program = folder / "bin" / "ssh"
     program.write_text(f"#!/bin/sh\n{script}\n")
@@ -206,7 +206,7 @@ def test_each_host_and_jump_host_is_asked_for_once_and_all_at_the_same_time(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ssh, asked, file = shutil.which("ssh"), tmp_path / "asked", tmp_path / "config"
-    # Each of the first three waits for the other two.
+    # Each of the first three calls waits for the other two.
     meet = f"""case "$*" in *jump) ;; *) while [ $(wc -l <{asked}) -lt 3 ]; do sleep 0.02; done ;; esac"""
     fake_ssh(tmp_path, monkeypatch, f'echo "$*" >>{asked}\n{meet}\nexec {ssh} "$@"')
     file.write_text("Host n*\n ProxyJump jump\n")
@@ -269,7 +269,7 @@ E
 
 
 def test_what_an_ssh_of_centos_7_prints_is_read_too(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """It leaves names as they are in the file, and certificates out."""
+    """That version does not expand tokens in file names, and omits certificates."""
     fake_ssh(tmp_path, monkeypatch, SSH_7_4)
     home = pwd.getpwuid(os.getuid()).pw_dir
     hop = Route(SshProfile(name="x")).hops("db")[-1]
@@ -288,7 +288,7 @@ def test_what_an_ssh_of_centos_7_prints_is_read_too(tmp_path: Path, monkeypatch:
 
 
 def test_a_jump_host_goes_its_own_way_only_when_it_is_the_first(tmp_path: Path) -> None:
-    """As ``ssh -J`` does it; and the tokens of a ProxyJump are those of the host behind it."""
+    """This matches ``ssh -J``. Tokens in a ProxyJump refer to the target host."""
     file = tmp_path / "config"
     file.write_text(
         "Host a\n ProxyJump %r@gate-%n,b\nHost gate-a b\n ProxyCommand carry %h %p %n %r %%\n"
