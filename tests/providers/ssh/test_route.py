@@ -89,7 +89,7 @@ def openssh(config: Path, host: str, *words: str) -> dict[str, list[str]]:
     "word",
     ["web-1", "web-2", "web-db", "admin@web-1", "edge", "inner", "commanded", "x", "dynamic", "other", "own"],
 )
-def test_a_hop_is_what_openssh_makes_of_it(config: Path, word: str) -> None:
+def test_hop_matches_the_output_of_ssh_g(config: Path, word: str) -> None:
     hop = Route(SshProfile(name="x", ssh_config=config)).hops(word)[-1]
     theirs = openssh(config, word)
     assert (hop.host, str(hop.port), hop.user) == (
@@ -119,18 +119,18 @@ def test_a_hop_is_what_openssh_makes_of_it(config: Path, word: str) -> None:
         assert hop.proxy_command == theirs["proxycommand"][0].replace("%h", hop.host).replace("%p", "22")
 
 
-def test_several_jumps_each_have_their_own_account(config: Path) -> None:
+def test_each_jump_host_has_its_own_user(config: Path) -> None:
     way = Route(SshProfile(name="x", ssh_config=config)).hops("inner")
     assert [hop.label for hop in way] == ["ops@edge:2201", "hop@mid", "everyone@inner"]
     assert [hop.host for hop in way] == ["edge.example.net", "10.0.0.2", "10.0.0.9"]
 
 
-def test_a_jump_that_is_asked_for_wins(config: Path) -> None:
+def test_jump_in_the_profile_overrides_ssh_config(config: Path) -> None:
     way = Route(SshProfile(name="x", ssh_config=config, jump=("me@edge",))).hops("inner")
     assert [hop.label for hop in way] == ["me@edge", "everyone@inner"]
 
 
-def test_a_profile_can_say_all_of_it_without_a_file(tmp_path: Path) -> None:
+def test_profile_can_define_the_route_without_ssh_config(tmp_path: Path) -> None:
     empty = tmp_path / "empty"
     empty.touch()
     profile = SshProfile(
@@ -159,7 +159,7 @@ def test_a_profile_can_say_all_of_it_without_a_file(tmp_path: Path) -> None:
     assert (b.user, b.connect_timeout) == ("root", 3)
 
 
-def test_what_is_no_host_and_circles_and_broken_files_are_one_line(tmp_path: Path) -> None:
+def test_invalid_hosts_loops_and_broken_files_give_clear_errors(tmp_path: Path) -> None:
     for text in ("", "a b", "host:0", "host:99999", "user@"):
         with pytest.raises(UsageError, match="is not a host"):
             parse_host(text)
@@ -181,7 +181,7 @@ def test_what_is_no_host_and_circles_and_broken_files_are_one_line(tmp_path: Pat
         Route(SshProfile(name="x", ssh_config=tmp_path / "none"))
 
 
-def test_a_name_that_a_shell_would_take_apart_is_given_to_no_command(tmp_path: Path) -> None:
+def test_host_name_with_shell_characters_is_never_passed_to_a_command(tmp_path: Path) -> None:
     """Host names can come from a cluster's member list, which is untrusted."""
     file = tmp_path / "config"
     for text in ("Host *\n ProxyCommand nc %h %p\n", 'Match exec "test %h"\n Port 1\n'):
@@ -202,9 +202,7 @@ def fake_ssh(folder: Path, monkeypatch: pytest.MonkeyPatch, script: str) -> None
     monkeypatch.setenv("PATH", f"{program.parent}:{os.environ['PATH']}")
 
 
-def test_each_host_and_jump_host_is_asked_for_once_and_all_at_the_same_time(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_each_host_is_resolved_once_and_in_parallel(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     ssh, asked, file = shutil.which("ssh"), tmp_path / "asked", tmp_path / "config"
     # Each of the first three calls waits for the other two.
     meet = f"""case "$*" in *jump) ;; *) while [ $(wc -l <{asked}) -lt 3 ]; do sleep 0.02; done ;; esac"""
@@ -218,7 +216,7 @@ def test_each_host_and_jump_host_is_asked_for_once_and_all_at_the_same_time(
     assert len(asked.read_text().splitlines()) == 4
 
 
-def test_without_ssh_or_an_account_of_its_own_the_profile_alone_counts(
+def test_only_the_profile_is_used_without_ssh_or_a_passwd_entry(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def nobody(uid: int) -> pwd.struct_passwd:
@@ -268,7 +266,7 @@ E
 """
 
 
-def test_what_an_ssh_of_centos_7_prints_is_read_too(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_output_of_openssh_7_4_is_parsed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """That version does not expand tokens in file names, and omits certificates."""
     fake_ssh(tmp_path, monkeypatch, SSH_7_4)
     home = pwd.getpwuid(os.getuid()).pw_dir
@@ -287,7 +285,7 @@ def test_what_an_ssh_of_centos_7_prints_is_read_too(tmp_path: Path, monkeypatch:
     assert hop.methods == ("publickey", "keyboard-interactive")
 
 
-def test_a_jump_host_goes_its_own_way_only_when_it_is_the_first(tmp_path: Path) -> None:
+def test_only_the_first_jump_host_uses_its_own_proxy_settings(tmp_path: Path) -> None:
     """This matches ``ssh -J``. Tokens in a ProxyJump refer to the target host."""
     file = tmp_path / "config"
     file.write_text(
