@@ -46,7 +46,7 @@ SLOW = (
     "tests/ops/engine/test_guards.py::test_no_accepted_plan_breaks_quorum",
     "tests/ops/engine/test_guards.py::test_with_a_clear_view_the_guard_is_exact",
     "tests/ops/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",
-    "tests/ops/rolling/test_plans.py::test_no_planned_step_takes_a_vote_that_quorum_needs",
+    "tests/ops/rolling/test_plans.py::test_no_planned_stop_breaks_the_quorum",
 )  # fmt: skip
 """They take too long for each fault: most of them draw thousands of clusters."""
 ANNOTATIONS = importlib.import_module("__future__").annotations.compiler_flag
