@@ -1,4 +1,4 @@
-"""Whole rounds on hosts as others set them up: what is offered works, the rest is refused before a step."""
+"""All node actions on common third-party etcd setups. Each must either work or be refused up front."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ OWN = (
         for notes in ("pods/", "allocated_pods_state", "actuated_pods_state", "dra_manager_state")
     ),
 )  # fmt: skip
-"""Files that are etcd's own, and what the kubelet notes of its pod."""
+"""Files that may change: etcd's own files and the kubelet's state for its pod."""
 _PROCESSES = r"""
 for stat in /proc/[0-9]*/stat; do
     p=${stat#/proc/} p=${p%/stat}
@@ -72,20 +72,20 @@ for stat in /proc/[0-9]*/stat; do
 done
 """
 _ETCDS = {"etcd", "conmon", "docker", "ctr", "nerdctl", "podman", "containerd-shim"}
-"""etcd, and what runs for it alone."""
+"""Processes that may change: etcd and its container runtime helpers."""
 
 
 Console = Callable[[], AbstractContextManager[Seen]]
 
 
 def tree(machine: Machine) -> set[str]:
-    """All other files of a host, with their targets, rights, sizes and times."""
+    """List all other files of a host with their link targets, modes, owners, sizes and mtimes."""
     lines = machine.run("sh", "-c", _TREE).splitlines()
     return {line for line in lines if not line.startswith(OWN) and "init.d/etcd" not in line}
 
 
 def others(machine: Machine) -> set[str]:
-    """The other processes of a host that have run for a while, with their numbers and names."""
+    """List the pid and name of every other long-running process on a host."""
     found = set()
     lines = [line.split(" ", 5) for line in machine.run("sh", "-c", _PROCESSES).splitlines()]
     pods = {
@@ -101,7 +101,7 @@ def others(machine: Machine) -> set[str]:
 
 @contextmanager
 def untouched(machine: Machine) -> Iterator[None]:
-    """Nothing but etcd has changed or ended afterwards."""
+    """Assert that the block changes no files and stops no processes other than etcd's."""
     files, running = tree(machine), others(machine)
     yield
     assert tree(machine) ^ files == set()
@@ -109,7 +109,7 @@ def untouched(machine: Machine) -> Iterator[None]:
 
 
 def refused(seen: Seen, action: str, node: str, **options: str) -> str:
-    """Why an action is not offered; nothing was done for it."""
+    """Assert that planning an action is refused, and return the reason with its hint."""
     seen.until(lambda s: not node or state_of(seen, node) is not RunState.UNKNOWN)
     with pytest.raises(EtcdtuiError) as refusal:
         seen.session.prepare(action, seen.row(node) if node else None, options)
@@ -127,9 +127,9 @@ def stop(seen: Seen, node: str) -> None:
 
 
 def go_round(seen: Seen, new_console: Console, node: str, *, returns: bool) -> None:
-    """Stop, start, restart and kill a node; `returns`: whether it is then started again by itself."""
+    """Stop, start, restart and kill a node. `returns` is True if it restarts automatically after a kill."""
     stop(seen, node)
-    # One that has never seen it run knows as well how it is started.
+    # A console that has never seen the node running must also be able to start it.
     with new_console() as another:
         another.until(lambda _: state_of(another, node) is RunState.STOPPED)
         another.done("start-node", node)
@@ -144,7 +144,7 @@ def go_round(seen: Seen, new_console: Console, node: str, *, returns: bool) -> N
 
 
 def upgrade(seen: Seen, layout: Layout) -> None:
-    """Upgrade all hosts, or see that this one is in the way."""
+    """Upgrade all hosts, or assert that the upgrade is refused for this layout."""
     if words := layout.refused.get("upgrade"):
         reason = refused(seen, "upgrade", "", version=BUILT["3.7"])
         assert words in reason
@@ -155,7 +155,7 @@ def upgrade(seen: Seen, layout: Layout) -> None:
 
 
 def replace_and_remove(seen: Seen, new_console: Console, layout: Layout) -> None:
-    """Replace the member of the stopped node by a new one, and remove that; or see why not."""
+    """Replace the member on n1 and then remove it, or assert that these actions are refused."""
     if "stop" not in layout.refused:
         stop(seen, "n1")
         if words := layout.refused.get("replace"):
@@ -197,7 +197,7 @@ def test_a_whole_round(hosts: Lab, tmp_path: Path, layout: Layout) -> None:
 
 
 def test_a_container_that_was_stopped_by_hand_is_started(hosts: Lab, tmp_path: Path) -> None:
-    """By a console that has never seen it run."""
+    """The console has never seen the container running."""
     cluster = LayoutCluster(hosts, (PODMAN, UNIT, UNIT))
     try:
         cluster.up()
@@ -213,7 +213,7 @@ def test_a_container_that_was_stopped_by_hand_is_started(hosts: Lab, tmp_path: P
 
 
 def test_a_stopped_distribution_names_its_own_way(hosts: Lab, tmp_path: Path) -> None:
-    """Also to a console that has never seen it run."""
+    """The console has never seen the node running."""
     cluster = LayoutCluster(hosts, (K0S, UNIT, UNIT))
     try:
         cluster.up()

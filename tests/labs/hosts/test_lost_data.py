@@ -1,4 +1,4 @@
-"""A host that has lost its data is not started as the member that it was, however it runs etcd."""
+"""A host that has lost its data is not started as its old member, with any service manager."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.timeout(240)
 
 
 def bootstrapping(seen: Seen) -> list[str]:
-    """What the health check says of hosts whose etcd would start an empty cluster."""
+    """Return the health check's findings about hosts that would start with an empty data directory."""
     return [f.message for f in seen.session.check_health().findings if f.check == "initial state"]
 
 
@@ -23,8 +23,8 @@ def bootstrapping(seen: Seen) -> list[str]:
 def test_an_emptied_host_does_not_help_one_that_lags(
     hosts: Lab, tmp_path: Path, turn: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The first misses the writes, the last loses them with its disk: together they are a majority."""
-    # Every lab's cluster has the same IDs, and what members had is remembered.
+    """The first host misses the writes and the last loses its disk. Together they would be a majority."""
+    # Isolate the last-seen state, because every lab cluster has the same cluster and member IDs.
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
     kinds = (*MIXED[turn:], *MIXED[:turn])
     cluster = LabCluster(hosts, kinds)

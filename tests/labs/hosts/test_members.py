@@ -1,4 +1,4 @@
-"""Members come and go on real hosts under a writer whose every acknowledged write is read back."""
+"""Adding and removing members on real hosts under write load. Every acknowledged write is read back."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from tests.support.writer import Writer
 pytestmark = pytest.mark.timeout(240)
 ALL = ("n1", "n2", "n3", "n4")
 GAP = 4.0
-"""Seconds without an acknowledged write that an election and a put given up after 1 s explain."""
+"""Maximum seconds without an acknowledged write. Allows for one election and one 1 s put timeout."""
 
 
 @contextmanager
 def written(seen: Seen) -> Iterator[Writer]:
-    """Writes all the while, through the jump host; afterwards every acknowledged one is read back."""
+    """Write continuously through the jump host, then verify that no acknowledged write was lost."""
 
     def serving() -> list[str]:
         rows = seen.session.snapshot().rows
@@ -42,7 +42,7 @@ def written(seen: Seen) -> Iterator[Writer]:
 
 
 def names(seen: Seen) -> set[str]:
-    """The names of the voters."""
+    """Return the names of the voters."""
     return {row.member.name for row in seen.session.fresh(3).voters if row.member is not None}
 
 
@@ -50,7 +50,7 @@ def names(seen: Seen) -> set[str]:
 def test_every_way_of_running_etcd_takes_a_member_away_and_back(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
-    """A cluster shrinks to one and grows again, wherever etcd is a unit, a static pod or a process."""
+    """Covers a systemd unit, a static pod and a plain process."""
     with opened(lab, tmp_path / "other") as other, opened(lab, tmp_path) as seen:
         seen.settled()
         other.settled()
@@ -58,11 +58,11 @@ def test_every_way_of_running_etcd_takes_a_member_away_and_back(
             seen.done("scale", voters=1)
             (left,) = names(seen)
             assert [n.name for n in seen.session.snapshot().nodes] == [left]
-            # Another console sees that they were given up, however they were run.
+            # Another console also sees that the nodes were decommissioned.
             wait_until(lambda: [n.name for n in other.session.snapshot().nodes] == [left], "given up", 30)
             seen.done("scale", voters=3)
             assert names(seen) == {"n1", "n2", "n3"}
-    # A console that was not there finds all of them, and how they are started and stopped.
+    # A new console detects all nodes and can restart them.
     with opened(lab, tmp_path) as seen:
         seen.settled()
         for name in ("n1", "n2", "n3"):
@@ -71,7 +71,7 @@ def test_every_way_of_running_etcd_takes_a_member_away_and_back(
 
 @pytest.mark.long
 def test_a_further_host_is_set_up_as_its_sibling_is(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
-    """After the pattern of the first host, the static pod, for none is more frequent."""
+    """Each setup occurs once, so the first host (the static pod) is used as the template."""
     mixed.clear(lab.spare)
     mixed.give_kubelet(lab.spare)
     with opened(lab, tmp_path, hosts=("n2", "n1", "n3", "n4")) as seen:
@@ -107,7 +107,7 @@ def test_a_member_whose_disk_was_lost_is_replaced_where_it_ran(
 def test_an_old_addition_leaves_the_member_that_came_after_it_alone(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """The new n4 has the name, the host and the peer URL of the first one."""
+    """The new n4 has the same name, host and peer URL as the first one."""
     cluster.clear(lab.spare)
     with opened(lab, tmp_path, hosts=ALL) as seen:
         seen.settled()

@@ -1,4 +1,4 @@
-"""The life of nodes on real hosts: every way of running etcd, its log, drift, TLS and upgrades."""
+"""Node operations on real hosts: every service manager, logs, drift, TLS and upgrades."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def collect(
 
 
 def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab, tmp_path: Path) -> None:
-    """A cluster of its own: one that a console has started says ``existing`` already."""
+    """Uses a fresh cluster, because a start by etcdtui sets the initial cluster state to ``existing``."""
     lab = hosts
     LabCluster(lab, MIXED).up()
     with opened(lab, tmp_path) as seen:
@@ -79,16 +79,16 @@ def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab
         assert refused.outcome is Outcome.REFUSED
         seen.done("stop-all", override="lab")
         for name in ("n1", "n2", "n3"):
-            # What has ended is there until its parent has waited for it.
+            # An exited process is listed until its parent has reaped it.
             wait_until(partial(runs_none, lab[name]), "no etcd runs")
             seen.until(partial(stopped, name))
         assert lab["n2"].run("cat", ASIDE) == manifest
-    # A console that was not there when they were stopped knows as well how to start them.
+    # A console that did not see the nodes being stopped can also start them.
     with opened(lab, tmp_path) as seen:
         seen.until(lambda s: len([n for n in s.nodes if n.run_state is RunState.STOPPED]) == 3)
         seen.done("start-all")
         seen.settled(timeout=60)
-        # One that loses its data from now on neither founds a cluster nor joins the others.
+        # The manifest is changed so that the node neither bootstraps nor joins if it loses its data.
         existing = manifest.replace("initial-cluster-state=new", "initial-cluster-state=existing")
         existing = re.sub(r"(--initial-cluster=)\S*(n2=http[^,\s]+)\S*", r"\1\2", existing)
         assert lab["n2"].run("cat", MANIFEST_FILE) == existing != manifest
@@ -107,7 +107,7 @@ LATE = {
     "/run/systemd/system/late.service": "[Service]\nType=oneshot\nExecStart=/bin/sleep 4\n",
     "/run/systemd/system/kvstore.service.d/late.conf": "[Unit]\nWants=late.service\nAfter=late.service\n",
 }
-"""What has a unit wait for another one, as where a network is slow to come up."""
+"""Unit files that make etcd wait for another unit, like a slow network-online.target."""
 
 
 def test_a_unit_that_waits_for_another_has_not_ended_at_once(
@@ -135,7 +135,7 @@ def test_a_start_waits_for_systemd_that_starts_a_killed_unit_itself(
     with opened(lab, tmp_path) as seen:
         seen.settled()
         for _ in range(3):
-            # systemd gives up after five starts in 10 s, and there were some before.
+            # Reset the start limit, because systemd gives up after five starts in 10 s.
             lab["n1"].run("systemctl", "reset-failed", "kvstore")
             assert "again" in seen.provider.kill_node("n1")
             assert seen.provider.start_node("n1")
@@ -146,7 +146,7 @@ TORRENT = """
 exec perl -e '$| = 1; my $x = "x" x 150; for my $r (0 .. 199) {
     print map { $r * 200 + $_ . " of many $x\\n" } 0 .. 199; select(undef, undef, undef, 0.02)
 }' >> """
-"""Forty thousand lines in little more than four seconds."""
+"""Command that appends 40,000 lines in just over four seconds."""
 
 
 def has_one_connection(machine: Machine) -> bool:
@@ -165,7 +165,7 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
             came = threading.Event()
             thread = threading.Thread(target=collect, args=(seen.provider, name, stop, followed, came))
             thread.start()
-            # Leadership changes are logged by every member; following may begin after the first.
+            # Every member logs leadership changes. Retry, because following may start after the first one.
             for _ in range(4):
                 leader = seen.session.snapshot().leader_row
                 assert leader is not None
@@ -178,13 +178,13 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
             thread.join(5)
             assert not thread.is_alive()
             assert not any("stderr F" in line for line in followed)
-            # From a time on, by the host's own clock.
+            # Read from a point in time on the host's clock.
             moment = stamp_of(next(line for line in reversed(lines) if stamp_of(line)))
             since = seen.provider.log_from(name, moment, 1000)
             assert next(filter(None, map(stamp_of, since))) >= moment
             assert set(followed) <= set(since)
             assert seen.provider.log_from(name, moment, 2) == since[:2]
-            # Whatever goes on at once, there is one connection to a host, and one to the jump host.
+            # All concurrent activity shares one SSH connection per host, including the jump host.
             for machine in (lab.jump, lab[name]):
                 wait_until(partial(has_one_connection, machine), "one connection")
             assert seen.provider.log_from(name, "2999-01-01 00:00:00", 10) == ()
@@ -200,7 +200,7 @@ def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
         deadline = time.monotonic() + patience(20)
         followed = 0
         while followed < 2:
-            # The first may be of the lines from before, which are read once; the next came by following.
+            # The first line may come from the initial tail. The second proves that following has started.
             followed += any("follows" in line for line in feed.take())
             lab["n3"].run("sh", "-c", f"echo follows $(date +%N) >> {LOG_FILE}")
             assert time.monotonic() < deadline
@@ -221,7 +221,7 @@ def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
         feed.close()
         numbers = [int(line.split()[0]) for line in got if " of many " in line]
         assert numbers == list(range(40_000))
-        # One may have met a moment in which the whole machine stood.
+        # Tolerate one slow poll, in case the whole machine stalled.
         assert good.count(False) <= 1 and good.count(True) >= 3, good
 
 
@@ -242,7 +242,7 @@ def test_drift_between_unit_process_and_data_is_said(lab: Lab, cluster: LabClust
         seen.until(lambda s: "/var/lib/etcd/default is missing" in detail_of(s, "n1"))
         with pytest.raises(GuardRefused, match="n1 has lost its data"):
             seen.act("start-node", "n1")
-        # A host on which nothing is left that could run its member.
+        # Remove the last configuration that could run the member on this host.
         lab["n1"].run("mv", "/etc/default/etcd", "/etc/default/etcd.away")
         seen.provider.hosts()["n1"].probe(full=True)
         seen.until(lambda s: "n1" not in {node.name for node in s.nodes})
@@ -275,7 +275,7 @@ initial-cluster: events=http://127.0.0.1:22380
 def test_another_cluster_on_the_same_host_is_left_alone(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """As Kubernetes' etcd for events beside the main one."""
+    """For example, a separate etcd for Kubernetes events next to the main one."""
     host = lab["n1"]
     host.write("/etc/systemd/system/events.service", EVENTS)
     host.write("/etc/events.yaml", EVENTS_FILE)
@@ -296,7 +296,7 @@ def test_another_cluster_on_the_same_host_is_left_alone(
 
 
 def test_tls_files_on_the_hosts_are_used_as_kubeadm_lays_them(hosts: Lab, tmp_path: Path) -> None:
-    """Keys that root alone reads are had by sudo, with its password on one of the hosts."""
+    """Root-only keys are read with sudo, which needs a password on one of the hosts."""
     addresses = tuple(m.address for m in hosts.nodes)
     make_pki(tmp_path / "pki", dns=("localhost",), ips=("127.0.0.1", *addresses))
     LabCluster(hosts, ("static", "unit", "unit"), tls=tmp_path / "pki").up()
@@ -312,7 +312,7 @@ def test_tls_files_on_the_hosts_are_used_as_kubeadm_lays_them(hosts: Lab, tmp_pa
 @pytest.mark.long
 @pytest.mark.timeout(900)
 def test_hosts_go_from_34_to_37_and_back_to_35_under_a_writer(hosts: Lab, tmp_path: Path) -> None:
-    """The link is switched on one host after the other; a flag that the next one refuses is found before."""
+    """The release symlink is switched host by host. An unsupported flag is detected before the upgrade."""
     lab, cluster = hosts, LabCluster(hosts, ("unit", "unit", "process"))
     cluster.up(before=OLDER)
     with opened(lab, tmp_path) as seen:

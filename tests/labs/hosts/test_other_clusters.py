@@ -1,4 +1,4 @@
-"""A static pod of another cluster beside the member's, or alone: it is never taken for the member."""
+"""A static pod of another cluster is never mistaken for the member, whether or not the member is present."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ BESIDE = replace(
         .replace("registry.k8s.io/etcd:3.5.1-0", KUBEADM_IMAGE),
     },
 )
-"""Kubernetes' events in a cluster of their own, whose member has the same name."""
+"""A layout with a separate etcd cluster for Kubernetes events, whose member has the same name."""
 
 
 def test_the_etcd_of_another_cluster_is_not_the_member(hosts: Lab, tmp_path: Path) -> None:
@@ -54,7 +54,7 @@ def test_the_etcd_of_another_cluster_is_not_the_member(hosts: Lab, tmp_path: Pat
                     assert "serves another cluster" in console.row("n1").node.detail
             seen.done("start-node", "n1")
             seen.settled()
-        # Nothing is left of the member there but its entry in the member list.
+        # Remove all traces of the member from the host. It remains in the member list.
         n1.run("mv", MANIFEST_FILE, "/root/etcd.yaml")
         n1.run("rm", "-rf", "/var/lib/etcd")
         with opened(hosts, tmp_path / "alone") as alone:
@@ -64,7 +64,7 @@ def test_the_etcd_of_another_cluster_is_not_the_member(hosts: Lab, tmp_path: Pat
             ]
             assert there.node is not None
             assert f"static pod {EVENTS}" in there.node.detail
-            # The name is that of the member, which nothing runs.
+            # "n1" refers to our member, which has no node now.
             assert alone.row("n1").node is None
             for action in ("stop-node", "kill-node", "replace-member", "remove-member"):
                 with pytest.raises(EtcdtuiError, match="the etcd of another cluster"):

@@ -1,4 +1,4 @@
-"""Bad days on real hosts: each gives a true picture within two ticks, one sentence, and mends itself."""
+"""Outages on real hosts. Each must be reported accurately within two polls and recover automatically."""
 
 from __future__ import annotations
 
@@ -24,8 +24,11 @@ from tests.support.tmux import Console
 
 pytestmark = pytest.mark.timeout(150)
 TICKS = 5.0
-"""Seconds: two ticks of the console's usual pace, a deadline of 1.5 s included, are 3.2; a busy machine has
-the rest. Who is told by nothing but a silent connection learns of it after 9 s."""
+"""Timeout in seconds for detecting an outage.
+
+Two polls, including a 1.5 s deadline, take 3.2 s, and the rest is margin for a busy machine. A silent
+connection alone would only be detected after 9 s.
+"""
 
 
 FULL = """
@@ -33,7 +36,7 @@ cd /var/lib/etcd && mv default kept && mkdir default
 mount -t tmpfs -o size=300m,nr_inodes=$(find kept | wc -l) tmpfs default
 cp -a kept/. default/
 """
-"""A disk with the member's data and room for no file more."""
+"""Script that moves the member's data to a file system with no free inodes."""
 EMPTY = "systemctl stop etcd; cd /var/lib/etcd && umount default && rmdir default && mv kept default"
 
 
@@ -58,7 +61,7 @@ def test_a_lost_jump_host_makes_all_unknown_and_comes_back_by_itself(
         assert all("ops@jump" in r.reading.reason for r in seen.session.snapshot().rows), seen.told()
         seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), TICKS)
         console.wait_for("Quorum unknown")
-        # A whole console ends without waiting, and so does one that never came so far as to connect.
+        # A console quits promptly, and so does a session that never managed to connect.
         assert console.quit() < 5
         assert console.exit_code() == 0
         with opened(lab, tmp_path / "late", connect=0):
@@ -69,7 +72,7 @@ def test_a_lost_jump_host_makes_all_unknown_and_comes_back_by_itself(
 
 
 LINGER = "[Service]\nKillSignal=SIGWINCH\n"
-"""An etcd that does not end when it is told to; the next boot has forgotten it."""
+"""Drop-in that makes etcd ignore a stop request. It is in /run, so a reboot removes it."""
 
 
 def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
@@ -79,7 +82,7 @@ def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
     lab["n2"].run("systemctl", "daemon-reload")
     with ThreadPoolExecutor(1) as pool, opened(lab, tmp_path) as seen:
         seen.settled()
-        # In the middle of a command.
+        # Cut the power in the middle of a command.
         stop = pool.submit(seen.act, "stop-node", "n2")
         seen.until(lambda s: "deactivating" in (node.detail if (node := row_of(s, "n2").node) else ""))
         lab["n2"].power(False)
@@ -102,7 +105,7 @@ def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
 def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
-        # Frozen: the kernel answers TCP, and no process does.
+        # Freeze the processes. The kernel still accepts TCP connections.
         signal = "for n in 1 2; do kill -%s $(pgrep -x sshd) $(pgrep -x etcd) 2>/dev/null; done; :"
         lab["n3"].run("sh", "-c", signal % "STOP")
         try:
@@ -124,14 +127,14 @@ def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp
 def test_a_member_that_is_cut_off_from_its_peers_is_named(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """It still answers the console, which comes another way."""
+    """The member still responds to the console, which uses a different route."""
     peers = [f"{lab[name].address}/32" for name in ("n1", "n2")]
     with opened(lab, tmp_path) as seen:
         seen.settled()
         try:
             for peer in peers:
                 lab["n3"].run("ip", "route", "add", "blackhole", peer)
-            # If it was the leader, the others follow it for a moment longer.
+            # If n3 was the leader, the others briefly keep reporting it.
             seen.until(
                 lambda s: s.label(s.leader_id) in ("n1", "n2") and row_of(s, "n3").state is State.NO_LEADER
             )
@@ -167,7 +170,7 @@ def test_delay_and_stalls_on_the_way_are_borne(lab: Lab, cluster: LabCluster, tm
 
 
 def told_by(snapshot: ClusterSnapshot, name: str) -> tuple[int, int]:
-    """The cluster and its leader as a member has them, 0 where it does not answer."""
+    """Return the cluster ID and leader that a member reports, or zeros if it has not responded."""
     status = row_of(snapshot, name).reading.status
     return (status.cluster_id, status.leader) if status else (0, 0)
 
@@ -270,7 +273,7 @@ def test_a_missing_binary_and_a_full_disk_are_said_by_the_start(
 @pytest.mark.long
 @pytest.mark.timeout(600)
 def test_a_member_that_hangs_while_it_starts_is_told_apart_and_removed(hosts: Lab, tmp_path: Path) -> None:
-    """It reaches none of its peers, so that its client port accepts connections and never answers."""
+    """The member cannot reach its peers, so its client port accepts connections but never responds."""
     cluster = LabCluster(hosts)
     cluster.up()
     home = hosts.home(tmp_path / "home")
@@ -319,7 +322,7 @@ def test_a_disk_that_fills_is_told_before_etcd_ends(lab: Lab, cluster: LabCluste
 
 
 def full_disks(seen: Seen) -> list[str]:
-    """What the health check says of full disks; it does not call such a cluster healthy."""
+    """Return the critical disk space findings, and assert that they make the cluster unhealthy."""
     report = seen.session.check_health()
     found = [
         f.message for f in report.findings if f.check == "disk space" and f.severity is Severity.CRITICAL

@@ -1,4 +1,4 @@
-"""Restoring and founding anew on real hosts, however they run etcd, the data read back."""
+"""Restores and quorum recoveries on real hosts with every service manager. The data is read back."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ KINDS = ("systemd", "static", "process")
 
 
 def put(seen: Seen, value: bytes) -> None:
-    """Give the color."""
+    """Write the test key."""
     row = next(row for row in seen.session.snapshot().rows if row.reading.answered)
     api = seen.provider.dial(row.endpoint)
     api.put(b"color", value, 5)
@@ -37,7 +37,7 @@ def put(seen: Seen, value: bytes) -> None:
 
 
 def colors(seen: Seen) -> set[str]:
-    """The color that every member gives, by linearizable reads."""
+    """Read the test key from every responding member with linearizable reads."""
     out = set()
     for row in seen.session.fresh(3).rows:
         if row.reading.answered:
@@ -49,7 +49,7 @@ def colors(seen: Seen) -> set[str]:
 
 
 def test_a_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
-    """On one host by an account that is not etcd's, whose sudo wants a password: it is asked once."""
+    """One host uses a login account whose sudo needs a password. The password is requested only once."""
     LabCluster(hosts, KINDS).up()
     prompter = Answers(sudo="pat-secret")
     with opened(hosts, tmp_path, prompter=prompter, hosts=("n1", "n2", "pat@n3")) as seen:
@@ -67,7 +67,7 @@ def test_a_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
         for machine, kind in zip(hosts.nodes, KINDS, strict=True):
             assert machine.run("sh", "-c", f"ls -d {DATA[kind]}.shelf-*/member").strip()
             assert not machine.run("sh", "-c", "ls /home/*/.local/state/etcdtui/*.db 2>/dev/null || :")
-        # The only one whose command line no file of the host has.
+        # Restart the plain process, the only node whose command line is not in a unit or manifest.
         seen.done("restart-node", NODES[KINDS.index("process")])
         assert colors(seen) == {"blue"}
     assert [prompt.split(" of ")[0] for prompt in prompter.prompts] == ["sudo password"]
@@ -89,13 +89,13 @@ def test_a_cluster_is_founded_anew_from_its_survivor(hosts: Lab, tmp_path: Path,
             hosts[name].run("rm", "-rf", f"{DATA[KINDS[NODES.index(name)]]}/member")
         seen.done("recover-quorum", override="lab", node=survivor)
         assert colors(seen) == {"green"}
-        # The flag was for one start alone.
+        # --force-new-cluster must not persist after a restart.
         seen.done("restart-node", survivor, override="lab")
         line = "tr '\\0' ' ' < /proc/$(pgrep -xo etcd)/cmdline"
         assert "force" not in hosts[survivor].run("sh", "-c", line)
         assert len(seen.session.fresh(3).members) == 1
         if kind == "systemd":
-            # It runs the oldest etcd of the three: a newer one would not take the others back.
+            # This node runs the oldest etcd of the three. A newer cluster would reject the older members.
             seen.done("scale", voters=2)
             assert colors(seen) == {"green"}
 
@@ -120,14 +120,15 @@ chmod +x /run/image/etcd
 chown nobody /run/image /run/image/etcd
 sed -i 's|/opt/etcd/etcd|unshare --mount /usr/local/sbin/contained|' /usr/local/sbin/kubelet
 """
-"""Gives the etcd of the static pod a mount namespace of its own. Where its program is there, another account
-has a file on the host.
+"""Script that runs the static pod's etcd in its own mount namespace.
+
+On the host, the same path is a decoy owned by another account, which must never be run as root.
 """
 
 
 @pytest.mark.long
 def test_the_programs_of_a_static_pod_are_found_in_its_image(hosts: Lab, tmp_path: Path) -> None:
-    """As on hosts of kubeadm, which have no etcd beside that of the container."""
+    """kubeadm hosts have no etcd binaries outside the container."""
     cluster = LabCluster(hosts, KINDS)
     cluster.up(IN_AN_IMAGE)
     with opened(hosts, tmp_path) as seen:
@@ -158,7 +159,7 @@ ExecStart=/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd"
 END
 systemctl daemon-reload
 """
-"""Has the unit start etcd as those of some distributions do."""
+"""Script that makes the unit start etcd through a shell, as some distributions do."""
 
 
 def test_a_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: Path) -> None:
@@ -176,13 +177,13 @@ def test_a_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: P
 
 
 def value(session: Session) -> set[str]:
-    """The color that every member gives, by linearizable reads."""
+    """Read the test key from every member with linearizable reads."""
     found = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
     return {pair.value.decode() if pair else "" for pair in found}
 
 
 def replaced(session: Session, name: str) -> None:
-    """Replace a former member, once it is known how etcd runs on its host, which has just come back."""
+    """Wait until a rebooted host has been probed, then replace its former member."""
     wait_until(lambda: any(n.name == name and n.peer_urls for n in session.fresh(5).nodes), "it is known", 60)
     done(do(session, "replace-member", name))
 
@@ -191,7 +192,7 @@ def replaced(session: Session, name: str) -> None:
 def brought_up(
     lab: Lab, root: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[tuple[Callable[[], Session], tuple[Machine, ...]]]:
-    """Three hosts as a bring-up makes them, with TLS and users on; what opens a new console on them."""
+    """Bootstrap three hosts with TLS and authentication. Yields a session factory and the machines."""
     monkeypatch.setenv("XDG_DATA_HOME", str(root / "xdg"))
     (root / "secret").write_text("s3cret\n")
     with bare(lab) as machines:
@@ -206,7 +207,7 @@ def brought_up(
 def test_a_quorum_is_recovered_with_users_on_and_without_a_host_that_has_no_power(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """One is off, one has lost its disk; the first comes back with its old data, and both join again."""
+    """One host is off and one has lost its disk. The first returns with its old data, and both rejoin."""
     with brought_up(hosts, tmp_path, monkeypatch) as (new_console, machines):
         _, off, wiped = machines
         off.power(False)
@@ -231,7 +232,7 @@ def test_a_quorum_is_recovered_with_users_on_and_without_a_host_that_has_no_powe
 def test_all_are_stopped_and_one_loses_its_disk_with_users_on(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """No member can be asked who one is, until enough of them run."""
+    """Authentication is impossible until a quorum is running."""
     with brought_up(hosts, tmp_path, monkeypatch) as (new_console, machines):
         wiped = machines[2]
         with closing(new_console()) as session:
@@ -259,7 +260,7 @@ def test_all_are_stopped_and_one_loses_its_disk_with_users_on(
 def test_hosts_that_come_back_together_after_a_recovery_do_not_disturb(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Two of three had no power: with their old data they were a majority, and could elect a leader."""
+    """Two of three hosts were off. With their old data they are a majority and could elect a leader."""
     with brought_up(hosts, tmp_path, monkeypatch) as (new_console, machines):
         _, *others = machines
         for machine in others:
@@ -285,7 +286,7 @@ def test_hosts_that_come_back_together_after_a_recovery_do_not_disturb(
 def test_a_snapshot_is_restored_without_a_host_that_has_no_power(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It comes back with its old data and is replaced; then the same is done by hand, as the review shows."""
+    """The host returns and is replaced. The restore is then repeated manually with the reviewed commands."""
     with brought_up(hosts, tmp_path, monkeypatch) as (new_console, machines):
         *_, off = machines
         with closing(new_console()) as session:
@@ -322,5 +323,5 @@ def test_a_snapshot_is_restored_without_a_host_that_has_no_power(
 
 
 def journal(machine: Machine) -> str:
-    """The log of its etcd; empty while it boots."""
+    """Return the host's etcd log, or an empty string while it boots."""
     return machine.run("journalctl", "-u", "brought", "-o", "cat", "--no-pager", check=False)

@@ -1,4 +1,4 @@
-"""Starts, stops and describes the cluster: etcd, the control plane, containerd, the DNS and the kubelet."""
+"""Starts, stops and inspects the lab cluster: etcd, the control plane, containerd, DNS and the kubelet."""
 
 import calendar
 import json
@@ -18,7 +18,7 @@ from tests.labs.kube.procs import Processes
 from tests.labs.kube.settings import Settings
 from tests.support.releases import BUILT, FOLDER, USUAL
 
-# in the order of their start; they are stopped in the opposite order
+# In start order. They are stopped in reverse order.
 NAMES = [
     "mountns",
     "etcd",
@@ -30,7 +30,7 @@ NAMES = [
     "kubelet",
 ]
 ETCD = FOLDER / BUILT[USUAL] / "etcd"
-"""The control plane's."""
+"""The etcd binary for the control plane."""
 CHECKOUT = str(Path(__file__).resolve().parents[3])
 
 
@@ -41,7 +41,7 @@ def up(s: Settings) -> int:
     os.environ["PATH"] += ":/usr/sbin:/sbin"
     procs = Processes(s.state_dir)
     if not procs.pid("mountns") and any(map(procs.pid, NAMES)):
-        down(s)  # what ran in a namespace that has lost its holder cannot be joined again
+        down(s)  # the mount namespace is gone, so restart everything
     for d in ("run", "log", s.static_pods.name):
         (s.state_dir / d).mkdir(parents=True, exist_ok=True)
     host.make(s)
@@ -112,7 +112,8 @@ def down(s: Settings, wipe: bool = False) -> int:
     procs = Processes(s.state_dir)
     procs.stop("kubelet")
     bundles = list((s.state_dir / "run/containerd/io.containerd.runtime.v2.task/k8s.io").glob("*"))
-    if bundles and not procs.pid("containerd") and procs.pid("mountns"):  # it has died; its shims have not
+    # containerd died, but its shims are still running
+    if bundles and not procs.pid("containerd") and procs.pid("mountns"):
         procs.start(
             "containerd",
             [
@@ -182,7 +183,7 @@ def _exists(api: Api, path: str) -> bool:
 
 
 def _node_ready(api: Api, s: Settings, since: int) -> bool:
-    """Whether the node says Ready, in a report made after the time since."""
+    """Return whether the node has reported Ready at or after the Unix time `since`."""
     try:
         node = api.get(f"/api/v1/nodes/{s.node}")
     except OSError:

@@ -1,4 +1,4 @@
-"""The configuration files of containerd, the CNI plugins and the kubelet (JSON where YAML is read)."""
+"""Writes the configuration files for containerd, CNI and the kubelet. JSON is used in place of YAML."""
 
 import json
 from typing import Any
@@ -85,13 +85,13 @@ def _kubelet(s: Settings) -> dict[str, Any]:
         "healthzPort": s.kubelet_health_port,
         "containerRuntimeEndpoint": f"unix://{s.containerd_socket}",
         "volumePluginDir": f"{s.state_dir}/kubelet-plugins",
-        "failCgroupV1": False,  # machines that have nothing newer still run it
+        "failCgroupV1": False,  # allow machines that only have cgroup v1
         "cgroupDriver": "cgroupfs",
         "cgroupRoot": "/" + s.cgroup,
         "cgroupsPerQOS": True,
         "enforceNodeAllocatable": ["pods"],
         "failSwapOn": False,
-        "makeIPTablesUtilChains": False,  # no rule of the host's firewall is touched
+        "makeIPTablesUtilChains": False,  # do not touch the host's firewall rules
         "clusterDNS": [s.node_ip],
         "clusterDomain": "cluster.local",
         "resolvConf": f"{s.state_dir}/etc/resolv.conf",
@@ -100,11 +100,11 @@ def _kubelet(s: Settings) -> dict[str, Any]:
             "webhook": {"enabled": False},
             "x509": {"clientCAFile": f"{pki}/ca.crt"},
         },
-        "authorization": {"mode": "AlwaysAllow"},  # of those who hold a certificate of the lab's CA
+        "authorization": {"mode": "AlwaysAllow"},  # clients still need a certificate from the lab's CA
         "tlsCertFile": f"{pki}/kubelet-server.crt",
         "tlsPrivateKeyFile": f"{pki}/kubelet-server.key",
         "imageGCHighThresholdPercent": 100,
-        "imageGCLowThresholdPercent": 99,  # the images come back only with `up`
+        "imageGCLowThresholdPercent": 99,  # avoid image GC: only `up` loads the images
         "evictionHard": {
             "memory.available": "100Mi",
             "nodefs.available": "1%",

@@ -1,4 +1,4 @@
-"""One healthy StatefulSet for the tests of a module that only look, and an order that keeps workers busy."""
+"""Shared fixtures for the Kubernetes lab, and a test order that keeps all workers busy."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ LONGEST = (
     "test_budget.py", "test_old_disks.py", "test_adopt.py", "test_replace.py", "test_full_volume.py",
     "test_quota.py", "test_certificates.py",
 )  # fmt: skip
-"""The files, the longest first: begun last, idle workers would wait for it."""
+"""Test files, slowest first. If a slow file started last, the other workers would sit idle."""
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Begin with the longest."""
+    """Run the slowest files first."""
     here = Path(__file__).parent
     places = {here / name: place for place, name in enumerate(LONGEST)}
     items.sort(key=lambda item: places.get(item.path, len(LONGEST)))
@@ -30,20 +30,20 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture
 def in_the_lab(kube: Kube) -> None:
-    """Skip on another cluster: the test names images of the lab, or goes to its machine."""
+    """Skip the test on an external cluster, because it needs the lab's images or its node."""
     if not kube.lab:
         pytest.skip("names images of the lab, or goes to its machine")
 
 
 @pytest.fixture
 def data_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A place of its own for the certificate authorities that this process makes."""
+    """Use a temporary directory for the CAs that this process generates."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
 
 
 @pytest.fixture(scope="module")
 def three(kube: Kube) -> Iterator[Place]:
-    """Three members of etcd without a shell."""
+    """A healthy three-member cluster whose image has no shell, shared by a module's read-only tests."""
     with namespace(kube) as place:
         place.config_files(3)
         place.wait_ready(3)

@@ -1,4 +1,7 @@
-"""``python -m tests.labs.kube.cycles``: 3 -> 5 -> 3 on pods that manage themselves, by us or by kubectl."""
+"""Repeatedly scales self-registering pods from 3 to 5 and back, with etcdtui or kubectl.
+
+Run it with ``python -m tests.labs.kube.cycles``.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +19,13 @@ from tests.support.kube import Kube, Place, namespace, wait_until
 
 SMALL, LARGE = 3, 5
 PATIENCE = 150.0
-"""Seconds that a scaling by kubectl has to become what was asked for."""
+"""Timeout in seconds for all pods to be ready after ``kubectl scale``."""
 SETTLING = 60.0
-"""Seconds beyond that for the members: these pods are called ready before they have joined."""
+"""Additional timeout in seconds for the member list, because these pods report ready before they join."""
 
 
 def main() -> int:
-    """Count how each cycle ends; 1 when one of ours was not clean."""
+    """Run the cycles and count the outcomes. Returns 1 if an etcdtui cycle was not clean."""
     parser = argparse.ArgumentParser(prog="python -m tests.labs.kube.cycles", description=__doc__)
     parser.add_argument("--cycles", type=int, default=20)
     parser.add_argument("--plain", action="store_true", help="with kubectl scale, as many operators do")
@@ -34,7 +37,7 @@ def main() -> int:
         cli = Cli(Path(root), {"KUBECONFIG": lab.kubeconfig})
         done = 0
         while done < args.cycles:
-            # One cluster for as many cycles as stay clean: a fault must not be counted twice.
+            # Recreate the cluster after a failed cycle, so that one fault is not counted twice.
             with namespace(lab) as place:
                 place.self_managed(SMALL)
                 place.wait_ready(SMALL, 120)
@@ -53,7 +56,7 @@ def main() -> int:
 
 
 def by_etcdtui(place: Place, cli: Cli) -> str:
-    """``etcdtui scale 5`` and ``etcdtui scale 3``; how that ended."""
+    """Run ``etcdtui scale 5`` and ``etcdtui scale 3``, and return the outcome."""
     name = ("--context", place.kube.context, "-n", place.name, "--statefulset", "etcd")
     for wanted in (LARGE, SMALL):
         done = subprocess.run(
@@ -74,7 +77,7 @@ def by_etcdtui(place: Place, cli: Cli) -> str:
 
 
 def by_kubectl(place: Place, cli: Cli) -> str:
-    """``kubectl scale``, each time until all pods are ready and no other is there; how that ended."""
+    """Scale up and down with ``kubectl scale``, waiting for the pods each time. Returns the outcome."""
     del cli
     for wanted in (LARGE, SMALL):
         place.run("scale", "statefulset", "etcd", f"--replicas={wanted}")
@@ -92,7 +95,7 @@ def by_kubectl(place: Place, cli: Cli) -> str:
 
 
 def unclean(place: Place, wanted: int) -> str:
-    """What members and pods are not as they should be; empty when all is well."""
+    """Describe unexpected members or pods, or return an empty string if they match `wanted`."""
     names = sorted(f"etcd-{n}" for n in range(wanted))
     members = sorted(member.get("name") or f"unstarted {member['ID']:x}" for member in place.members())
     pods = sorted(place.pods())

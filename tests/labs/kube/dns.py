@@ -1,8 +1,8 @@
-"""The cluster's DNS, a daemon on the bridge's address, for Services and the pods of headless ones.
+"""A minimal cluster DNS server that listens on the bridge address.
 
-A: SVC.NS.svc.cluster.local, HOSTNAME.SVC.NS.svc.cluster.local and A-B-C-D.SVC.NS.svc.cluster.local;
-SRV: _PORT._PROTO.SVC...; PTR of the pods' addresses. Addresses that are not ready are given only
-where the Service publishes them. No other zone.
+It serves A records for SVC.NS.svc.cluster.local, HOSTNAME.SVC.NS.svc.cluster.local and
+A-B-C-D.SVC.NS.svc.cluster.local, SRV records for _PORT._PROTO.SVC..., and PTR records for pod addresses.
+Addresses that are not ready are only returned if the Service publishes them. There are no other zones.
 """
 
 import argparse
@@ -30,7 +30,7 @@ def name_bytes(labels: list[str]) -> bytes:
 
 
 def targets(ns: str, svc: str) -> list[tuple[str, str, list[Any]]]:
-    """(host label, address, ports) of each published endpoint of a Service."""
+    """Return (host label, address, ports) for each published endpoint of a Service."""
     out = []
     for subset in (endpoints.get((ns, svc)) or {}).get("subsets") or []:
         for a in subset.get("addresses") or []:
@@ -39,7 +39,7 @@ def targets(ns: str, svc: str) -> list[tuple[str, str, list[Any]]]:
 
 
 def resolve(labels: list[str], kind: int) -> list[bytes] | None:
-    """The data of the answers; None when the name does not exist."""
+    """Return the RDATA of each answer, or None if the name does not exist."""
     if labels[-2:] == ["in-addr", "arpa"]:
         ip = ".".join(reversed(labels[:-2]))
         found = [
@@ -117,7 +117,7 @@ class Udp(socketserver.BaseRequestHandler):
         data, socket = self.request
         try:
             socket.sendto(reply(data), self.client_address)
-        except Exception:  # noqa: BLE001  # a strange query must not end the daemon
+        except Exception:  # noqa: BLE001  # a malformed query must not crash the daemon
             traceback.print_exc()
 
 

@@ -1,4 +1,4 @@
-"""What the lab makes on the host besides processes: a bridge, a root cgroup and some mount points."""
+"""Creates and removes the lab's host resources: a bridge, a root cgroup and some mount points."""
 
 import contextlib
 import json
@@ -14,7 +14,7 @@ def make(s: Settings) -> None:
     if not Path("/sys/class/net", s.bridge).exists():
         _ip("link", "add", s.bridge, "type", "bridge")
         octets = [int(x) for x in s.node_ip.split(".")]
-        # Else its address follows the ports.
+        # Set a fixed MAC address. Otherwise it changes as ports are added and removed.
         _ip("link", "set", s.bridge, "address", "0a:58:" + ":".join(f"{x:02x}" for x in octets))
         _ip("addr", "add", f"{s.node_ip}/{s.network.prefixlen}", "dev", s.bridge)
     _ip("link", "set", s.bridge, "up")
@@ -51,7 +51,7 @@ def remove(s: Settings) -> None:
 
 
 def left(s: Settings) -> list[str]:
-    """What of the lab is on the host still: processes that name its state, mounts, the bridge, cgroups."""
+    """List the lab's leftovers on the host: processes, mounts, the bridge and cgroups."""
     out = []
     for p in Path("/proc").glob("[0-9]*"):
         try:
@@ -83,13 +83,13 @@ def _cgroup_mounts() -> list[Path]:
 
 
 def _make_cgroup(root: Path, name: str) -> None:
-    """The kubelet's root cgroup in one hierarchy; a new cpuset must be given CPUs and memory nodes first."""
+    """Create the kubelet's root cgroup in one hierarchy. A new cpuset needs CPUs and memory nodes first."""
     new = root / name
     new.mkdir(exist_ok=True)
     for f in ("cpuset.cpus", "cpuset.mems"):
         if (root / f).exists() and (new / f).exists() and not (new / f).read_text().strip():
             (new / f).write_text((root / f).read_text())
-    if root == Path("/sys/fs/cgroup"):  # the unified hierarchy alone: hand its controllers down
+    if root == Path("/sys/fs/cgroup"):  # cgroup v2 only: delegate all controllers
         wanted = " ".join("+" + c for c in (root / "cgroup.controllers").read_text().split())
         for d in (root, new):
             (d / "cgroup.subtree_control").write_text(wanted)
