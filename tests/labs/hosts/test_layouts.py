@@ -175,7 +175,7 @@ def replace_and_remove(seen: Seen, new_console: Console, layout: Layout) -> None
 
 
 @pytest.mark.parametrize("layout", LAYOUTS, ids=lambda layout: layout.name)
-def test_a_whole_round(hosts: Lab, tmp_path: Path, layout: Layout) -> None:
+def test_every_action_works_or_is_refused_for_the_layout(hosts: Lab, tmp_path: Path, layout: Layout) -> None:
     cluster = LayoutCluster(hosts, (layout, UNIT, UNIT))
     try:
         cluster.up()
@@ -196,7 +196,7 @@ def test_a_whole_round(hosts: Lab, tmp_path: Path, layout: Layout) -> None:
         cluster.down()
 
 
-def test_a_container_that_was_stopped_by_hand_is_started(hosts: Lab, tmp_path: Path) -> None:
+def test_manually_stopped_container_can_be_started(hosts: Lab, tmp_path: Path) -> None:
     """The console has never seen the container running."""
     cluster = LayoutCluster(hosts, (PODMAN, UNIT, UNIT))
     try:
@@ -212,7 +212,7 @@ def test_a_container_that_was_stopped_by_hand_is_started(hosts: Lab, tmp_path: P
         cluster.down()
 
 
-def test_a_stopped_distribution_names_its_own_way(hosts: Lab, tmp_path: Path) -> None:
+def test_starting_a_stopped_k0s_node_is_refused_with_the_k0s_command(hosts: Lab, tmp_path: Path) -> None:
     """The console has never seen the node running."""
     cluster = LayoutCluster(hosts, (K0S, UNIT, UNIT))
     try:

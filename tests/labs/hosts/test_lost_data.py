@@ -20,7 +20,7 @@ def bootstrapping(seen: Seen) -> list[str]:
 
 
 @pytest.mark.parametrize("turn", [0, *(pytest.param(n, marks=pytest.mark.long) for n in (1, 2))], ids=MIXED)
-def test_an_emptied_host_does_not_help_one_that_lags(
+def test_wiped_host_cannot_form_a_quorum_with_a_lagging_host(
     hosts: Lab, tmp_path: Path, turn: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The first host misses the writes and the last loses its disk. Together they would be a majority."""

@@ -21,7 +21,7 @@ from tests.support.writer import Writer
 
 pytestmark = pytest.mark.timeout(240)
 ALL = ("n1", "n2", "n3", "n4")
-GAP = 4.0
+MAX_WRITE_GAP = 4.0
 """Maximum seconds without an acknowledged write. Allows for one election and one 1 s put timeout."""
 
 
@@ -38,7 +38,7 @@ def written(seen: Seen) -> Iterator[Writer]:
         tally = writer.verify(serving())
     assert tally.lost == ()
     assert tally.acknowledged > 100
-    assert tally.longest_gap < GAP, writer.errors[-3:]
+    assert tally.longest_gap < MAX_WRITE_GAP, writer.errors[-3:]
 
 
 def names(seen: Seen) -> set[str]:
@@ -47,7 +47,7 @@ def names(seen: Seen) -> set[str]:
 
 
 @pytest.mark.long
-def test_every_way_of_running_etcd_takes_a_member_away_and_back(
+def test_scale_down_and_up_works_with_every_service_manager(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
     """Covers a systemd unit, a static pod and a plain process."""
@@ -70,7 +70,7 @@ def test_every_way_of_running_etcd_takes_a_member_away_and_back(
 
 
 @pytest.mark.long
-def test_a_further_host_is_set_up_as_its_sibling_is(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
+def test_additional_host_is_set_up_like_its_sibling(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     """Each setup occurs once, so the first host (the static pod) is used as the template."""
     mixed.clear(lab.spare)
     mixed.give_kubelet(lab.spare)
@@ -88,7 +88,7 @@ def test_a_further_host_is_set_up_as_its_sibling_is(lab: Lab, mixed: LabCluster,
             assert lab["n4"].run("pgrep", "-x", "etcd", check=False) == ""
 
 
-def test_a_member_whose_disk_was_lost_is_replaced_where_it_ran(
+def test_member_with_a_lost_disk_is_replaced_on_the_same_host(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
     with opened(lab, tmp_path) as seen:
@@ -104,7 +104,7 @@ def test_a_member_whose_disk_was_lost_is_replaced_where_it_ran(
 
 
 @pytest.mark.long
-def test_an_old_addition_leaves_the_member_that_came_after_it_alone(
+def test_stale_add_member_plan_does_not_touch_a_newer_member(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     """The new n4 has the same name, host and peer URL as the first one."""

@@ -110,9 +110,7 @@ LATE = {
 """Unit files that make etcd wait for another unit, like a slow network-online.target."""
 
 
-def test_a_unit_that_waits_for_another_has_not_ended_at_once(
-    lab: Lab, mixed: LabCluster, tmp_path: Path
-) -> None:
+def test_queued_unit_start_is_not_reported_as_a_failure(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     machine = lab["n1"]
     with opened(lab, tmp_path) as seen:
         seen.settled()
@@ -129,7 +127,7 @@ def test_a_unit_that_waits_for_another_has_not_ended_at_once(
             machine.run("systemctl", "daemon-reload")
 
 
-def test_a_start_waits_for_systemd_that_starts_a_killed_unit_itself(
+def test_start_succeeds_while_systemd_is_restarting_a_killed_unit(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
     with opened(lab, tmp_path) as seen:
@@ -191,9 +189,7 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
 
 
 @pytest.mark.long
-def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
-    lab: Lab, mixed: LabCluster, tmp_path: Path
-) -> None:
+def test_following_a_fast_log_does_not_slow_down_polling(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
         feed = LogFeed(seen.provider, "n3")
@@ -225,7 +221,9 @@ def test_ten_thousand_lines_a_second_do_not_slow_the_readings(
         assert good.count(False) <= 1 and good.count(True) >= 3, good
 
 
-def test_drift_between_unit_process_and_data_is_said(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_drift_between_unit_process_and_data_is_reported(
+    lab: Lab, cluster: LabCluster, tmp_path: Path
+) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
         seen.done("stop-node", "n1")
@@ -295,7 +293,7 @@ def test_another_cluster_on_the_same_host_is_left_alone(
                  "/etc/events.yaml /var/lib/events; systemctl daemon-reload")  # fmt: skip
 
 
-def test_tls_files_on_the_hosts_are_used_as_kubeadm_lays_them(hosts: Lab, tmp_path: Path) -> None:
+def test_tls_files_in_the_kubeadm_layout_are_read_from_the_hosts(hosts: Lab, tmp_path: Path) -> None:
     """Root-only keys are read with sudo, which needs a password on one of the hosts."""
     addresses = tuple(m.address for m in hosts.nodes)
     make_pki(tmp_path / "pki", dns=("localhost",), ips=("127.0.0.1", *addresses))
@@ -311,7 +309,7 @@ def test_tls_files_on_the_hosts_are_used_as_kubeadm_lays_them(hosts: Lab, tmp_pa
 
 @pytest.mark.long
 @pytest.mark.timeout(900)
-def test_hosts_go_from_34_to_37_and_back_to_35_under_a_writer(hosts: Lab, tmp_path: Path) -> None:
+def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tmp_path: Path) -> None:
     """The release symlink is switched host by host. An unsupported flag is detected before the upgrade."""
     lab, cluster = hosts, LabCluster(hosts, ("unit", "unit", "process"))
     cluster.up(before=OLDER)

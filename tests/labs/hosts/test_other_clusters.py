@@ -40,7 +40,7 @@ BESIDE = replace(
 """A layout with a separate etcd cluster for Kubernetes events, whose member has the same name."""
 
 
-def test_the_etcd_of_another_cluster_is_not_the_member(hosts: Lab, tmp_path: Path) -> None:
+def test_static_pod_of_another_cluster_is_not_mistaken_for_the_member(hosts: Lab, tmp_path: Path) -> None:
     cluster, n1 = LayoutCluster(hosts, (BESIDE, UNIT, UNIT)), hosts["n1"]
     try:
         cluster.up()

@@ -23,7 +23,7 @@ from tests.providers.local.support import wait_until
 from tests.support.tmux import Console
 
 pytestmark = pytest.mark.timeout(150)
-TICKS = 5.0
+DETECTION_TIMEOUT = 5.0
 """Timeout in seconds for detecting an outage.
 
 Two polls, including a 1.5 s deadline, take 3.2 s, and the rest is margin for a busy machine. A silent
@@ -46,7 +46,7 @@ def row_of(snapshot: ClusterSnapshot, name: str) -> EndpointRow:
     return found
 
 
-def test_a_lost_jump_host_makes_all_unknown_and_comes_back_by_itself(
+def test_lost_jump_host_makes_all_members_unknown_until_it_returns(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     way = ["--ssh", "n1,n2,n3", "--config", "/dev/null"]
@@ -57,9 +57,9 @@ def test_a_lost_jump_host_makes_all_unknown_and_comes_back_by_itself(
         console.wait_for("3 of 3 voters healthy")
         lab.jump.power(False)
         took = seen.until(lambda s: all(r.state is State.UNKNOWN for r in s.rows))
-        assert took < TICKS, seen.told()
+        assert took < DETECTION_TIMEOUT, seen.told()
         assert all("ops@jump" in r.reading.reason for r in seen.session.snapshot().rows), seen.told()
-        seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), TICKS)
+        seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), DETECTION_TIMEOUT)
         console.wait_for("Quorum unknown")
         # A console quits promptly, and so does a session that never managed to connect.
         assert console.quit() < 5
@@ -75,7 +75,7 @@ LINGER = "[Service]\nKillSignal=SIGWINCH\n"
 """Drop-in that makes etcd ignore a stop request. It is in /run, so a reboot removes it."""
 
 
-def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
+def test_power_loss_of_one_host_does_not_affect_the_others(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     lab["n2"].write("/run/systemd/system/etcd.service.d/linger.conf", LINGER)
@@ -87,12 +87,15 @@ def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
         seen.until(lambda s: "deactivating" in (node.detail if (node := row_of(s, "n2").node) else ""))
         lab["n2"].power(False)
         took = seen.until(lambda s: row_of(s, "n2").state in (State.UNKNOWN, State.DOWN))
-        assert took < TICKS
+        assert took < DETECTION_TIMEOUT
         seen.until(
             lambda s: row_of(s, "n2").state is State.UNKNOWN and "n2" in row_of(s, "n2").reading.reason, 3
         )
         seen.until(lambda s: sum(r.reading.answered for r in s.rows) == 2 and s.leader_id)
-        seen.until(lambda s: any(n.name == "n2" and n.run_state is RunState.UNKNOWN for n in s.nodes), TICKS)
+        seen.until(
+            lambda s: any(n.name == "n2" and n.run_state is RunState.UNKNOWN for n in s.nodes),
+            DETECTION_TIMEOUT,
+        )
         result = stop.result(40)
         assert result.outcome is Outcome.UNKNOWN, result.message
         assert "was sent, then the connection to the host was lost" in result.message
@@ -102,7 +105,7 @@ def test_a_host_without_power_is_out_and_the_others_are_not_disturbed(
         seen.settled(timeout=60)
 
 
-def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_frozen_host_is_reported_as_unknown(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
         # Freeze the processes. The kernel still accepts TCP connections.
@@ -110,7 +113,7 @@ def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp
         lab["n3"].run("sh", "-c", signal % "STOP")
         try:
             took = seen.until(lambda s: row_of(s, "n3").state is State.UNKNOWN)
-            assert took < TICKS + 1, seen.told()
+            assert took < DETECTION_TIMEOUT + 1, seen.told()
             assert "n3" in seen.row("n3").reading.reason
             began = time.monotonic()
             with (
@@ -124,9 +127,7 @@ def test_a_host_that_accepts_and_says_nothing(lab: Lab, cluster: LabCluster, tmp
         seen.settled(timeout=40)
 
 
-def test_a_member_that_is_cut_off_from_its_peers_is_named(
-    lab: Lab, cluster: LabCluster, tmp_path: Path
-) -> None:
+def test_member_partitioned_from_its_peers_is_reported(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """The member still responds to the console, which uses a different route."""
     peers = [f"{lab[name].address}/32" for name in ("n1", "n2")]
     with opened(lab, tmp_path) as seen:
@@ -156,7 +157,7 @@ def timeline(seen: Seen) -> str:
 
 
 @pytest.mark.long
-def test_delay_and_stalls_on_the_way_are_borne(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_polling_tolerates_network_latency_and_stalls(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     slow = Path(__file__).with_name("slow.py")
     config = tmp_path / "config"
     command = f"    ProxyCommand {sys.executable} {slow} %h %p 0.05 0.01\n"
@@ -199,7 +200,7 @@ def test_forbidden_forwarding_falls_back_to_the_hosts_etcdctl(
         lab["n1"].run("systemctl", "reload", "ssh")
 
 
-def test_a_changed_host_key_is_refused_with_the_line_that_stands(
+def test_changed_host_key_is_refused_with_its_known_hosts_line(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     known = tmp_path / "known_hosts"
@@ -216,7 +217,7 @@ def test_a_changed_host_key_is_refused_with_the_line_that_stands(
         assert f"{known}:{n2 + 1}" in node.detail
 
 
-def test_sudo_that_is_refused_is_one_sentence(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_sudo_failures_are_reported_clearly(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     prompter = Answers(sudo="nosudo-secret")
     lab["n2"].write("/etc/sudoers.d/tty", "Defaults:op requiretty\n", 0o440)
     with (
@@ -233,7 +234,7 @@ def test_sudo_that_is_refused_is_one_sentence(lab: Lab, cluster: LabCluster, tmp
         assert lab["n1"].run("systemctl", "is-active", "etcd").strip() == "active"
 
 
-def test_a_wrong_account_is_told_once_with_what_was_tried(
+def test_wrong_account_prompts_once_and_reports_the_login_methods(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     prompter = Answers()
@@ -245,7 +246,7 @@ def test_a_wrong_account_is_told_once_with_what_was_tried(
     assert len([p for p in prompter.prompts if "ghost@n1" in p]) == 1
 
 
-def test_a_missing_binary_and_a_full_disk_are_said_by_the_start(
+def test_start_reports_a_missing_binary_and_a_full_disk(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     with opened(lab, tmp_path) as seen:
@@ -272,7 +273,7 @@ def test_a_missing_binary_and_a_full_disk_are_said_by_the_start(
 
 @pytest.mark.long
 @pytest.mark.timeout(600)
-def test_a_member_that_hangs_while_it_starts_is_told_apart_and_removed(hosts: Lab, tmp_path: Path) -> None:
+def test_member_that_hangs_at_startup_is_identified_and_removed(hosts: Lab, tmp_path: Path) -> None:
     """The member cannot reach its peers, so its client port accepts connections but never responds."""
     cluster = LabCluster(hosts)
     cluster.up()
@@ -308,7 +309,7 @@ rm -rf etcd && mv kept etcd && systemctl reset-failed etcd; systemctl start --no
 FILL = "cat /dev/zero > /var/lib/etcd/default/other; :"
 
 
-def test_a_disk_that_fills_is_told_before_etcd_ends(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_full_disk_is_reported_before_etcd_crashes(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     lab["n2"].run("sh", "-c", SMALL)
     try:
         with opened(lab, tmp_path) as seen:

@@ -75,7 +75,7 @@ def test_a_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_cluster_is_founded_anew_from_its_survivor(hosts: Lab, tmp_path: Path, kind: str) -> None:
+def test_quorum_is_recovered_from_the_survivor(hosts: Lab, tmp_path: Path, kind: str) -> None:
     LabCluster(hosts, KINDS).up()
     survivor = NODES[KINDS.index(kind)]
     with opened(hosts, tmp_path) as seen:
@@ -127,7 +127,7 @@ On the host, the same path is a decoy owned by another account, which must never
 
 
 @pytest.mark.long
-def test_the_programs_of_a_static_pod_are_found_in_its_image(hosts: Lab, tmp_path: Path) -> None:
+def test_binaries_of_a_static_pod_are_found_in_its_image(hosts: Lab, tmp_path: Path) -> None:
     """kubeadm hosts have no etcd binaries outside the container."""
     cluster = LabCluster(hosts, KINDS)
     cluster.up(IN_AN_IMAGE)
@@ -204,7 +204,7 @@ def brought_up(
         yield new_console, machines
 
 
-def test_a_quorum_is_recovered_with_users_on_and_without_a_host_that_has_no_power(
+def test_quorum_is_recovered_with_auth_enabled_and_a_host_powered_off(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """One host is off and one has lost its disk. The first returns with its old data, and both rejoin."""
@@ -229,7 +229,7 @@ def test_a_quorum_is_recovered_with_users_on_and_without_a_host_that_has_no_powe
 
 
 @pytest.mark.long
-def test_all_are_stopped_and_one_loses_its_disk_with_users_on(
+def test_start_all_skips_a_wiped_node_with_auth_enabled(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Authentication is impossible until a quorum is running."""
@@ -257,7 +257,7 @@ def test_all_are_stopped_and_one_loses_its_disk_with_users_on(
 
 
 @pytest.mark.long
-def test_hosts_that_come_back_together_after_a_recovery_do_not_disturb(
+def test_old_members_returning_together_do_not_disrupt_a_recovered_cluster(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Two of three hosts were off. With their old data they are a majority and could elect a leader."""
@@ -283,7 +283,7 @@ def test_hosts_that_come_back_together_after_a_recovery_do_not_disturb(
 
 
 @pytest.mark.long
-def test_a_snapshot_is_restored_without_a_host_that_has_no_power(
+def test_snapshot_is_restored_with_a_host_powered_off(
     hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The host returns and is replaced. The restore is then repeated manually with the reviewed commands."""

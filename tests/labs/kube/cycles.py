@@ -18,9 +18,9 @@ from tests.labs.kube import settings
 from tests.support.kube import Kube, Place, namespace, wait_until
 
 SMALL, LARGE = 3, 5
-PATIENCE = 150.0
+SCALE_TIMEOUT = 150.0
 """Timeout in seconds for all pods to be ready after ``kubectl scale``."""
-SETTLING = 60.0
+MEMBER_SETTLE_TIMEOUT = 60.0
 """Additional timeout in seconds for the member list, because these pods report ready before they join."""
 
 
@@ -85,10 +85,10 @@ def by_kubectl(place: Place, cli: Cli) -> str:
             wait_until(
                 lambda n=wanted: len(place.ready()) == n == len(place.pods()),  # type: ignore[misc]
                 f"{wanted} pods ready",
-                PATIENCE,
+                SCALE_TIMEOUT,
                 1.0,
             )
-            wait_until(lambda n=wanted: not unclean(place, n), "members settled", SETTLING, 2.0)  # type: ignore[misc]
+            wait_until(lambda n=wanted: not unclean(place, n), "members settled", MEMBER_SETTLE_TIMEOUT, 2.0)  # type: ignore[misc]
         except TimeoutError:
             return f"stray: after scale {wanted}: {unclean(place, wanted)}, {len(place.ready())} pods ready"
     return "clean"
