@@ -1,4 +1,4 @@
-"""One machine of the lab: a systemd-nspawn container under a full systemd, on an overlay of the base tree."""
+"""A lab machine: a systemd-nspawn container that boots systemd on an overlay of the base tree."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ from tests.labs.hosts.base import BASE, CACHE, releases
 from tests.support.patience import patience
 
 LAB = os.environ.get("HOSTS_LAB", "etl")
-"""Its name: a second lab at the same time has another one, and a network namespace of its own."""
+"""The lab's name. A second concurrent lab needs a different name and its own network namespace."""
 RUN = CACHE / f"run-{LAB}"
-"""Where the overlays of running machines lie."""
+"""Directory for the overlays of running machines."""
 CGROUPS = tuple(
     root
     for root in map(Path, ("/sys/fs/cgroup/systemd", "/sys/fs/cgroup/unified", "/sys/fs/cgroup"))
     if (root / "cgroup.procs").exists()
 )
-"""The trees of control groups in which a systemd keeps its units."""
+"""The cgroup hierarchies in which systemd tracks its units."""
 _PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 _INTO = 'for group in $0; do echo $$ > "$group/cgroup.procs" || exit 1; done; exec "$@"'
 
 
 def sh(*argv: str, check: bool = True) -> str:
-    """Run a command on this machine; its stdout."""
+    """Run a command on the local machine and return its stdout."""
     done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=60)
     if check and done.returncode:
         raise RuntimeError(f"{' '.join(argv)}: {done.stderr.strip()}")
@@ -42,7 +42,7 @@ def sh(*argv: str, check: bool = True) -> str:
 
 @dataclass(frozen=True)
 class Nic:
-    """A network interface: the bridge it hangs on and its address with the prefix length."""
+    """A network interface: its bridge and its address in CIDR notation."""
 
     bridge: str
     address: str
@@ -50,11 +50,11 @@ class Nic:
 
 @dataclass(frozen=True)
 class Machine:
-    """A host of the lab.
+    """One host of the lab.
 
     Args:
-        name: host name; with the prefix `LAB-` also the container's.
-        nics: the first becomes ``host0``, a second ``inner0``.
+        name: the hostname. The container's name is the same, prefixed with the lab's name.
+        nics: the first is named ``host0``, and an optional second one ``inner0``.
     """
 
     name: str
@@ -66,7 +66,7 @@ class Machine:
 
     @property
     def root(self) -> Path:
-        """Its file tree, as seen from outside while it runs."""
+        """The machine's root directory, as seen from outside the container."""
         return self.home / "root"
 
     @property
@@ -74,7 +74,7 @@ class Machine:
         return self.nics[0].address.split("/")[0]
 
     def prepare(self, authorized_keys: str, hosts: str) -> None:
-        """Lay the overlay and write what distinguishes this machine; `hosts`: lines of /etc/hosts."""
+        """Mount the overlay and write this machine's own files. `hosts` contains lines for /etc/hosts."""
         for part in ("upper", "work", "root"):
             (self.home / part).mkdir(parents=True)
         options = f"lowerdir={releases()}:{BASE},upperdir={self.home / 'upper'},workdir={self.home / 'work'}"
@@ -86,7 +86,7 @@ class Machine:
         for place, nic in zip(("host0", "inner0"), self.nics, strict=False):
             unit = f"[Match]\nName={place}\n[Network]\nAddress={nic.address}\nLinkLocalAddressing=no\n"
             (etc / "systemd" / "network" / f"10-{place}.network").write_text(unit)
-        # Debian's etcd starts after network.target, which does not wait for addresses; it ends without one.
+        # Debian's etcd starts after network.target, which does not wait for addresses, and exits without one.
         waits = etc / "systemd" / "system" / "systemd-networkd.service.d" / "addresses.conf"
         waits.parent.mkdir()
         waits.write_text("[Service]\nExecStartPost=/lib/systemd/systemd-networkd-wait-online -i host0\n")
@@ -110,16 +110,16 @@ class Machine:
         )
 
     def _interfaces(self) -> list[str]:
-        """The outer ends of its interfaces."""
+        """Return the names of the host-side veth interfaces."""
         return [f"vb-{LAB}-{self.name}"] + [f"{LAB}-{self.name}-i"] * (len(self.nics) - 1)
 
     @property
     def cgroups(self) -> list[Path]:
-        """Its control groups; in shared ones its systemd would take another machine's units away."""
+        """The machine's own cgroups. If they were shared, its systemd would remove other machines' units."""
         return [root / f"{LAB}-{self.name}" for root in CGROUPS]
 
     def boot(self) -> None:
-        """Start it; does not wait."""
+        """Start the machine without waiting for it to boot."""
         for group in self.cgroups:
             group.mkdir(exist_ok=True)
         first, *others = self.nics
@@ -127,7 +127,7 @@ class Machine:
             "sh", "-c", _INTO, " ".join(map(str, self.cgroups)),
             "systemd-nspawn", "-q", "-D", str(self.root), "--boot", f"--network-bridge={first.bridge}",
             "--register=no", "--keep-unit", f"--machine={LAB}-{self.name}", "--console=pipe",
-            "--system-call-filter=@keyring",  # as docker needs it
+            "--system-call-filter=@keyring",  # required by docker
             *(f"--network-veth-extra={LAB}-{self.name}-i:inner0" for _ in others),
         ]  # fmt: skip
         with (self.home / "console.log").open("ab") as log:
@@ -137,10 +137,10 @@ class Machine:
         (self.home / "pid").write_text(str(nspawn.pid))
 
     def connect(self, timeout: float = 15) -> None:
-        """Attach it to its bridges as soon as it has its interfaces."""
+        """Wait for the machine's interfaces and attach them to their bridges."""
         deadline = time.monotonic() + patience(timeout)
         for name, nic in zip(self._interfaces(), self.nics, strict=True):
-            # Not /sys/class/net: after `unshare -n` it still shows the outer namespace.
+            # Do not use /sys/class/net, which still shows the outer namespace after `unshare -n`.
             while name not in dict(socket.if_nameindex()).values():
                 if time.monotonic() > deadline:
                     log = (self.home / "console.log").read_text(errors="replace")[-1500:]
@@ -150,7 +150,7 @@ class Machine:
 
     @property
     def pid(self) -> int | None:
-        """systemd-nspawn's process, None when the machine does not run."""
+        """The PID of systemd-nspawn, or None if the machine is not running."""
         try:
             pid = int((self.home / "pid").read_text())
             command = Path(f"/proc/{pid}/cmdline").read_bytes()
@@ -159,7 +159,7 @@ class Machine:
         return pid if f"--machine={LAB}-{self.name}".encode() in command.split(b"\0") else None
 
     def init(self) -> int:
-        """The machine's own process 1, as this machine numbers it."""
+        """Return the host PID of the machine's init process."""
         pid = self.pid
         found = Path(f"/proc/{pid}/task/{pid}/children").read_text().split() if pid else []
         if not found:
@@ -167,7 +167,10 @@ class Machine:
         return int(found[0])
 
     def run(self, *argv: str, check: bool = True, stdin: str = "") -> str:
-        """Run a command in the machine as root, past SSH and its old tools; its stdout."""
+        """Run a command in the machine as root and return its stdout.
+
+        Bypasses SSH and the old-tool wrappers.
+        """
         done = subprocess.run(
             ["nsenter", "-t", str(self.init()), "-a", *argv], env={**os.environ, "PATH": _PATH},
             input=stdin, capture_output=True, text=True, check=False, timeout=60,
@@ -177,24 +180,24 @@ class Machine:
         return done.stdout
 
     def write(self, path: str, text: str, mode: int = 0o644) -> None:
-        """Write a file of the running machine."""
+        """Write a file on the running machine."""
         self.run("sh", "-c", 'mkdir -p "$(dirname "$1")" && cat > "$1" && chmod "$2" "$1"',
                  "sh", path, f"{mode:o}", stdin=text)  # fmt: skip
 
     @contextlib.contextmanager
     def without(self, path: str) -> Iterator[None]:
-        """A file is gone again afterwards."""
+        """Delete a file on the machine when the context exits."""
         try:
             yield
         finally:
             self.run("rm", "-f", path)
 
     def from_here(self, *argv: str) -> list[str]:
-        """The argv that runs a program of this machine in the network of that one."""
+        """Return the argv that runs a local command in the machine's network namespace."""
         return ["nsenter", "-t", str(self.init()), "-n", *argv]
 
     def power(self, on: bool, timeout: float = 15) -> None:
-        """Cut the power (SIGKILL to all of it), or boot again with the disk as it was."""
+        """Cut the power (SIGKILL to all processes), or boot again with the existing disk."""
         if on:
             if self.pid is None:
                 self.boot()
@@ -203,7 +206,7 @@ class Machine:
         self._end([signal.SIGKILL], timeout)
 
     def halt(self) -> None:
-        """Shut down in order, or by force after a few seconds."""
+        """Shut down gracefully, or by force after a few seconds."""
         with contextlib.suppress(RuntimeError, subprocess.TimeoutExpired):
             self.run("systemctl", "poweroff", "--force", check=False)
         self._end([signal.SIGTERM, signal.SIGKILL], 5)
@@ -229,12 +232,13 @@ class Machine:
                     inner.rmdir()
             with contextlib.suppress(OSError):
                 group.rmdir()
-        # The kernel takes the interfaces away some time after the last process; a boot would meet them.
+        # The kernel removes the interfaces only some time after the last process exits, which would break a
+        # reboot.
         for name in self._interfaces():
             sh("ip", "link", "delete", name, check=False)
 
     def remove(self) -> None:
-        """Take the overlay away; the machine must not run."""
+        """Unmount and delete the overlay. The machine must be stopped."""
         if self.root.exists():
             sh("umount", "-l", str(self.root), check=False)
         shutil.rmtree(self.home, ignore_errors=True)

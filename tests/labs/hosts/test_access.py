@@ -1,4 +1,4 @@
-"""Every way to the hosts: passwords, an agent, several jumps, from outside and on the jump host."""
+"""Ways to access hosts: passwords, an agent, several jump hosts, and running on the jump host itself."""
 
 from __future__ import annotations
 
@@ -34,31 +34,31 @@ pytestmark = pytest.mark.timeout(150)
 def test_passwords_of_logins_and_of_sudo_are_asked_once(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """A further host is set up with them too; they are in no file and no log."""
+    """They are also used to set up a new host, and never appear in a file or log."""
     prompter = Answers(pat="pat-secret")
     hosts = ("pat@n1", "pat@n2", "n3", "pat@n4")
     config = tmp_path / "config"
     text = lab.ssh_config.read_text()
     config.write_text("Host n1 n2\n    PubkeyAuthentication no\n" + text)
-    # Sudo that remembers a login for all of an account's sessions takes no password a second time.
+    # With a global timestamp, sudo caches credentials across sessions and does not ask a second time.
     lab["n4"].write("/etc/sudoers.d/remembers", "Defaults timestamp_type=global\n", 0o440)
-    # As Debian's package brings it, readable by all.
+    # World-readable, as installed by Debian's package.
     lab["n4"].write("/etc/default/etcd", "# ETCD_NAME=\n")
     with (
         lab["n4"].without("/etc/sudoers.d/remembers"),
         opened(lab, tmp_path, prompter=prompter, hosts=hosts, ssh_config=config) as seen,
     ):
         seen.settled()
-        # Members change before a node is restarted: etcd wants all of them connected for five seconds.
+        # Change the membership before restarting a node, because etcd requires all members connected for 5 s.
         seen.done("add-member", node="n4", name="fourth")
         assert seen.row("n4").member.name == "fourth"
         assert 'ETCD_NAME="fourth"' in lab["n4"].run("cat", "/etc/default/etcd")
         assert lab["n4"].run("stat", "-c", "%a %U", "/etc/default/etcd") == "600 etcd\n"
         seen.done("remove-member", "n4")
-        # It stops and starts: root is needed twice.
+        # A restart needs root twice, for the stop and for the start.
         seen.done("restart-node", "n2")
     kinds = [prompt.split(" of ")[0] for prompt in prompter.prompts]
-    # n1 is the pattern for n4, so that its files are read.
+    # n1 is the template for n4, so its files are read with sudo too.
     assert sorted(kinds) == ["password"] * 2 + ["sudo password"] * 3
     told = (tmp_path / "audit.jsonl").read_text() + "".join(
         p.read_text() for p in (tmp_path / "plans").rglob("*") if p.is_file()
@@ -74,7 +74,7 @@ CODES = "KbdInteractiveAuthentication yes\nPasswordAuthentication no\nPubkeyAuth
 
 @contextmanager
 def asking(lab: Lab) -> Iterator[None]:
-    """n1 asks its own questions, as it does for codes, and takes no key."""
+    """Temporarily make n1 accept only keyboard-interactive authentication."""
     host = lab["n1"]
     host.write("/etc/ssh/sshd_config.d/codes.conf", CODES)
     host.run("systemctl", "reload", "ssh")
@@ -88,7 +88,7 @@ def asking(lab: Lab) -> Iterator[None]:
 
 @contextmanager
 def connection(lab: Lab, secrets: Secrets) -> Iterator[Connection]:
-    """The way to pat on n1, through the jump host."""
+    """Connect to pat@n1 through the jump host."""
     link = None
     for hop in Route(SshProfile(name="lab", ssh_config=lab.ssh_config)).hops("pat@n1"):
         link = Connection(hop, link, secrets)
@@ -102,7 +102,7 @@ def connection(lab: Lab, secrets: Secrets) -> Iterator[Connection]:
 
 @pytest.mark.long
 def test_an_answer_has_time_and_a_refused_password_is_sent_only_once(lab: Lab) -> None:
-    """Some failures lock an account, and a console that tries again by itself soon has them."""
+    """Repeated failures lock an account, and automatic reconnects would quickly cause them."""
     host, asked = lab["n1"], list[str]()
     answer: str | None = "pat-secret"
 
@@ -110,7 +110,7 @@ def test_an_answer_has_time_and_a_refused_password_is_sent_only_once(lab: Lab) -
         def ask_secret(self, prompt: str) -> str | None:
             asked.append(prompt.split(" ")[0])
             if len(asked) == 1:
-                # Longer than a server may think about a key.
+                # Wait longer than the authentication timeout for keys.
                 time.sleep(17)
             return answer
 
@@ -124,7 +124,7 @@ def test_an_answer_has_time_and_a_refused_password_is_sent_only_once(lab: Lab) -
     with asking(lab), connection(lab, secrets) as link:
         link.transport(60)
         assert (asked, failures()) == (["password"], before)
-        # Another password from now on, and the person is not there: the known one is refused once.
+        # The password changes while the user is away. The cached password is rejected exactly once.
         host.run("chpasswd", stdin="pat:another\n")
         answer = None
         link.transport(30).close()
@@ -143,14 +143,14 @@ SEED = b"a seed of pat's token"
 
 
 def code(count: int) -> str:
-    """The token's next code (RFC 4226)."""
+    """Return the HOTP code for a counter value (RFC 4226)."""
     digest = hmac.digest(SEED, count.to_bytes(8), "sha1")
     at = digest[-1] & 15
     return f"{(int.from_bytes(digest[at : at + 4]) & 0x7FFFFFFF) % 10**6:06}"
 
 
 def test_a_code_is_asked_for_at_every_login_and_the_password_once(lab: Lab) -> None:
-    """PAM takes each code only once."""
+    """PAM accepts each code only once."""
     host, prompts = lab["n1"], list[str]()
 
     class Person(Answers):
@@ -172,7 +172,7 @@ def test_a_code_is_asked_for_at_every_login_and_the_password_once(lab: Lab) -> N
 
 @contextmanager
 def agent(folder: Path, key: Path) -> Iterator[Path]:
-    """An agent that holds a key; a configuration that names its socket and no key."""
+    """Run an ssh-agent with a key. Yield an ssh_config that names the agent's socket but no key file."""
     folder.mkdir()
     socket, config = folder / "socket", folder / "config"
     process = subprocess.Popen(["ssh-agent", "-D", "-a", str(socket)], stdout=subprocess.DEVNULL)
@@ -192,7 +192,7 @@ def agent(folder: Path, key: Path) -> Iterator[Path]:
 def test_two_jumps_with_accounts_of_their_own_and_a_seed_host(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """One jump takes a key with a passphrase; the other and the hosts one that an agent holds."""
+    """One jump host uses a key with a passphrase. The other one and the etcd hosts use a key in the agent."""
     key = keygen(tmp_path / "second", "correct horse")
     prompter = Answers(passphrase="correct horse")
     lab["n1"].run("sh", "-c", "cat >> /home/nosudo/.ssh/authorized_keys",
@@ -202,7 +202,7 @@ def test_two_jumps_with_accounts_of_their_own_and_a_seed_host(
         jump=("ops@10.213.0.2", "nosudo@10.213.1.11"), ssh_config=config, known_hosts=lab.known_hosts,
         host_settings={"nosudo@10.213.1.11": SshHost(identity_file=key)},
     ) as seen:  # fmt: skip
-        # The other hosts come from the member list.
+        # The other hosts are discovered from the member list.
         seen.settled()
         ways = [
             [link.hop.label for link in host.connection.chain()] for host in seen.provider.hosts().values()
@@ -216,7 +216,7 @@ def test_two_jumps_with_accounts_of_their_own_and_a_seed_host(
 def test_the_command_line_from_outside_and_on_the_jump_host(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """On the jump host: this program in that machine's network, from which there is no way through a jump."""
+    """ "On the jump host" means that etcdtui runs in that machine's network namespace and connects directly."""
     config = tmp_path / "config.yaml"
     config.write_text(
         f"profiles:\n  prod: {{kind: ssh, hosts: [n1, n2, n3], ssh_config: {lab.ssh_config}}}\n"
@@ -240,7 +240,7 @@ def test_the_command_line_from_outside_and_on_the_jump_host(
 
 
 def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """The profile has the hosts that the member list led to, so that it does without the first one."""
+    """The profile includes the hosts from the member list, so it still works if the first host is down."""
     home = lab.home(tmp_path / "home")
     cli = Cli(tmp_path, {name: home[name] for name in ("HOME", "PATH", "PYTHONPATH", "SSH_AUTH_SOCK")})
     file = cli.config("# mine\nprofiles: {}\n")
@@ -251,7 +251,7 @@ def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluste
     assert profile == yaml.safe_load(file.read_text())["profiles"]["prod"]
     assert profile["kind"] == "ssh" and profile["jump"] == ["ops@jump"]
     assert len(profile["hosts"]) == 3 and "n3" in profile["hosts"]
-    # Its nodes are found under their unit, and acted on.
+    # The nodes' systemd units are detected, so actions work.
     other = next(host for host in profile["hosts"] if host != "n3")
     done = cli("restart", other, "prod", "--yes")
     assert done.returncode == 0, done.stderr
@@ -270,7 +270,7 @@ def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluste
 def test_a_console_of_another_account_finds_the_hosts_locked(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
-    """One is root without a password, the other with one."""
+    """One user has passwordless sudo, and the other needs a sudo password."""
     hosts = tuple(f"pat@{name}" for name in ("n1", "n2", "n3"))
     with (
         opened(lab, tmp_path / "op") as first,
@@ -286,7 +286,7 @@ def test_a_console_of_another_account_finds_the_hosts_locked(
 
 
 def test_hosts_with_slow_login_scripts_are_waited_for(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """Named hosts, and those that the member list leads to, which are connected last."""
+    """This applies to hosts on the command line and to discovered hosts, which are connected last."""
     slow, scripts = [lab["n2"], lab["n3"]], "/home/op/.bashrc"
     for machine in slow:
         machine.run("cp", scripts, f"{scripts}.before")

@@ -1,4 +1,4 @@
-"""A StatefulSet brought up in a real Kubernetes, TLS included: cut off after every step, it goes on."""
+"""Bootstrap of a StatefulSet with TLS in a real Kubernetes, including interruption after every step."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]
 
 
 def plan_for(place: Place, tls: Tls = Tls.GENERATED, image: str = "") -> KubeBootstrap:
-    """Three members; the lab's volumes belong to root, and it has one node."""
+    """Return a three-member plan that suits the lab, which has one node and root-owned volumes."""
     return KubeBootstrap(
         tls=tls,
         image=image or place.kube.image(),
@@ -86,13 +86,13 @@ def test_brought_up_however_often_it_is_cut_off(place: Place, tmp_path: Path) ->
         states = [yaml.safe_load(text)["initial-cluster-state"] for text in files.values()]
         assert states == ["existing"] * 3
         pods = {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
-        # The plans that were cut off are not left behind: this one was their end.
+        # The completed bootstrap supersedes the interrupted plans.
         assert session.interrupted() == ()
-        # Once more: nothing is changed, no pod is another.
+        # Running it again changes nothing and replaces no pod.
         result = bring_up(session)
         assert result.outcome is Outcome.DONE, result.message
         assert {name: pod["metadata"]["uid"] for name, pod in place.pods().items()} == pods
-    # Nor by a profile that names another release: an upgrade is more than another image.
+    # A profile with another image changes nothing either, because an upgrade needs more than a new image.
     with session_on(place, tmp_path, replace(plan, image="localhost/etcd:v9.9.9")) as session:
         result = bring_up(session)
         assert result.outcome is Outcome.DONE, result.message
@@ -112,7 +112,7 @@ def objects(place: Place) -> list[str]:
 @pytest.mark.long
 @pytest.mark.usefixtures("data_home")
 def test_undone_by_the_next_console_wherever_it_stopped(place: Place, tmp_path: Path) -> None:
-    """What the bootstrap has made is deleted; a Service that was there before stays, and so do the PVCs."""
+    """Undo deletes the objects that the bootstrap created. A pre-existing Service and the PVCs are kept."""
     plan = plan_for(place)
     port = {"name": "client", "port": 2379, "targetPort": "client", "protocol": "TCP"}
     labels = {"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": "etcd"}
@@ -157,7 +157,7 @@ def test_a_claim_of_an_earlier_cluster_is_not_taken(place: Place, tmp_path: Path
 
 @pytest.mark.long
 def test_from_the_command_line(place: Place, tmp_path: Path) -> None:
-    """``bootstrap --dry-run`` says every step and does nothing; ``--yes`` ends with a healthy cluster."""
+    """``bootstrap --dry-run`` lists the steps and changes nothing. ``--yes`` creates a healthy cluster."""
     plan = plan_for(place, Tls.NONE)
     cli = cli_on(place, tmp_path, plan)
     done = cli("bootstrap", "new", "--dry-run")
@@ -169,13 +169,13 @@ def test_from_the_command_line(place: Place, tmp_path: Path) -> None:
     print(f"healthy and settled after {time.monotonic() - began:.1f} s")
     assert done.returncode == 0, done.stderr
     assert cli("status", "new", "--timeout", "10s").returncode == 0
-    # What git would apply is what stands there already.
+    # Applying the rendered manifests, as GitOps would, changes nothing.
     rendered = cli("render", "new", "--existing").stdout
     before = specs(place)
     place.run("apply", "--server-side", "--field-manager=etcdtui", "-f", "-", stdin=rendered)
     assert specs(place) == before and len(before) == 5
 
-    # Torn down only when the cluster's name is typed; its PVCs stay by default.
+    # Teardown requires the cluster name, and keeps the PVCs by default.
     done = cli("destroy", "new", "--yes")
     assert (done.returncode, "type the cluster name, new" in done.stderr) == (3, True)
     assert len(place.pods()) == 3
@@ -191,13 +191,13 @@ def test_from_the_command_line(place: Place, tmp_path: Path) -> None:
 
 
 def test_a_teardown_deletes_only_what_is_its_own(place: Place, tmp_path: Path) -> None:
-    """Not what Helm has made under the same labels, nor what was brought up since, nor an older claim."""
+    """It keeps objects managed by Helm, objects of a later bootstrap, and older PVCs."""
     pvc = {
         "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-etcd-7"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
     }  # fmt: skip
     place.run("apply", "-f", "-", stdin=json.dumps(pvc))
-    time.sleep(1.1)  # Kubernetes keeps whole seconds.
+    time.sleep(1.1)  # Kubernetes timestamps have one-second resolution.
     plan = plan_for(place, Tls.NONE)
     with session_on(place, tmp_path, plan) as session:
         done(bring_up(session))
@@ -214,7 +214,7 @@ def test_a_teardown_deletes_only_what_is_its_own(place: Place, tmp_path: Path) -
         place.run("delete", "pvc", *(f"data-etcd-{n}" for n in range(3)))
         done(bring_up(session))
         assert ready(session).cluster_id != first
-        # What was left of the old teardown is offered, and does not take the new cluster's data.
+        # Resuming the old teardown must not delete the new cluster's data.
         for left in session.interrupted():
             result = session.execute(session.resume(left), override="new")
             assert result.outcome is not Outcome.DONE, result.message

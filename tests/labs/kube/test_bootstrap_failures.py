@@ -1,4 +1,4 @@
-"""Bootstraps that cannot become healthy, or are refused: the reason in words, and nothing half applied."""
+"""A bootstrap that is refused or never becomes healthy reports the reason and applies nothing partially."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def quota(place: Place, **hard: str) -> dict[str, Any]:
 
 
 def small_limit() -> dict[str, Any]:
-    """Admission that lets no container have as much memory as it asks for."""
+    """Return a LimitRange that is below the memory that the containers request."""
     limit = {"type": "Container", "max": {"memory": "8Mi"}}
     return {
         "apiVersion": "v1",
@@ -75,13 +75,13 @@ CASES: dict[str, tuple[dict[str, Any], str, tuple[str, ...]]] = {
         ("etcd-0: no pod: ", "maximum memory usage per Container is 8Mi"),
     ),
 }
-"""What the plan says, what stands in the namespace before, what must be said."""
+"""For each case: the plan changes, the object to create first, and the expected message fragments."""
 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("in_the_lab")
 def test_why_it_does_not_become_healthy_is_told_in_words(kube: Kube, tmp_path: Path) -> None:
-    """Each in a namespace of its own, all at the same time: it is the waiting that takes long."""
+    """The cases run in parallel in separate namespaces, because most of their time is spent waiting."""
     with ThreadPoolExecutor(len(CASES)) as pool:
         found = pool.map(lambda case: failure_of(kube, tmp_path / case, case), CASES)
         told = dict(zip(CASES, found, strict=True))
@@ -95,7 +95,7 @@ def test_why_it_does_not_become_healthy_is_told_in_words(kube: Kube, tmp_path: P
 
 
 def failure_of(kube: Kube, root: Path, case: str) -> str:
-    """What a bootstrap says in the end that this stands in the way of, once it was told at all."""
+    """Run a case until its reason appears in the progress, then return the final failure message."""
     changes, before, words = CASES[case]
     told = threading.Event()
 
@@ -125,7 +125,7 @@ def failure_of(kube: Kube, root: Path, case: str) -> str:
 @pytest.mark.long
 @pytest.mark.usefixtures("in_the_lab")
 def test_volumes_of_roots_are_told_with_the_setting_that_helps(place: Place, tmp_path: Path) -> None:
-    """That setting, said in the profile, is all that the same bootstrap then needs."""
+    """With that setting in the profile, the same bootstrap then succeeds."""
     told = threading.Event()
 
     def watch(report: Progress) -> None:
@@ -144,7 +144,7 @@ def test_volumes_of_roots_are_told_with_the_setting_that_helps(place: Place, tmp
 def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
     place: Place, tmp_path: Path
 ) -> None:
-    """A Service of another manager in the way: which field is whose, what to do, and that it works."""
+    """A conflict with another manager's Service names the field and its manager, and the suggested fix works."""
     boot = plan_for(place, Tls.NONE)
     ours = Manifests(boot, "etcd", place.name).labels
     service: dict[str, Any] = {
@@ -158,7 +158,7 @@ def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
     }
     place.run("apply", "--server-side", "--field-manager=argocd", "-f", "-", stdin=yaml.safe_dump(service))
     before = objects(place)
-    # A label of theirs would stay beside ours: no pod of this cluster would be behind that Service.
+    # Their selector label would remain next to ours, so the Service would match none of our pods.
     with session_on(place, tmp_path, boot) as session:
         result = bring_up(session)
     assert result.outcome is Outcome.FAILED and objects(place) == before
@@ -177,7 +177,7 @@ def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
     field = '.spec.ports[port=2379,protocol="TCP"].targetPort'
     assert f"{said}this would change {field}, managed by argocd (set the same" in result.message
     assert objects(place) == before
-    # The hint, as it is told.
+    # Run the commands from the hint exactly as printed.
     etcdtui, kubectl = (
         shlex.split(text) for text in result.message.partition("take it over: ")[2].split("|")
     )
@@ -186,7 +186,7 @@ def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
     with session_on(place, tmp_path, boot) as session:
         session.fresh(5)
         assert "nothing was applied" not in session.provider.run_step("check", print)  # type: ignore[attr-defined]
-    # A right that is missing: before anything is written too.
+    # A missing permission is also detected before anything is written.
     reading, acting = documented_rules()
     few = {"verbs": ["get", "create", "patch"], "resources": ["services", "configmaps"], "apiGroups": [""]}
     file = as_somebody(place, tmp_path / "kubeconfig", [*reading, *acting, few])

@@ -1,7 +1,7 @@
-"""Bootstraps in Kubernetes in every pair of sizes, kinds of TLS, images and users.
+"""Pairwise bootstrap tests in Kubernetes over size, TLS mode, image and authentication.
 
-Nine combinations in which each value of one meets each of every other. The ordinary run has one that no
-other test has; all of them: ``pytest --matrix tests/labs/kube/test_bootstrap_matrix.py``.
+Nine combinations cover every pair of values. A normal run includes only one combination that no other test
+covers. To run all of them: ``pytest --matrix tests/labs/kube/test_bootstrap_matrix.py``.
 """
 
 from __future__ import annotations
@@ -43,19 +43,19 @@ pytestmark = [
 ]
 
 OLD, NEW, BARE = image(DEBIAN), image(), name(release(), shell=False)
-"""Of etcd 3.4 and of the one under test, and that one without a shell."""
+"""Images of etcd 3.4, of the version under test, and of that version without a shell."""
 
 
 @dataclass(frozen=True)
 class Combination:
-    """One way of bringing a cluster up."""
+    """One bootstrap configuration."""
 
     size: int
     tls: Tls
     image: str
     users: bool
     ordinary: bool = False
-    """Whether the ordinary run has it too."""
+    """Whether the combination also runs without --matrix."""
 
     def __str__(self) -> str:
         users = "users" if self.users else "open"
@@ -74,7 +74,7 @@ COMBINATIONS = (
     Combination(5, Tls.PROVIDED, NEW, False),
 )
 SCALED = {1: 3, 5: 3}
-"""To how many voters a cluster of a size goes, where nobody asks for users."""
+"""Maps the initial size to the size to scale to. Used only without authentication."""
 
 
 def secret(name: str, ca: Path, cert: Path, key: Path) -> dict[str, Any]:
@@ -90,7 +90,7 @@ def secret(name: str, ca: Path, cert: Path, key: Path) -> dict[str, Any]:
 
 
 def brought(place: Place, folder: Path) -> TlsFiles:
-    """Certificates that the operator brings, as Secrets."""
+    """Create user-provided certificates and store them in Secrets."""
     domain = f"etcd.{place.name}.svc.cluster.local"
     pki = make_pki(folder, (f"*.{domain}", domain, "localhost"))
     pair = (pki.ca, pki.server_cert, pki.server_key)
@@ -134,7 +134,7 @@ def session_for(place: Place, root: Path, way: Combination) -> Iterator[Session]
     [pytest.param(c, id=str(c), marks=() if c.ordinary else pytest.mark.matrix) for c in COMBINATIONS],
 )
 def test_a_whole_life(place: Place, tmp_path: Path, way: Combination) -> None:
-    """Brought up, healthy, written to, a member restarted, scaled, torn down; nothing is left."""
+    """Bootstrap, write, restart a member, scale and tear down. No objects may remain."""
     with session_for(place, tmp_path, way) as session:
         times = [time.monotonic()]
 
@@ -152,13 +152,13 @@ def test_a_whole_life(place: Place, tmp_path: Path, way: Combination) -> None:
         assert {f"v{r.reading.status.version}" for r in shot.rows if r.reading.status} == {
             way.image.rpartition(":")[2]
         }
-        # Each endpoint is given some seconds, and the pods of other tests start meanwhile.
+        # Retry, because pods of other tests start at the same time and can make a health check time out.
         wait_until(lambda: session.check_health().healthy, "all are healthy", 60, 0.5)
         first, last = (session.writer(shot.members[at].id) for at in (0, -1))
         first.put(b"written", b"yes", 5)
         found = last.get(b"written", 5)
         assert found is not None and found.value == b"yes"
-        # The only member of one is restarted by the word of who knows that it is down meanwhile.
+        # Restarting the only member causes downtime, so it needs an override.
         do("restart-node", f"etcd-{way.size - 1}", "new" if way.size == 1 else None)
         times.append(time.monotonic())
         if way.size in SCALED and not way.users:

@@ -1,4 +1,4 @@
-"""One cluster from its bootstrap to its end: scaled, a pod lost with its PVC, restored, torn down."""
+"""One cluster's lifecycle: bootstrap, scale, lose a pod with its PVC, restore and tear down."""
 
 from __future__ import annotations
 
@@ -27,19 +27,19 @@ HELPER = "localhost/busybox:latest"
 
 
 class Life:
-    """A session and what is done in it."""
+    """A session with helpers for running actions and checking data."""
 
     def __init__(self, session: Session) -> None:
         self.session = session
 
     def do(self, action: str, node: str = "", **options: Any) -> str:
-        """Carry an action out, the cluster's name typed; its last message."""
+        """Run an action with an override, and return its result message."""
         result = self.session.execute(prepared(self.session, action, node, **options), override="new")
         assert result.outcome is Outcome.DONE, result.message
         return result.message
 
     def voters(self) -> list[str]:
-        """Those that are healthy, once all are."""
+        """Wait until all members are healthy voters, and return their names."""
 
         def well(shot: ClusterSnapshot) -> bool:
             return len(shot.answers) == len(shot.voters) == len(shot.members) and shot.leader_id is not None
@@ -53,7 +53,7 @@ class Life:
         self.session.writer(leader).put(b"color", value, 5)
 
     def held(self) -> set[bytes]:
-        """What each member holds."""
+        """Return the distinct values of the test key across all members."""
         found = (
             self.session.writer(m.id).get(b"color", 5, serializable=True)
             for m in self.session.fresh(5).members
@@ -62,7 +62,7 @@ class Life:
 
 
 def test_scaled_a_pod_and_its_claim_lost_restored_and_torn_down(place: Place, tmp_path: Path) -> None:
-    """With certificates of its own, and an image without a shell."""
+    """Uses generated certificates and an image without a shell."""
     with session_on(place, tmp_path, plan_for(place), helper_image=HELPER) as session:
         life = Life(session)
         assert bring_up(session).outcome is Outcome.DONE
@@ -79,7 +79,7 @@ def test_scaled_a_pod_and_its_claim_lost_restored_and_torn_down(place: Place, tm
             return row is not None and row.node is not None and row.node.run_state is RunState.FAILED
 
         wait_until(lost, "etcd-1 came without its data", 90, 0.5)
-        # It has not joined as the member that it was, and the way out is said at once.
+        # The pod has not rejoined under its old ID, and the health check immediately suggests the remedy.
         told = [f for f in session.check_health().findings if f.remedy == "replace-member"]
         assert told and all("etcd-1" in finding.message for finding in told)
         life.do("replace-member", "etcd-1")
@@ -97,7 +97,8 @@ def test_scaled_a_pod_and_its_claim_lost_restored_and_torn_down(place: Place, tm
         assert life.voters() == five[:3] and place.get("pdb", "etcd")["spec"]["minAvailable"] == 2
         files = place.get("configmap", "etcd-config")["data"]
         assert sorted(files) == [f"{name}.yaml" for name in five[:3]]
-        # A pod that loses its volume finds nobody, and does not vote as the member that it was.
+        # Each config lists only its own member, so a pod that loses its volume cannot rejoin under its old
+        # ID.
         assert {yaml.safe_load(text)["initial-cluster"].count("=") for text in files.values()} == {1}
         assert session.interrupted() == ()
         life.do("destroy", data="delete")

@@ -1,4 +1,4 @@
-"""The disruption budget of a StatefulSet that was brought up here follows its voters at every step."""
+"""The PodDisruptionBudget of a bootstrapped StatefulSet tracks the number of voters at every step."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]
 
 
 def kept(place: Place) -> int:
-    """What the budget says, by kubectl."""
+    """Return the budget's minAvailable, read with kubectl."""
     found: int = place.get("pdb", "etcd")["spec"]["minAvailable"]
     return found
 
@@ -36,7 +36,7 @@ def said_by(plan: Plan) -> list[int]:
 
 
 def carried_out(session: Session, plan: Plan, place: Place) -> None:
-    """After no step could a drain that the budget allows leave fewer voters than a quorum."""
+    """Run a plan, asserting after each step that no drain allowed by the budget could break the quorum."""
 
     def watch(report: Progress) -> None:
         if report.phase != "done":
@@ -44,7 +44,7 @@ def carried_out(session: Session, plan: Plan, place: Place) -> None:
         shot = session.fresh(5)
         voters = {m.name for m in shot.members if not m.is_learner}
         ready = set(place.ready())
-        # The worst that may be left: everybody who does not vote, and no more than must stay.
+        # Worst case: only minAvailable pods remain, and they include every non-voter.
         assert kept(place) - len(ready - voters) >= quorum_of(len(voters)), report
 
     result = session.execute(plan, progress=watch)
@@ -63,15 +63,15 @@ def test_it_follows_one_voter_more_and_one_of_somebody_else_is_left_alone(
         assert any("set `members: 4` in its `bootstrap`" in text for text in plan.consequences)
         carried_out(session, plan, place)
         assert kept(place) == quorum_of(4)
-        # Somebody has set it by hand, and it is set right again without a node coming or going.
+        # A manually changed budget is corrected without adding or removing a node.
         place.run("patch", "pdb", "etcd", "--type=merge", "-p", '{"spec": {"minAvailable": 1}}')
         plan = prepared(session, "scale", voters=4)
         assert [step.verb for step in plan.steps] == [KEEP]
         carried_out(session, plan, place)
-        # The profile still says three: that is no way to go back to three.
+        # The profile still has three members, but a bootstrap must not scale back to three.
         with pytest.raises(GuardRefused, match="with unknown members etcd-3"):
             bring_up(session)
-        # One that bears another's name: the review tells what to do, and that does it.
+        # For a budget managed by another tool, the review shows a kubectl command, and that command works.
         place.run("label", "pdb", "etcd", "app.kubernetes.io/managed-by=Helm", "--overwrite")
         plan = prepared(session, "scale", voters=3)
         assert said_by(plan) == []
@@ -84,13 +84,13 @@ def test_it_follows_one_voter_more_and_one_of_somebody_else_is_left_alone(
 
 @pytest.mark.long
 def test_from_three_to_five_and_back_cut_off_undone_and_finished(place: Place, tmp_path: Path) -> None:
-    """What `render` prints for the new size, of the profile as the review asks for it, is what is there."""
+    """After the profile is updated as the review suggests, `render` matches the live objects."""
     boot = plan_for(place, Tls.NONE)
     with session_on(place, tmp_path, boot) as session:
         assert bring_up(session).outcome is Outcome.DONE
         grow = prepared(session, "scale", voters=5)
         assert said_by(grow) == [3, 4, 3]
-        # The second one comes already: undone, it is as it was.
+        # Interrupt when the second new member is about to be added. Undo must restore the original state.
         second = [i for i, step in enumerate(grow.steps) if step.verb == "member.add"][1]
         cut_off(session, grow, second)
         assert kept(place) == 4
@@ -112,7 +112,7 @@ def test_from_three_to_five_and_back_cut_off_undone_and_finished(place: Place, t
         assert said_by(shrink) == [4, 3, 2]
         carried_out(session, shrink, place)
         assert kept(place) == 2
-        # Nor is a profile that still says five a way to five.
+        # Likewise, bootstrapping a profile that still has five members must not scale up to five.
         again = bring_up(session)
         assert again.outcome is Outcome.FAILED and again.steps_done == 0
         assert "the cluster exists without etcd-3, etcd-4; a bootstrap does not add members" in again.message
@@ -121,7 +121,7 @@ def test_from_three_to_five_and_back_cut_off_undone_and_finished(place: Place, t
 
 
 def rendered(place: Place, root: Path, boot: Any) -> None:
-    """What `render` prints is what is there, and may be applied under the same name."""
+    """Assert that `render` matches the live objects and can be applied with the same field manager."""
     cli = cli_on(place, root, boot)
     done = cli("render", "new", "--existing")
     assert done.returncode == 0, done.stderr

@@ -1,4 +1,4 @@
-"""An API server that is busy in the middle of a plan: the answers 429 are made here, all others are real."""
+"""A busy API server during a plan. The 429 responses are injected, and all other responses are real."""
 
 from __future__ import annotations
 

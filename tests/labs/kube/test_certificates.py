@@ -1,4 +1,4 @@
-"""TLS to real pods: the name that is checked, and the Secret that its certificate comes from."""
+"""TLS to real pods: hostname verification, and loading the client certificate from a Secret."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
 def make_secret(place: Place, root: Path) -> None:
-    """Make the Secret with new certificates of a new CA, for the name of the first pod alone."""
+    """Create the Secret with a new CA and a server certificate that is valid only for the first pod."""
     pki = make_pki(root, dns=(place.host("etcd-0"), "localhost"))
     parts = {
         "ca.pem": pki.ca,
@@ -32,7 +32,7 @@ def make_secret(place: Place, root: Path) -> None:
 
 
 def renewed(place: Place, uid: str) -> bool:
-    """Whether another pod than that one is ready in the first place."""
+    """Return whether etcd-0 has been replaced by a new pod that is ready."""
     pod = place.pods().get("etcd-0") or {"metadata": {"uid": uid}}
     states = pod.get("status", {}).get("containerStatuses") or [{}]
     return pod["metadata"]["uid"] != uid and bool(states[0].get("ready"))
@@ -53,7 +53,8 @@ def test_the_pods_own_name_is_checked_in_tls_with_a_certificate_of_a_secret(
 
         shot = console.until(told)
         assert len(shot.rows) == 2 and all(row.endpoint.startswith("https://") for row in shot.rows)
-        # All are replaced, the CA too: etcd reads them when it starts again, the console when refused.
+        # Replace all certificates and the CA. etcd reloads them on restart, and the console after a TLS
+        # error.
         before = place.pods()["etcd-0"]["metadata"]["uid"]
         place.run("delete", "secret", "etcd-tls")
         make_secret(place, tmp_path / "renewed")
@@ -61,7 +62,7 @@ def test_the_pods_own_name_is_checked_in_tls_with_a_certificate_of_a_secret(
         wait_until(lambda: renewed(place, before), "another pod runs", 60)
         console.from_now()
         console.until(told)
-    # Who may not read the Secret is told so, and sees the pods.
+    # A user who cannot read the Secret gets a clear error and can still see the pods.
     file = as_somebody(place, tmp_path / "kubeconfig", documented_rules()[0])
     with console_on(place, tmp_path, tls_secret="etcd-tls", kubeconfig=file) as console:
         wanted = 'secrets "etcd-tls"'

@@ -1,4 +1,4 @@
-"""A seeded selection of what ``make chaos PROVIDER=kube`` runs in full."""
+"""A seeded subset of the cases that ``make chaos PROVIDER=kube`` runs."""
 
 from __future__ import annotations
 
@@ -35,6 +35,6 @@ def test_nothing_is_lost(kube: Kube, tmp_path: Path, name: str, point: Point) ->
     random = Random(f"{SEED} {name}")
     outcome = attempt(tmp_path, BY_NAME[name], 3, CURRENT, point, random, KubeStaging(kube))
     assert outcome.hit, "the plan ended before the fault came"
-    # How long elections take says nothing here: other tests start pods on the same machine meanwhile.
+    # Election time is not checked, because other tests start pods on the same machine at the same time.
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0)
     assert outcome.written > 30

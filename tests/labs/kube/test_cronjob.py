@@ -1,4 +1,4 @@
-"""The CronJob that ``render cronjob`` prints, run by Kubernetes: a snapshot arrives in object storage."""
+"""Kubernetes runs the CronJob from ``render cronjob``, and a snapshot arrives in object storage."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ KEPT = {"to": f"s3://{BUCKET}/prod/", "keep": 2, "every": "6h"}
 
 @pytest.fixture
 def storage(place: Place) -> dict[str, str]:
-    """MinIO in a pod; the variables that others in the namespace need for it."""
+    """Run MinIO in a pod, and return the environment variables that other pods need to reach it."""
     environ = {"MINIO_ROOT_USER": "tester", "MINIO_ROOT_PASSWORD": SECRET, "MINIO_UPDATE": "off"}
     serve = (
         f"mkdir -p /data/{BUCKET} && exec /programs/minio server --quiet --anonymous --address :{PORT} /data"
@@ -64,7 +64,7 @@ def storage(place: Place) -> dict[str, str]:
 
 @pytest.fixture
 def image(kube: Kube, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The image of this checkout, in the lab."""
+    """Build the image of this checkout and import it into the lab."""
     del kube
     lab, archive = settings.from_environment(), tmp_path_factory.mktemp("image") / "image.tar"
     application.write(archive)
@@ -76,7 +76,7 @@ def image(kube: Kube, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]
 
 @contextlib.contextmanager
 def reached(place: Place, pod: str, port: int) -> Iterator[str]:
-    """Forward a port of this machine to a pod; its address."""
+    """Forward a local port to a pod, and yield the local address."""
     command = [_kubectl(place.kube.lab), "-n", place.name, "port-forward", f"pod/{pod}", f":{port}"]
     with subprocess.Popen(command, env=place.kube.environ(), stdout=subprocess.PIPE, text=True) as process:
         try:
@@ -89,13 +89,13 @@ def reached(place: Place, pod: str, port: int) -> Iterator[str]:
 
 
 def run_once(place: Place, manifests: str, storage: dict[str, str], file: Path) -> None:
-    """Do what the comments of the manifests say, and run the job at once until it has ended.
+    """Follow the instructions in the manifests' comments, then run the job once and wait for it.
 
     Args:
         place: the job's namespace.
-        file: made for the credentials.
+        file: path of the credentials file to create.
     """
-    # The command that the comments name, for a file that ends with a line break.
+    # Run the command from the comments, with a file that ends in a newline.
     (command,) = re.findall(r"^# +kubectl (.*)--from-env-file=FILE$", manifests, re.MULTILINE)
     file.write_text("".join(f"{name}={value}\n" for name, value in {**storage, **KEYS}.items()))
     place.kube.run(*command.split(), f"--from-env-file={file}")
@@ -108,7 +108,7 @@ def run_once(place: Place, manifests: str, storage: dict[str, str], file: Path) 
 
 
 def only_snapshot(cli: Cli, address: str) -> dict[str, Any]:
-    """Return what is told of the only snapshot in the storage, after it was verified."""
+    """Verify the only snapshot in the storage, and return its entry from `snapshot list`."""
     there = {**NOWHERE, **KEYS, "AWS_ENDPOINT_URL": f"http://{address}"}
     (kept,) = cli.json("snapshot", "list", f"s3://{BUCKET}/prod/", "-o", "json", **there)
     verified = cli("snapshot", "verify", kept["file"], **there)
@@ -121,7 +121,7 @@ def test_a_snapshot_arrives_in_object_storage(
     place: Place, tmp_path: Path, storage: dict[str, str], image: str
 ) -> None:
     place.config_files(3)
-    # And that of the storage.
+    # Three etcd pods plus the MinIO pod.
     place.wait_ready(4)
     place.etcdctl("put", "color", "blue")
     cli = Cli(tmp_path, {"KUBECONFIG": place.kube.kubeconfig})
@@ -129,7 +129,7 @@ def test_a_snapshot_arrives_in_object_storage(
     cli.config(yaml.safe_dump({"profiles": {"prod": profile}}))
     done = cli("render", "cronjob", "prod", "--image", image)
     assert done.returncode == 0, done.stderr
-    # Kubernetes itself refuses a pod with more rights than this standard gives.
+    # Make Kubernetes reject any pod that exceeds the "restricted" Pod Security Standard.
     strict = "pod-security.kubernetes.io/enforce=restricted"
     place.kube.run("label", "namespace", place.name, strict)
     run_once(place, done.stdout, storage, tmp_path / "variables")
@@ -140,13 +140,13 @@ def test_a_snapshot_arrives_in_object_storage(
 
 @pytest.fixture
 def control_plane(kube: Kube, tmp_path: Path) -> Iterator[str]:
-    """Name of the lab's node, with etcd on it as kubeadm leaves it."""
+    """Run a kubeadm-style static etcd pod on the lab's node, and yield the node's name."""
     lab = settings.from_environment()
     pki = as_kubeadm_names(make_pki(tmp_path / "pki", dns=("localhost",), ips=(lab.node_ip, "127.0.0.1")))
     there = Path(CERTS)
     made = [folder for folder in (there, *there.parents) if not folder.exists()]
     there.mkdir(parents=True, exist_ok=True)
-    # The kubelet alone sees the certificates there.
+    # Mount the certificates only in the kubelet's mount namespace.
     inside = ["nsenter", "-m", "-t", str(Processes(lab.state_dir).pid("mountns"))]
     subprocess.run([*inside, "mount", "--bind", str(pki), CERTS], check=True)
     label = "node-role.kubernetes.io/control-plane"
@@ -168,7 +168,7 @@ def control_plane(kube: Kube, tmp_path: Path) -> Iterator[str]:
 def test_of_a_control_plane(
     place: Place, tmp_path: Path, storage: dict[str, str], image: str, control_plane: str
 ) -> None:
-    """The job runs on the node, with the certificates that are there."""
+    """The job runs on the control plane node and uses the node's certificates."""
     system = Place(place.kube, "kube-system")
     cli = Cli(tmp_path, {"KUBECONFIG": place.kube.kubeconfig})
     profile = {"kind": "kube", "context": place.kube.context, "static_pods": True, "snapshots": KEPT}
@@ -177,7 +177,7 @@ def test_of_a_control_plane(
     assert control_plane.endswith(row["name"])
     done = cli("render", "cronjob", "prod", "--image", image)
     assert done.returncode == 0, done.stderr
-    # The names of Kubernetes' DNS are for pods with a network of their own.
+    # Use the pod IP, because cluster DNS names do not resolve in a hostNetwork pod.
     address = place.get("pod", "store")["status"]["podIP"]
     try:
         there = {**storage, "AWS_ENDPOINT_URL": f"http://{address}:{PORT}"}

@@ -1,4 +1,4 @@
-"""What resuming and undoing make of an interrupted plan, step by step."""
+"""The steps that resume and undo derive from an interrupted plan."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ MARKS = {"-": "pending", "r": "begun", "d": "done", "f": "failed"}
 
 
 def node(verb: str, number: int = 3, **more: Any) -> Step:
-    """Sent is what its title says."""
+    """Return a node step whose title and call are both "VERB nNUMBER"."""
     name = f"{verb} n{number}"
     fields = {key: more.pop(key) for key in ("undo", "verify", "guards", "final", "again") if key in more}
     return Step(f"node.{verb}", {"node": f"n{number}", **more}, name, name, **fields)
@@ -39,7 +39,10 @@ def member(verb: str, number: int, known: bool = True, **more: Any) -> Step:
 
 
 def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any) -> InterruptedPlan:
-    """A plan of which each step was done (d), running (r), has failed (f) or was not reached (-)."""
+    """Build an interrupted plan.
+
+    `marks` has one letter per step: done (d), running (r), failed (f), pending (-).
+    """
     plan = Plan("p1", "test", "test", "lab", CLUSTER, steps, member_ids=(1, 3), members=(1, 2, 3), **fields)
     states = tuple(StepState(StepStatus(MARKS[mark])) for mark in marks)
     return InterruptedPlan(StoredPlan(plan, states, "lab", "paper", ENDED, {}, "", before), "why")
@@ -65,12 +68,12 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
     [
         (left("--", STOP, START), UP, ["stop n3", "start n3"]),
         (left("r-", STOP, START), UP, ["stop n3", "start n3"]),
-        # It had its effect: that is awaited once more, unless it must be carried out again.
+        # A step that took effect is only verified again, unless it is marked to be repeated.
         (left("r-", replace(STOP, verify=IS_DOWN), START), DOWN, ["check: stop n3", "start n3"]),
         (left("r-", replace(STOP, verify=IS_DOWN), START), UP, ["stop n3", "start n3"]),
         (left("f-", replace(STOP, verify=IS_DOWN, again=True), START), DOWN, ["stop n3", "start n3"]),
         (left("d-", STOP, START), DOWN, ["start n3"]),
-        # What was started has ended since, what was stopped runs again, as after a boot.
+        # A started node has exited since, or a stopped node is running again, as after a reboot.
         (left("d-", node("start", 2), START), seen(3, down=(2, 3)), ["start n2", "start n3"]),
         (left("dd-", node("start", 2), node("stop", 2), START), seen(3, down=(2, 3)), ["start n3"]),
         (left("d-", node("start", 2), START), DOWN, ["start n3"]),
@@ -81,7 +84,7 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
         (left("ddr", STOP, ASIDE, PREPARE), DOWN, ["stop n3", "set-aside n3", "prepare n3"]),
         (left("d-", node("stop", 2), PREPARE), DOWN, ["prepare n3"]),
         (left("d-", STOP, PREPARE), DOWN, ["prepare n3"]),
-        # n3 belongs to another member by now.
+        # The node n3 now belongs to another member.
         (left("--", node("stop", member=9), node("start", 2, member=2)), UP, ["start n2"]),
     ],
 )  # fmt: skip
@@ -96,7 +99,7 @@ def test_a_resumed_plan_knows_where_it_comes_from() -> None:
     assert (plan.id, plan.origin, plan.title, plan.undoes) == ("p2", "p1", "finish: test", False)
     assert (plan.member_ids, plan.members, plan.undone_before) == ((1,), (1, 2, 3), 2)
     assert plan.consequences[0] == "1 step was done before; why"
-    # What may have happened must not fail on having happened.
+    # A step that may already have taken effect loses the guards that would fail because of that.
     assert [guard.name for guard in plan.steps[0].guards] == ["quorum-after-loss"]
     fresh = resume.finish_plan(left("--", replace(STOP, guards=guards), START), UP, "p2")
     assert fresh.steps[0].guards == guards
@@ -105,7 +108,7 @@ def test_a_resumed_plan_knows_where_it_comes_from() -> None:
     assert resume.finish_plan(more, UP, "p2").consequences[0].startswith("2 steps were done before")
     with pytest.raises(UsageError, match="no steps remain of 'test'"):
         resume.finish_plan(left("r", node("stop", member=9)), UP, "p2")
-    # A removal whose answer was lost, and which happened.
+    # The removal was applied, but its response was lost.
     gone = replace(member("remove", 7), verify=Check("member-gone", {"member": 7}))
     assert resume.finish_plan(left("r-", gone, START), UP, "p2").steps[0].verb == "wait"
 
@@ -141,7 +144,7 @@ def test_a_member_whose_id_was_never_heard_is_found_by_its_peer_url(
     found = left(f"{mark}-", member("add", 20, known=False), start)
     steps = resume.with_member_id(found, seen(3, unstarted=unstarted)).entry.plan.steps
     assert [step.args["member"] for step in steps] == [known, known]
-    # One that has started was added by somebody else.
+    # A member that has already started must have been added by another client.
     found = left(f"{mark}-", member("add", 3, known=False), START)
     assert resume.with_member_id(found, UP).entry.plan.steps[0].args["member"] is None
 
@@ -158,12 +161,12 @@ ADD = member("add", 3, undo=member("remove", 3))
         (left("d-", STOP, node("start", 2, undo=node("stop", 2))), UP, ["start n3"]),
         (left("d", STOP, before=(node("start", 2, undo=node("stop", 2)),)), UP, ["start n3", "stop n2"]),
         (left("dd", STOP, STOP), UP, ["start n3"]),
-        # The node, or the member itself, has gone to others since.
+        # The node now belongs to another member, or the member was removed.
         (left("dd", node("stop", undo=node("start", member=9)), STOP), UP, ["start n3"]),
         (left("dd", STOP, member("add", 7, undo=member("remove", 7))), UP, ["start n3"]),
         (left("dd", STOP, ADD), UP, ["remove n3", "start n3"]),
         (left("d", member("add", 7, undo=member("remove", 7))), UP, ["check: remove n7"]),
-        # Nobody has heard which member it added, if any: that one is left alone.
+        # We never learned which member the step added, if any, so undo removes none.
         (left("dr", STOP, UNHEARD), UP, ["start n3"]),
         (left("d", member("add", 7, undo=member("remove", 7))), replace(UP, members_error="x"),
          ["remove n7"]),
@@ -208,11 +211,11 @@ def test_an_undo_says_what_it_cannot_take_back() -> None:
     assert resume.undo_plan(InterruptedPlan(entry, ""), UP, "p2").cluster_id == CLUSTER
 
 
-# -- which plans are offered -----------------------------------------------------------------
+# -- listing interrupted plans ---------------------------------------------------------------
 
 
 def stored(tmp_path: Path, **fields: Any) -> PlanStore:
-    """A store with one plan whose console was killed in its first step."""
+    """Return a store with one plan that has completed its first step and is running its second."""
     kept = PlanStore(tmp_path / "plans")
     plan = replace(left("--", STOP, START).entry.plan, **fields)
     file = kept.begin(plan, "lab", "paper", ())
@@ -280,7 +283,7 @@ def test_with_node_changes_what_the_list_and_the_rows_say() -> None:
     assert row is not None and row.node is shot.nodes[2]
 
 
-# -- once a cluster serves again -------------------------------------------------------------
+# -- when the cluster is serving again -------------------------------------------------------
 
 FORCE = node("force-new", 1, undo=node("stop", 1))
 COPY = Step(
@@ -303,7 +306,7 @@ ALONE = Check("alone", {"node": "n1"})
         ({"clusters": (7,)}, UP, False),
         ({"clusters": (CLUSTER,)}, seen(3, down=(2, 3)), False),
         ({"clusters": (CLUSTER,)}, seen(3, leader=0), False),
-        # The one member that is left of it is what the recovery has made.
+        # A single remaining member is the result of the recovery, not the old cluster.
         ({"clusters": (CLUSTER,)}, seen(1), False),
     ],
 )  # fmt: skip
@@ -320,7 +323,7 @@ def test_data_that_has_moved_on_is_not_replaced_by_its_copy() -> None:
     steps = (node("stop", 1, undo=node("start", 1)), COPY)
     assert undone(left("dd", *steps, clusters=(CLUSTER,)), UP) == ["start n1"]
     assert undone(left("dd", *steps, clusters=(7,)), UP) == ["back n1", "start n1"]
-    # Other data than a copy comes back in any case.
+    # Data that was moved instead of copied is always restored.
     moved = replace(COPY, verb="data.shelve")
     assert undone(left("dd", steps[0], moved, clusters=(CLUSTER,)), UP) == ["back n1", "start n1"]
 
