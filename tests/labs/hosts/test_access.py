@@ -31,9 +31,7 @@ from tests.support.tools import release
 pytestmark = pytest.mark.timeout(150)
 
 
-def test_passwords_of_logins_and_of_sudo_are_asked_once(
-    lab: Lab, cluster: LabCluster, tmp_path: Path
-) -> None:
+def test_login_and_sudo_passwords_are_asked_once(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """They are also used to set up a new host, and never appear in a file or log."""
     prompter = Answers(pat="pat-secret")
     hosts = ("pat@n1", "pat@n2", "n3", "pat@n4")
@@ -101,7 +99,7 @@ def connection(lab: Lab, secrets: Secrets) -> Iterator[Connection]:
 
 
 @pytest.mark.long
-def test_an_answer_has_time_and_a_refused_password_is_sent_only_once(lab: Lab) -> None:
+def test_prompt_does_not_time_out_and_rejected_password_is_sent_only_once(lab: Lab) -> None:
     """Repeated failures lock an account, and automatic reconnects would quickly cause them."""
     host, asked = lab["n1"], list[str]()
     answer: str | None = "pat-secret"
@@ -149,7 +147,7 @@ def code(count: int) -> str:
     return f"{(int.from_bytes(digest[at : at + 4]) & 0x7FFFFFFF) % 10**6:06}"
 
 
-def test_a_code_is_asked_for_at_every_login_and_the_password_once(lab: Lab) -> None:
+def test_one_time_code_is_asked_at_every_login_and_password_once(lab: Lab) -> None:
     """PAM accepts each code only once."""
     host, prompts = lab["n1"], list[str]()
 
@@ -189,7 +187,7 @@ def agent(folder: Path, key: Path) -> Iterator[Path]:
         process.wait(5)
 
 
-def test_two_jumps_with_accounts_of_their_own_and_a_seed_host(
+def test_two_jump_hosts_with_separate_users_and_one_seed_host(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     """One jump host uses a key with a passphrase. The other one and the etcd hosts use a key in the agent."""
@@ -213,9 +211,7 @@ def test_two_jumps_with_accounts_of_their_own_and_a_seed_host(
     assert len(prompter.prompts) == 1
 
 
-def test_the_command_line_from_outside_and_on_the_jump_host(
-    lab: Lab, cluster: LabCluster, tmp_path: Path
-) -> None:
+def test_cli_works_from_outside_and_on_the_jump_host(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """ "On the jump host" means that etcdtui runs in that machine's network namespace and connects directly."""
     config = tmp_path / "config.yaml"
     config.write_text(
@@ -267,7 +263,7 @@ def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluste
     assert sum(row["revision"] is not None for row in rows) == 2, rows
 
 
-def test_a_console_of_another_account_finds_the_hosts_locked(
+def test_host_lock_is_visible_to_a_console_of_another_user(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
     """One user has passwordless sudo, and the other needs a sudo password."""

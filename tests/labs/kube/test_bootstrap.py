@@ -69,7 +69,7 @@ def session_on(
 
 
 @pytest.mark.usefixtures("data_home")
-def test_brought_up_however_often_it_is_cut_off(place: Place, tmp_path: Path) -> None:
+def test_bootstrap_completes_after_interruption_at_every_step(place: Place, tmp_path: Path) -> None:
     plan = plan_for(place)
     with session_on(place, tmp_path, plan) as session:
         steps = len(session.prepare("bootstrap").steps)
@@ -111,7 +111,7 @@ def objects(place: Place) -> list[str]:
 
 @pytest.mark.long
 @pytest.mark.usefixtures("data_home")
-def test_undone_by_the_next_console_wherever_it_stopped(place: Place, tmp_path: Path) -> None:
+def test_interrupted_bootstrap_can_be_undone_at_any_step(place: Place, tmp_path: Path) -> None:
     """Undo deletes the objects that the bootstrap created. A pre-existing Service and the PVCs are kept."""
     plan = plan_for(place)
     port = {"name": "client", "port": 2379, "targetPort": "client", "protocol": "TCP"}
@@ -140,7 +140,7 @@ def test_undone_by_the_next_console_wherever_it_stopped(place: Place, tmp_path: 
     assert [pvc["metadata"]["name"] for pvc in pvcs] == [f"data-etcd-{n}" for n in range(3)]
 
 
-def test_a_claim_of_an_earlier_cluster_is_not_taken(place: Place, tmp_path: Path) -> None:
+def test_leftover_pvc_blocks_the_bootstrap(place: Place, tmp_path: Path) -> None:
     pvc = {
         "apiVersion": "v1",
         "kind": "PersistentVolumeClaim",
@@ -156,7 +156,7 @@ def test_a_claim_of_an_earlier_cluster_is_not_taken(place: Place, tmp_path: Path
 
 
 @pytest.mark.long
-def test_from_the_command_line(place: Place, tmp_path: Path) -> None:
+def test_bootstrap_and_destroy_from_the_command_line(place: Place, tmp_path: Path) -> None:
     """``bootstrap --dry-run`` lists the steps and changes nothing. ``--yes`` creates a healthy cluster."""
     plan = plan_for(place, Tls.NONE)
     cli = cli_on(place, tmp_path, plan)
@@ -190,7 +190,7 @@ def test_from_the_command_line(place: Place, tmp_path: Path) -> None:
     wait_until(lambda: place.get("pvc")["items"] == [], "PVCs gone", 60)
 
 
-def test_a_teardown_deletes_only_what_is_its_own(place: Place, tmp_path: Path) -> None:
+def test_teardown_deletes_only_its_own_objects(place: Place, tmp_path: Path) -> None:
     """It keeps objects managed by Helm, objects of a later bootstrap, and older PVCs."""
     pvc = {
         "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-etcd-7"},

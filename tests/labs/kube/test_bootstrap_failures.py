@@ -80,7 +80,7 @@ CASES: dict[str, tuple[dict[str, Any], str, tuple[str, ...]]] = {
 
 @pytest.mark.long
 @pytest.mark.usefixtures("in_the_lab")
-def test_why_it_does_not_become_healthy_is_told_in_words(kube: Kube, tmp_path: Path) -> None:
+def test_unhealthy_bootstrap_reports_the_reason(kube: Kube, tmp_path: Path) -> None:
     """The cases run in parallel in separate namespaces, because most of their time is spent waiting."""
     with ThreadPoolExecutor(len(CASES)) as pool:
         found = pool.map(lambda case: failure_of(kube, tmp_path / case, case), CASES)
@@ -124,7 +124,7 @@ def failure_of(kube: Kube, root: Path, case: str) -> str:
 
 @pytest.mark.long
 @pytest.mark.usefixtures("in_the_lab")
-def test_volumes_of_roots_are_told_with_the_setting_that_helps(place: Place, tmp_path: Path) -> None:
+def test_root_owned_volume_error_suggests_run_as_user(place: Place, tmp_path: Path) -> None:
     """With that setting in the profile, the same bootstrap then succeeds."""
     told = threading.Event()
 
@@ -141,9 +141,7 @@ def test_volumes_of_roots_are_told_with_the_setting_that_helps(place: Place, tmp
     assert result.outcome is Outcome.DONE, result.message
 
 
-def test_what_is_refused_or_somebody_elses_is_told_and_nothing_is_half_applied(
-    place: Place, tmp_path: Path
-) -> None:
+def test_conflicts_and_missing_permissions_apply_nothing(place: Place, tmp_path: Path) -> None:
     """A conflict with another manager's Service names the field and its manager, and the suggested fix works."""
     boot = plan_for(place, Tls.NONE)
     ours = Manifests(boot, "etcd", place.name).labels

@@ -133,7 +133,7 @@ def session_for(place: Place, root: Path, way: Combination) -> Iterator[Session]
     "way",
     [pytest.param(c, id=str(c), marks=() if c.ordinary else pytest.mark.matrix) for c in COMBINATIONS],
 )
-def test_a_whole_life(place: Place, tmp_path: Path, way: Combination) -> None:
+def test_full_cluster_lifecycle(place: Place, tmp_path: Path, way: Combination) -> None:
     """Bootstrap, write, restart a member, scale and tear down. No objects may remain."""
     with session_for(place, tmp_path, way) as session:
         times = [time.monotonic()]

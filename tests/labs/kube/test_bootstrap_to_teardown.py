@@ -61,7 +61,7 @@ class Life:
         return {each.value for each in found if each is not None}
 
 
-def test_scaled_a_pod_and_its_claim_lost_restored_and_torn_down(place: Place, tmp_path: Path) -> None:
+def test_scale_lose_a_pvc_restore_and_tear_down(place: Place, tmp_path: Path) -> None:
     """Uses generated certificates and an image without a shell."""
     with session_on(place, tmp_path, plan_for(place), helper_image=HELPER) as session:
         life = Life(session)

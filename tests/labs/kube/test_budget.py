@@ -52,9 +52,7 @@ def carried_out(session: Session, plan: Plan, place: Place) -> None:
 
 
 @pytest.mark.long
-def test_it_follows_one_voter_more_and_one_of_somebody_else_is_left_alone(
-    place: Place, tmp_path: Path
-) -> None:
+def test_budget_follows_scale_up_and_foreign_budget_is_not_changed(place: Place, tmp_path: Path) -> None:
     with session_on(place, tmp_path, plan_for(place, Tls.NONE)) as session:
         assert bring_up(session).outcome is Outcome.DONE
         assert kept(place) == 2
@@ -83,7 +81,7 @@ def test_it_follows_one_voter_more_and_one_of_somebody_else_is_left_alone(
 
 
 @pytest.mark.long
-def test_from_three_to_five_and_back_cut_off_undone_and_finished(place: Place, tmp_path: Path) -> None:
+def test_budget_is_correct_after_interrupted_scaling_undo_and_resume(place: Place, tmp_path: Path) -> None:
     """After the profile is updated as the review suggests, `render` matches the live objects."""
     boot = plan_for(place, Tls.NONE)
     with session_on(place, tmp_path, boot) as session:

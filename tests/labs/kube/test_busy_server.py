@@ -16,7 +16,7 @@ from tests.support.kube import Place
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
-def test_a_busy_server_ends_no_plan(three: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_plan_survives_429_responses(three: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     send, requests, refused = Api._send_once, count(), list[str]()
 
     def busy(self: Api, shown: Any, method: str, *rest: Any) -> Any:

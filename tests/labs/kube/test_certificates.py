@@ -38,9 +38,7 @@ def renewed(place: Place, uid: str) -> bool:
     return pod["metadata"]["uid"] != uid and bool(states[0].get("ready"))
 
 
-def test_the_pods_own_name_is_checked_in_tls_with_a_certificate_of_a_secret(
-    kube: Kube, place: Place, tmp_path: Path
-) -> None:
+def test_tls_from_a_secret_verifies_each_pods_hostname(kube: Kube, place: Place, tmp_path: Path) -> None:
     make_secret(place, tmp_path / "pki")
     place.config_files(2, tls=True)
     place.wait_ready(2)

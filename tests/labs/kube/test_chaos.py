@@ -31,7 +31,7 @@ BY_NAME = {operation.name: operation for operation in OPERATIONS}
 
 
 @pytest.mark.parametrize(("name", "point"), SELECTED, ids=lambda value: str(value))
-def test_nothing_is_lost(kube: Kube, tmp_path: Path, name: str, point: Point) -> None:
+def test_no_writes_are_lost_after_a_fault(kube: Kube, tmp_path: Path, name: str, point: Point) -> None:
     random = Random(f"{SEED} {name}")
     outcome = attempt(tmp_path, BY_NAME[name], 3, CURRENT, point, random, KubeStaging(kube))
     assert outcome.hit, "the plan ended before the fault came"

@@ -165,7 +165,7 @@ def control_plane(kube: Kube, tmp_path: Path) -> Iterator[str]:
             folder.rmdir()
 
 
-def test_of_a_control_plane(
+def test_cronjob_saves_a_snapshot_of_a_kubeadm_control_plane(
     place: Place, tmp_path: Path, storage: dict[str, str], image: str, control_plane: str
 ) -> None:
     """The job runs on the control plane node and uses the node's certificates."""

@@ -88,11 +88,13 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
         (left("--", node("stop", member=9), node("start", 2, member=2)), UP, ["start n2"]),
     ],
 )  # fmt: skip
-def test_what_is_left_to_do(found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]) -> None:
+def test_resume_runs_the_remaining_steps(
+    found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]
+) -> None:
     assert rest(found, snapshot) == titles
 
 
-def test_a_resumed_plan_knows_where_it_comes_from() -> None:
+def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
     guards = (Check("node-running", {}), Check("quorum-after-loss", {}), Check("node-stopped", {}))
     found = left("dr-", member("remove", 3), replace(STOP, guards=guards), START, undone_before=3)
     plan = resume.finish_plan(found, DOWN, "p2")
@@ -124,7 +126,7 @@ def test_a_resumed_plan_knows_where_it_comes_from() -> None:
         (left("--", member("add", 7, known=False), START), UP, ""),
     ],
 )  # fmt: skip
-def test_members_that_others_have_changed_since(
+def test_resume_is_refused_if_others_changed_the_added_member(
     found: InterruptedPlan, snapshot: ClusterSnapshot, problem: str
 ) -> None:
     if not problem:
@@ -137,7 +139,7 @@ def test_members_that_others_have_changed_since(
 @pytest.mark.parametrize(
     ("mark", "unstarted", "known"), [("r", 1, 20), ("f", 1, 20), ("-", 1, None), ("r", 0, None)]
 )
-def test_a_member_whose_id_was_never_heard_is_found_by_its_peer_url(
+def test_added_member_with_unknown_id_is_found_by_its_peer_url(
     mark: str, unstarted: int, known: int | None
 ) -> None:
     start = node("start", 20, member=None, peer_urls=[peer(20)])
@@ -177,22 +179,24 @@ ADD = member("add", 3, undo=member("remove", 3))
          ["remove n3"]),
     ],
 )  # fmt: skip
-def test_what_is_taken_back(found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]) -> None:
+def test_undo_reverts_the_completed_steps(
+    found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]
+) -> None:
     assert undone(found, snapshot) == titles
 
 
-def test_a_member_that_somebody_else_removed_is_looked_for_by_its_id() -> None:
+def test_undo_verifies_an_already_removed_member_by_its_id() -> None:
     added = left("d", member("add", 7, undo=member("remove", 7)))
     (step,) = resume.undo_plan(added, UP, "p2").steps
     assert step.verify is not None and step.verify.args["member"] == 7
 
 
-def test_an_addition_that_never_arrived_is_undone_already() -> None:
+def test_undo_of_an_add_that_never_took_effect_is_already_complete() -> None:
     (step,) = resume.undo_plan(left("r", UNHEARD), UP, "p2").steps
     assert step.verify is not None and run_check(step.verify, UP).done
 
 
-def test_an_undo_says_what_it_cannot_take_back() -> None:
+def test_undo_reports_the_steps_it_cannot_revert() -> None:
     found = left("dddr", STOP, ASIDE, Step("wait", {}, "wait", "wait"), START, undone_before=4)
     plan = resume.undo_plan(found, UP, "p2")
     assert plan.undone_before == 0
@@ -238,7 +242,7 @@ def stored(tmp_path: Path, **fields: Any) -> PlanStore:
         ({"place": "a"}, replace(UP, place="a"), True),
     ],
 )
-def test_the_plans_of_this_cluster_are_offered(
+def test_only_plans_of_this_cluster_are_listed(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     fields: dict[str, Any],
@@ -252,14 +256,14 @@ def test_the_plans_of_this_cluster_are_offered(
     assert [each.why for each in found] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
 
-def test_why_a_plan_was_left() -> None:
+def test_interruption_reason_names_the_step() -> None:
     entry = left("d-", STOP, START).entry
     assert resume._why(entry) == "its console exited before step 2 of 2 (start n3)"
     failed = replace(left("df", STOP, START).entry, outcome=Outcome.FAILED, message="no route")
     assert resume._why(failed) == "failed at step 2 of 2 (start n3): no route"
 
 
-def test_a_plan_that_was_done_to_its_end_is_put_away(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_fully_completed_plan_is_moved_to_finished(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     kept = PlanStore(tmp_path / "plans")
     file = kept.begin(left("--", STOP, START).entry.plan, "lab", "paper", ())
     for index in (0, 1):
@@ -277,7 +281,7 @@ def _full(_store: PlanStore, _plan_id: str) -> None:
     raise StoreError("no space left")
 
 
-def test_with_node_changes_what_the_list_and_the_rows_say() -> None:
+def test_with_node_helper_updates_both_nodes_and_rows() -> None:
     shot = with_node(UP, 3, run_state=RunState.FROZEN)
     row = shot.row_of_node("n3")
     assert row is not None and row.node is shot.nodes[2]
@@ -310,7 +314,7 @@ ALONE = Check("alone", {"node": "n1"})
         ({"clusters": (CLUSTER,)}, seen(1), False),
     ],
 )  # fmt: skip
-def test_whether_the_old_cluster_serves(
+def test_serves_again_detects_the_old_cluster(
     plan: dict[str, Any], snapshot: ClusterSnapshot, serves: bool
 ) -> None:
     found = left("dd", STOP, FORCE, **plan).entry.plan
@@ -319,7 +323,7 @@ def test_whether_the_old_cluster_serves(
         assert resume.serves_again(left("d", STOP, **plan).entry.plan, snapshot)
 
 
-def test_data_that_has_moved_on_is_not_replaced_by_its_copy() -> None:
+def test_undo_does_not_replace_newer_data_with_its_old_copy() -> None:
     steps = (node("stop", 1, undo=node("start", 1)), COPY)
     assert undone(left("dd", *steps, clusters=(CLUSTER,)), UP) == ["start n1"]
     assert undone(left("dd", *steps, clusters=(7,)), UP) == ["back n1", "start n1"]
@@ -328,7 +332,7 @@ def test_data_that_has_moved_on_is_not_replaced_by_its_copy() -> None:
     assert undone(left("dd", steps[0], moved, clusters=(CLUSTER,)), UP) == ["back n1", "start n1"]
 
 
-def test_an_old_upgrade_gives_no_member_that_came_since_the_old_release() -> None:
+def test_undo_of_an_upgrade_skips_members_that_joined_later() -> None:
     def switched(number: int, member: int) -> Step:
         args = {"node": f"n{number}", "member": member}
         back = Step("release.switch", args, f"back n{number}", "")
@@ -337,14 +341,14 @@ def test_an_old_upgrade_gives_no_member_that_came_since_the_old_release() -> Non
     assert undone(left("dd", switched(2, 9), switched(3, 3)), UP) == ["back n3"]
 
 
-def test_a_cluster_that_serves_already_is_not_made_again() -> None:
+def test_resume_does_not_recreate_a_cluster_that_is_already_serving() -> None:
     wait = Step("wait", {}, "wait", "wait", verify=FOUNDED)
     found = left("dr--", STOP, START, wait, node("stop", 2))
     assert rest(found, UP) == ["wait", "stop n2"]
     assert rest(found, DOWN) == ["start n3", "wait", "stop n2"]
 
 
-def test_what_a_resumed_plan_had_done_before(tmp_path: Path) -> None:
+def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Path) -> None:
     kept = stored(tmp_path)
     file = kept.begin(replace(left("--", STOP, START).entry.plan, id="p3"), "lab", "paper", ())
     file.mark(0, StepStatus.DONE)
