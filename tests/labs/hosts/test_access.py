@@ -212,7 +212,9 @@ def test_two_jump_hosts_with_separate_users_and_one_seed_host(
 
 
 def test_cli_works_from_outside_and_on_the_jump_host(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """ "On the jump host" means that etcdtui runs in that machine's network namespace and connects directly."""
+    """ "On the jump host" means that etcdtui runs in that machine's network namespace
+    and connects directly.
+    """
     config = tmp_path / "config.yaml"
     config.write_text(
         f"profiles:\n  prod: {{kind: ssh, hosts: [n1, n2, n3], ssh_config: {lab.ssh_config}}}\n"

@@ -142,7 +142,9 @@ def test_root_owned_volume_error_suggests_run_as_user(place: Place, tmp_path: Pa
 
 
 def test_conflicts_and_missing_permissions_apply_nothing(place: Place, tmp_path: Path) -> None:
-    """A conflict with another manager's Service names the field and its manager, and the suggested fix works."""
+    """A conflict with another manager's Service names the field and its manager, and the
+    suggested fix works.
+    """
     boot = plan_for(place, Tls.NONE)
     ours = Manifests(boot, "etcd", place.name).labels
     service: dict[str, Any] = {
