@@ -1,4 +1,4 @@
-"""The commands `config`, `themes` and `audit`, which contact no cluster."""
+"""The `config`, `themes` and `audit` commands, which do not contact a cluster."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def config_check(args: argparse.Namespace) -> int:
 
 
 def _check_theme(file: Path, theme: str) -> None:
-    """Raise ConfigError if there is no such theme."""
+    """Raise ConfigError if the theme does not exist."""
     from etcdtui.ui.themes import available_themes
 
     found, _ = available_themes()

@@ -14,7 +14,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.user_files import decode_text, read_user_file
 
 MAX_BYTES = 1_000_000
-"""Size limit; a device or a log may be named by mistake."""
+"""A size limit, in case a device or log file is given by mistake."""
 
 
 def find_file(named: str | None, environ: Mapping[str, str] = os.environ) -> tuple[Path, bool]:
@@ -31,10 +31,10 @@ def load(
 
     Args:
         required: whether a missing file is an error; otherwise the defaults are returned.
-        actions: returns the default keys of every action by its ID; called only if there is a keymap.
-            None leaves the keymap unchecked.
+        actions: returns each action's default keys by ID; called only if there is a keymap. If None, the
+            keymap is not validated.
 
-    Raises ConfigError: naming the file and, inside it, the line and the key.
+    Raises ConfigError with the file, line and key.
     """
     try:
         text = read_text(file)
@@ -53,10 +53,10 @@ def load(
 
 
 def read_text(file: Path) -> str:
-    """Return the text of a file as editors leave it. Raises FileNotFoundError or ConfigError."""
+    """Return a file's text, tolerating editor encodings. Raises FileNotFoundError or ConfigError."""
     try:
         if file.is_file() and file.stat().st_mode & stat.S_IWOTH:
-            # It contains commands, which would run as this user.
+            # The file can contain commands, which would run as this user.
             raise ConfigError(str(file), None, "", "writable by all users: run chmod o-w")
         raw = read_user_file(file)
     except FileNotFoundError:
@@ -67,12 +67,12 @@ def read_text(file: Path) -> str:
         raise ConfigError(str(file), None, "", f"cannot be read: {error.strerror or error}") from None
     if len(raw) > MAX_BYTES:
         raise ConfigError(str(file), None, "", f"expected at most {MAX_BYTES} bytes of YAML")
-    # Pasted from a web page, an indentation may have such spaces.
+    # Indentation pasted from a web page may contain no-break spaces.
     return decode_text(raw).replace("\N{NO-BREAK SPACE}", " ")
 
 
 def _with_warnings(config: Config, file: Path) -> Config:
-    """Return the configuration with one line for each kind of warning."""
+    """Return the configuration with its warnings merged into one line per kind."""
     warnings = [f"{file}: {'; '.join(config.warnings)}"] if config.warnings else []
     if wrong := ", ".join(sanitize(name) for name in config.errors):
         warnings.append(f"{file}: profiles with errors: {wrong} (`etcdtui config check` explains them)")

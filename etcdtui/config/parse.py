@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
 
 Actions = Callable[[], Mapping[str, str]]
-"""Returns the default keys of every action by its ID."""
+"""A function that returns each action's default keys by ID."""
 
 TOP_KEYS = ("default", "profiles", "ui")
 UI_KEYS = UiSettings._fields
@@ -52,7 +52,7 @@ TLS_KEYS = tuple(name for name in TlsPaths._fields if name != "verify")
 
 
 def profile_keys(profile: type[Profile]) -> tuple[str, ...]:
-    """Return the valid keys of a kind of profile."""
+    """Return the valid keys for a profile kind."""
     return ("kind", *(f.name for f in dataclasses.fields(profile) if f.name != "name"))
 
 
@@ -72,7 +72,7 @@ def parse(tree: Tree, file: Path, actions: Actions | None) -> Config:
 
 
 def _profiles(tree: Tree, errors: dict[str, ConfigError]) -> Profiles:
-    """Return the valid profiles; add the errors of the others to those that are there twice."""
+    """Return the valid profiles. Errors are added to `errors`, which already lists duplicate profiles."""
     profiles = Profiles(errors)
     for name in [name for name in tree.items if name not in errors]:
         try:
@@ -105,7 +105,7 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
 
 
 def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
-    """Return keys of the endpoint table's columns. Raises ConfigError for an unknown one."""
+    """Validate and return column keys of the endpoint table. Raises ConfigError for an unknown key."""
     if keys:
         from etcdtui.model.choice import KNOWN, is_column
 
@@ -116,10 +116,10 @@ def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
 
 
 def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
-    """Parse the operator's own commands.
+    """Parse the user's custom commands.
 
     Args:
-        taken: the keys already in use, by the ID of their action.
+        taken: the keys that are already bound, by action ID.
     """
     found = []
     for name, child in tree.children():
@@ -139,7 +139,7 @@ def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
 
 
 def _keymap(tree: Tree, known: Mapping[str, str] | None) -> dict[str, str]:
-    """Return the operator's own keys.
+    """Return the user's key bindings.
 
     Args:
         known: the default keys by ID; None accepts any ID.
@@ -155,9 +155,9 @@ def _keymap(tree: Tree, known: Mapping[str, str] | None) -> dict[str, str]:
 
 
 def _without_own_keys(tree: Tree, defaults: Mapping[str, str], own: Mapping[str, str]) -> dict[str, str]:
-    """Return the keys of the actions whose default keys the operator uses for something else.
+    """Return the remaining keys of the actions whose default keys the user has bound to something else.
 
-    Every release has new keys, and none of them may disable a configuration that was valid before.
+    New releases add default keys, and these must not invalidate an existing configuration.
     """
     users = {key: name for name, keys in own.items() for key in keys.split(",") if key}
     left = {}
@@ -250,7 +250,7 @@ _TIMES = {"m": 60, "h": 3600, "d": 86_400}
 def _snapshots(tree: Tree) -> Snapshots:
     tree.only(SNAPSHOTS_KEYS)
     to, every = tree.raw_text("to", _PLACE), tree.text("every", "a time such as 6h")
-    # A variable may hold a whole address, so only the expanded value shows whether it is one.
+    # A variable can hold the whole address, so expand it before checking for a scheme.
     to = tree.expand("to", to)
     span = re.fullmatch(r"(\d{1,5})([mhd])", every)
     if every and (span is None or not int(span[1])):
@@ -369,7 +369,7 @@ def _require_pair(tree: Tree) -> None:
 
 
 def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
-    """Parse the settings of a single host, or those for all hosts of a profile."""
+    """Parse the settings of a single host, or the defaults for all hosts of a profile."""
     if single:
         tree.only(SSH_HOST_KEYS)
     empty = tree.has("jump") and isinstance(tree.items["jump"][1], yaml.SequenceNode)
@@ -423,7 +423,7 @@ def _kube(tree: Tree, common: _Common) -> Profile:
 
 
 def _hosts_bootstrap(tree: Tree, hosts: tuple[str, ...], client: bool) -> HostsBootstrap:
-    # Few profiles have this section, so it is imported only for them.
+    # Imported late, because few profiles have this section.
     from etcdtui.config.bootstrap import hosts_bootstrap
 
     return hosts_bootstrap(tree, hosts, client=client)

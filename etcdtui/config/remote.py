@@ -1,4 +1,4 @@
-"""Profiles of hosts and of Kubernetes; a launch on plain endpoints does not import them."""
+"""The SSH and Kubernetes profiles. They are in their own module so that plain endpoints start faster."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class HostTls:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SshHost:
-    """SSH login and service manager of one host; the rest is detected."""
+    """The SSH login and service manager of one host. Unset values are detected."""
 
     address: str = ""
     """Address to connect to instead of the host's name."""
@@ -36,27 +36,27 @@ class SshHost:
     identity_file: Path | None = None
     certificate_file: Path | None = None
     jump: tuple[str, ...] | None = None
-    """Jump hosts, outermost first; empty for none, even if ssh's configuration has some."""
+    """Jump hosts, outermost first. Empty means a direct connection, overriding the ssh configuration."""
     proxy_command: str = ""
     unit: str = ""
     """The systemd unit that runs etcd."""
     manifest: str = ""
     """The manifest of the static pod that runs etcd."""
     pid_file: str = ""
-    """The PID file of an etcd that was started by hand."""
+    """The PID file of a manually started etcd."""
     command: tuple[str, ...] = ()
-    """The command that starts such an etcd."""
+    """The command line of a manually started etcd."""
     log_file: str = ""
     host_tls: HostTls | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SshProfile(Profile):
-    """Hosts over SSH."""
+    """A cluster on hosts that are reached over SSH."""
 
     kind: ClassVar[str] = "ssh"
     hosts: tuple[str, ...] = ()
-    """``[user@]host[:port]``, or a name of ssh's configuration."""
+    """Each is ``[user@]host[:port]`` or a host alias from the ssh configuration."""
     jump: tuple[str, ...] = ()
     """Jump hosts, outermost first: ``[user@]host[:port]``."""
     user: str = ""
@@ -66,16 +66,16 @@ class SshProfile(Profile):
     identities_only: bool = False
     known_hosts: Path | None = None
     strict_host_keys: bool | None = None
-    """Whether an unknown host key is refused without asking; None: from ssh's configuration."""
+    """Whether to refuse an unknown host key without asking; None to follow the ssh configuration."""
     ssh_config: Path | None = None
-    """None: ``~/.ssh/config``."""
+    """None for ``~/.ssh/config``."""
     proxy_command: str = ""
     connect_timeout: float | None = None
     alive_interval: float | None = None
     host_settings: Mapping[str, SshHost] = field(default_factory=dict)
-    """Settings of single hosts and jump hosts, by name."""
+    """Settings for individual hosts and jump hosts, by name."""
     discover: bool = False
-    """Whether to add hosts from the member list; always done if `hosts` has only one."""
+    """Whether to add hosts from the member list. This is always done if `hosts` has only one entry."""
     sudo: bool = True
     """Whether sudo may be used on the hosts."""
     etcdctl: bool = False
@@ -92,7 +92,7 @@ class SshProfile(Profile):
     etcd_password_file: Path | None = None
     etcd_password_command: tuple[str, ...] = ()
     bootstrap: HostsBootstrap | None = None
-    """Plan of a new cluster."""
+    """The plan for bootstrapping the cluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,21 +100,21 @@ class KubeProfile(ClientProfile):
     """A StatefulSet in Kubernetes."""
 
     kind: ClassVar[str] = "kube"
-    # The first reading also sets up TLS to the API server, the port-forward and the connection to etcd.
+    # The first poll also sets up TLS to the API server, the port-forward and the connection to etcd.
     least_timeout: ClassVar[float] = 3.0
     context: str = ""
     """kubeconfig context; empty for the current one."""
     namespace: str = ""
     """Empty for the namespace of the context."""
     statefulset: str = ""
-    """Empty to detect the one that runs etcd."""
+    """Empty to detect the StatefulSet that runs etcd."""
     static_pods: bool = False
-    """The static pods of kubeadm's control plane instead of a StatefulSet."""
+    """Whether to use the static pods of a kubeadm control plane instead of a StatefulSet."""
     kubeconfig: Path | None = None
-    """None for ``KUBECONFIG``, ``~/.kube/config``, or the account of the pod etcdtui runs in."""
+    """None for ``KUBECONFIG``, ``~/.kube/config``, or the service account of etcdtui's own pod."""
     tls_secret: str = ""
-    """Name of a Secret with the CA, a client certificate and its key; instead of `tls`."""
+    """The name of a Secret with the CA, a client certificate and its key. An alternative to `tls`."""
     helper_image: str = ""
-    """An image with a shell, for work on the volumes of stopped pods; empty for the image of etcd."""
+    """An image with a shell, for working on the volumes of stopped pods; empty to use etcd's image."""
     bootstrap: KubeBootstrap | None = None
-    """Plan of a new cluster."""
+    """The plan for bootstrapping the cluster."""

@@ -1,4 +1,4 @@
-"""YAML nodes that know file, line and key, for error messages."""
+"""Wraps YAML nodes with their file, line and key, for error messages."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _NAMES = {
 
 
 def kind_of(node: yaml.Node) -> str:
-    """Return the type of a node in words."""
+    """Describe a node's type for an error message."""
     return _NAMES.get(node.tag, f"a value tagged {sanitize(node.tag)}")
 
 
@@ -45,14 +45,14 @@ def did_you_mean(word: str, known: Collection[str]) -> str:
 
 
 class Tree:
-    """A mapping in the file, with its path.
+    """A YAML mapping, with its key path in the file.
 
-    Every getter takes the name of a key and raises `ConfigError` if its value is not as expected. It returns
-    the default for a key that is absent or has no value.
+    Every getter takes the name of a key and raises `ConfigError` if its value is invalid. It returns the
+    default if the key is absent or has no value.
 
     Args:
-        notes: what the user should know about the file although it is valid; shared by all its mappings.
-        duplicates: takes the errors of keys that are there twice, by key; None raises the first one.
+        notes: collects warnings about a valid file; shared by all mappings of the file.
+        duplicates: collects the errors for duplicate keys, by key; if None, the first one is raised.
     """
 
     def __init__(
@@ -112,14 +112,14 @@ class Tree:
         """Raise ConfigError for the value of `name`, or for the whole mapping.
 
         Args:
-            got: whether to add the type that was found.
-            dotted: path of the key to report, if it is nested.
+            got: whether to append the actual type to the message.
+            dotted: the path of the key to report, if it is nested.
         """
         where = node or (self.items[name][1] if name in self.items else self.node)
         self._raise(where, dotted or name, f"{text}, got {kind_of(where)}" if got else text)
 
     def only(self, known: Collection[str], what: str = "key") -> None:
-        """Raise ConfigError for the first key that is not in `known`; give renamed ones today's name."""
+        """Raise ConfigError for the first key that is not in `known`. Old key names are migrated."""
         for name, pair in list(self.items.items()):
             if (new := self._todays_name(name, known, pair[0])) != name:
                 if new in self.items:
@@ -135,7 +135,7 @@ class Tree:
         return new
 
     def choice(self, name: str, choices: Collection[str], default: str) -> str:
-        """Return one of several words."""
+        """Return a value that must be one of `choices`."""
         text = self.text(name, "one of " + ", ".join(choices), default)
         if self.has(name):
             text = self._todays_name(text, choices, self.items[name][1])
@@ -174,7 +174,7 @@ class Tree:
         return value or default
 
     def raw_text(self, name: str, expected: str = "text") -> str:
-        """Return a non-empty string in which ``$`` is expected; an empty string if the key is absent."""
+        """Like `text`, but without the warning about ``$``. Returns an empty string if the key is absent."""
         value = self._scalar(name, (_STR,), expected)
         if value is not None and not value.strip():
             self.fail(f"expected {expected}, got nothing", name=name)
@@ -205,13 +205,13 @@ class Tree:
             self.fail(f"{error}, got {sanitize(str(value))!r}", name=name)
 
     def path(self, name: str) -> Path | None:
-        """Return an expanded path on this machine. A relative one starts at the file's directory."""
+        """Return an expanded local path. A relative path is resolved against the file's directory."""
         value = self.raw_text(name, "a path")
         return Path(self.file).absolute().parent / self.expand(name, value) if value else None
 
     def expand(self, name: str, value: str) -> str:
         """Expand a leading ``~``, ``$NAME`` and ``${NAME}`` in a key's value. ``$$`` stands for ``$``."""
-        # Earlier versions expanded no variables, so a file with such a name may be in use.
+        # Earlier versions did not expand variables, so a file with this literal name may be in use.
         literal = os.path.join(Path(self.file).absolute().parent, os.path.expanduser(value))  # noqa: PTH111, PTH118
         exists_literally = "$" in value and os.path.lexists(literal)
 
@@ -240,7 +240,7 @@ class Tree:
         """Return a command and its arguments.
 
         Args:
-            local: whether it runs on this machine. If so, the path of the program is expanded.
+            local: whether it runs on this machine. If so, the path of the executable is expanded.
         """
         words = self.texts(name, expected, one)
         if not words:
@@ -251,7 +251,7 @@ class Tree:
         return (self.expand(name, words[0]), *words[1:]) if local else words
 
     def names(self, name: str, expected: str) -> tuple[str, ...]:
-        """Return a list of names, or a single one. Warns of a comma, which separates only inside brackets."""
+        """Return a list of names, or a single name. Warns about a comma outside of YAML list brackets."""
         names = self.texts(name, expected, one=True)
         if any("," in word for word in names):
             items = ", ".join(part.strip() for word in names for part in word.split(","))
@@ -259,7 +259,7 @@ class Tree:
         return names
 
     def texts(self, name: str, expected: str, one: bool = False) -> tuple[str, ...]:
-        """Return a list of texts; with `one`, a single text is accepted too."""
+        """Return a list of strings. With `one`, a single string is accepted too."""
         return tuple(value for value, _ in self._texts(name, expected, one))
 
     def _texts(self, name: str, expected: str, one: bool) -> Iterator[tuple[str, yaml.Node]]:
@@ -289,11 +289,11 @@ class Tree:
         return tuple(out)
 
     def child(self, name: str, duplicates: dict[str, ConfigError] | None = None) -> Tree | None:
-        """Return the mapping of a key; `duplicates` as for the class."""
+        """Return the mapping under a key, or None if it is absent. See the class for `duplicates`."""
         return self.entry(name, duplicates) if self.has(name) else None
 
     def entry(self, name: str, duplicates: dict[str, ConfigError] | None = None) -> Tree:
-        """Return the mapping of a key, which must have one."""
+        """Return the mapping under a key that must exist."""
         return Tree(self.file, self.items[name][1], self.dotted(name), self.notes, duplicates)
 
     def mappings(self, name: str, expected: str) -> Iterator[Tree]:
