@@ -44,10 +44,10 @@ def _check_theme(file: Path, theme: str) -> None:
     """Raise ConfigError if the theme does not exist."""
     from etcdtui.ui.themes import available_themes
 
-    found, _ = available_themes()
-    if theme and theme not in found:
-        known = did_you_mean(theme, found)
-        raise ConfigError(str(file), None, "ui.theme", f"unknown theme {sanitize(theme)!r}{known}")
+    available, _ = available_themes()
+    if theme and theme not in available:
+        suggestion = did_you_mean(theme, available)
+        raise ConfigError(str(file), None, "ui.theme", f"unknown theme {sanitize(theme)!r}{suggestion}")
 
 
 def config_path(args: argparse.Namespace) -> int:
@@ -66,9 +66,9 @@ def themes(_args: argparse.Namespace) -> int:
     """Run `etcdtui themes`; return 1 if a theme file is invalid."""
     from etcdtui.ui.themes import available_themes
 
-    found, broken = available_themes()
-    for name in sorted(found):
-        print(f"{name:<20} {found[name].file}")
+    available, broken = available_themes()
+    for name in sorted(available):
+        print(f"{name:<20} {available[name].file}")
     for error in broken:
         print_error(str(error))
     return 1 if broken else 0
@@ -94,7 +94,7 @@ def audit(args: argparse.Namespace) -> int:
 def _cells(record: Mapping[str, Any]) -> list[str]:
     """Return a record as sanitized cells."""
     who = record.get("who")
-    what = [record.get(key) or "" for key in ("call", "outcome", "result")]
+    details = [record.get(key) or "" for key in ("call", "outcome", "result")]
     cells = [
         record.get("time"),
         who.get("user") if isinstance(who, dict) else "",
@@ -102,6 +102,6 @@ def _cells(record: Mapping[str, Any]) -> list[str]:
         record.get("action"),
         f"{record.get('step')}/{record.get('total')}",
         record.get("phase"),
-        ": ".join(str(part) for part in what if part),
+        ": ".join(str(part) for part in details if part),
     ]
     return [sanitize("" if cell is None else str(cell)) for cell in cells]

@@ -61,12 +61,12 @@ def parse(tree: Tree, file: Path, actions: Actions | None) -> Config:
     tree.only(TOP_KEYS)
     ui = tree.child("ui")
     errors: dict[str, ConfigError] = {}
-    found = tree.child("profiles", duplicates=errors)
-    profiles = _profiles(found, errors) if found else {}
+    profiles_tree = tree.child("profiles", duplicates=errors)
+    profiles = _profiles(profiles_tree, errors) if profiles_tree else {}
     default = tree.text("default", "the name of a profile")
     if default and default != DEMO and default not in profiles:
-        known = did_you_mean(default, {*profiles, DEMO})
-        tree.fail(f"unknown profile {default!r}{known}", name="default")
+        suggestion = did_you_mean(default, {*profiles, DEMO})
+        tree.fail(f"unknown profile {default!r}{suggestion}", name="default")
     settings = ui_settings(ui, actions) if ui else UiSettings()
     return Config(settings, profiles, default, file, tuple(tree.notes), errors)
 
@@ -87,11 +87,11 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
     tree.only(UI_KEYS)
     defaults = UiSettings()
     keymap, commands = tree.child("keymap"), tree.child("commands")
-    known = actions() if actions and (keymap or commands) else None
-    keys = _keymap(keymap, known) if keymap else {}
+    default_keys = actions() if actions and (keymap or commands) else None
+    keys = _keymap(keymap, default_keys) if keymap else {}
     own_commands = _commands(commands, dict(keys)) if commands else ()
-    own = {**keys, **{f"commands.{each.name}": each.key for each in own_commands}}
-    keys = {**keys, **_without_own_keys(tree, known or {}, own)}
+    user_keys = {**keys, **{f"commands.{command.name}": command.key for command in own_commands}}
+    keys = {**keys, **_without_own_keys(tree, default_keys or {}, user_keys)}
     return UiSettings(
         theme=tree.text("theme", "the name of a theme"),
         refresh=tree.seconds("refresh") or defaults.refresh,
@@ -121,7 +121,7 @@ def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
     Args:
         taken: the keys that are already bound, by action ID.
     """
-    found = []
+    commands = []
     for name, child in tree.children():
         child.only(COMMAND_KEYS)
         if not (run := child.command("run", "a list of a program and its arguments")):
@@ -134,8 +134,8 @@ def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
             if both := set(key.split(",")) & set(others.split(",")) - {""}:
                 child.fail(f"the key {min(both)} is already used by {other}", name="key")
         taken[name] = key
-        found.append(OwnCommand(name, key, run, child.boolean("wait"), child.boolean("read_only")))
-    return tuple(found)
+        commands.append(OwnCommand(name, key, run, child.boolean("wait"), child.boolean("read_only")))
+    return tuple(commands)
 
 
 def _keymap(tree: Tree, known: Mapping[str, str] | None) -> dict[str, str]:
@@ -146,12 +146,12 @@ def _keymap(tree: Tree, known: Mapping[str, str] | None) -> dict[str, str]:
     """
     if known is not None:
         tree.only(known, "action")
-    found = {name: _keys(tree, name) for name in tree.items}
-    for name, keys in found.items():
-        for other, others in found.items():
+    bindings = {name: _keys(tree, name) for name in tree.items}
+    for name, keys in bindings.items():
+        for other, others in bindings.items():
             if other != name and (both := set(keys.split(",")) & set(others.split(",")) - {UNBOUND}):
                 tree.fail(f"the key {min(both)} is already used by {other}", name=name)
-    return found
+    return bindings
 
 
 def _without_own_keys(tree: Tree, defaults: Mapping[str, str], own: Mapping[str, str]) -> dict[str, str]:
@@ -160,15 +160,15 @@ def _without_own_keys(tree: Tree, defaults: Mapping[str, str], own: Mapping[str,
     New releases add default keys, and these must not invalidate an existing configuration.
     """
     users = {key: name for name, keys in own.items() for key in keys.split(",") if key}
-    left = {}
+    remaining = {}
     for name, keys in defaults.items():
         taken = [key for key in keys.split(",") if key in users]
         if taken and name not in own:
-            left[name] = ",".join(key for key in keys.split(",") if key not in users) or UNBOUND
-            to = ", ".join(f"{key} is yours for {sanitize(users[key])}" for key in taken)
-            tree.notes.append(f"{name} is on {left[name]}: {to}" if left[name] != UNBOUND else
-                              f"{name} has no key: {to}")  # fmt: skip
-    return left
+            remaining[name] = ",".join(key for key in keys.split(",") if key not in users) or UNBOUND
+            conflicts = ", ".join(f"{key} is yours for {sanitize(users[key])}" for key in taken)
+            tree.notes.append(f"{name} is on {remaining[name]}: {conflicts}" if remaining[name] != UNBOUND else
+                              f"{name} has no key: {conflicts}")  # fmt: skip
+    return remaining
 
 
 def _keys(tree: Tree, name: str) -> str:
@@ -220,8 +220,8 @@ def profile(name: str, tree: Tree) -> Profile:
         read_only=tree.boolean("read_only"),
         prometheus=_http_url(tree, "prometheus"),
         change_lock=_change_lock(lock) if (lock := tree.child("change_lock")) else ChangeLock(),
-        snapshots=_snapshots(kept) if (kept := tree.child("snapshots")) else Snapshots(),
-        on_finding=_on_finding(told) if (told := tree.child("on_finding")) else OnFinding(),
+        snapshots=_snapshots(snapshots) if (snapshots := tree.child("snapshots")) else Snapshots(),
+        on_finding=_on_finding(alerts) if (alerts := tree.child("on_finding")) else OnFinding(),
     )
     return build(tree, common)
 
@@ -244,7 +244,7 @@ def _change_lock(tree: Tree) -> ChangeLock:
 
 
 _PLACE = "an address such as s3://bucket/folder/, or a directory"
-_TIMES = {"m": 60, "h": 3600, "d": 86_400}
+_SECONDS_PER_UNIT = {"m": 60, "h": 3600, "d": 86_400}
 
 
 def _snapshots(tree: Tree) -> Snapshots:
@@ -258,7 +258,7 @@ def _snapshots(tree: Tree) -> Snapshots:
     return Snapshots(
         to=to if not to or "://" in to else str(tree.path("to")),
         keep=tree.integer("keep", 1, 10_000) or 0,
-        every=int(span[1]) * _TIMES[span[2]] if span else 0.0,
+        every=int(span[1]) * _SECONDS_PER_UNIT[span[2]] if span else 0.0,
         recipient=tree.text("recipient", "a public key of age or SSH"),
     )
 
@@ -292,11 +292,11 @@ class _Client(TypedDict):
 def _client(tree: Tree) -> _Client:
     """Parse the keys of `ClientProfile`."""
     tls = tree.child("tls")
-    given = [key for key in ("password", "password_file", "password_command") if tree.has(key)]
-    if len(given) > 1:
-        tree.fail(f"expected only one of {' and '.join(given)}", name=given[1])
-    if given and not tree.has("user"):
-        tree.fail("requires user", name=given[0])
+    password_keys = [key for key in ("password", "password_file", "password_command") if tree.has(key)]
+    if len(password_keys) > 1:
+        tree.fail(f"expected only one of {' and '.join(password_keys)}", name=password_keys[1])
+    if password_keys and not tree.has("user"):
+        tree.fail("requires user", name=password_keys[0])
     return _Client(
         tls=_tls(tls) if tls else None,
         user=tree.text("user", "the name of an etcd user"),
@@ -374,9 +374,9 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         tree.only(SSH_HOST_KEYS)
     empty = tree.has("jump") and isinstance(tree.items["jump"][1], yaml.SequenceNode)
     jump = () if empty and not tree.items["jump"][1].value else tree.names("jump", JUMP_EXPECTED)
-    ways = [key for key in ("unit", "manifest", "pid_file") if tree.has(key)]
-    if len(ways) > 1:
-        tree.fail(f"expected only one of {' and '.join(ways)}", name=ways[1])
+    managers = [key for key in ("unit", "manifest", "pid_file") if tree.has(key)]
+    if len(managers) > 1:
+        tree.fail(f"expected only one of {' and '.join(managers)}", name=managers[1])
     return SshHost(
         address=tree.text("address", "a host name or address") if single else "",
         like=tree.text("like", "a host, as in hosts") if single else "",
