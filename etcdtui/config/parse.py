@@ -124,8 +124,8 @@ def _commands(tree: Tree, taken: dict[str, str]) -> tuple[OwnCommand, ...]:
     commands = []
     for name, child in tree.children():
         child.only(COMMAND_KEYS)
-        if not (run := child.command("run", "a list of a program and its arguments")):
-            child.fail("expected the key run with a list of a program and its arguments")
+        if not (run := child.command("run", "a list of a command and its arguments")):
+            child.fail("expected the key run with a list of a command and its arguments")
         for word in re.findall(r"\{(\w+)\}", " ".join(run)):
             if word not in PLACEHOLDERS:
                 child.fail(f"unknown {{{word}}}{did_you_mean(word, PLACEHOLDERS)}", name="run")
@@ -165,9 +165,9 @@ def _without_own_keys(tree: Tree, defaults: Mapping[str, str], own: Mapping[str,
         taken = [key for key in keys.split(",") if key in users]
         if taken and name not in own:
             remaining[name] = ",".join(key for key in keys.split(",") if key not in users) or UNBOUND
-            conflicts = ", ".join(f"{key} is yours for {sanitize(users[key])}" for key in taken)
-            tree.notes.append(f"{name} is on {remaining[name]}: {conflicts}" if remaining[name] != UNBOUND else
-                              f"{name} has no key: {conflicts}")  # fmt: skip
+            reason = ", ".join(f"you bound {key} to {sanitize(users[key])}" for key in taken)
+            tree.notes.append(f"{name} is on {remaining[name]}: {reason}" if remaining[name] != UNBOUND else
+                              f"{name} has no key: {reason}")  # fmt: skip
     return remaining
 
 
@@ -238,7 +238,7 @@ def _change_lock(tree: Tree) -> ChangeLock:
     defaults = ChangeLock()
     return ChangeLock(
         enabled=tree.boolean("enabled") if tree.has("enabled") else defaults.enabled,
-        key=tree.text("key", "a key of etcd", defaults.key),
+        key=tree.text("key", "an etcd key", defaults.key),
         ttl=tree.integer("ttl", 2, 3600) or defaults.ttl,
     )
 
@@ -259,14 +259,14 @@ def _snapshots(tree: Tree) -> Snapshots:
         to=to if not to or "://" in to else str(tree.path("to")),
         keep=tree.integer("keep", 1, 10_000) or 0,
         every=int(span[1]) * _SECONDS_PER_UNIT[span[2]] if span else 0.0,
-        recipient=tree.text("recipient", "a public key of age or SSH"),
+        recipient=tree.text("recipient", "an age or SSH public key"),
     )
 
 
 def _on_finding(tree: Tree) -> OnFinding:
     tree.only(ON_FINDING_KEYS)
     return OnFinding(
-        tree.command("command", "a program, or a list of it and its arguments", one=True),
+        tree.command("command", "a command, or a list of a command and its arguments", one=True),
         _http_url(tree, "url"),
     )
 

@@ -130,7 +130,7 @@ def test_all_profiles_are_typed(tmp_path: Path) -> None:
         ),
         (
             "ui:\n  commands:\n    x: {run: ssh}\n",
-            "config.yaml:3: ui.commands.x.run: expected a list of a program and its arguments, got text",
+            "config.yaml:3: ui.commands.x.run: expected a list of a command and its arguments, got text",
         ),
         ("ui:\n  sort: -naem\n", "config.yaml:2: ui.sort: unknown column '-naem'; did you mean name?"),
         ("profile: {}\n", "config.yaml:1: profile: unknown key; did you mean profiles?"),
@@ -306,7 +306,7 @@ def test_the_operators_keys_win_over_default_ones(tmp_path: Path) -> None:
     assert config.ui.keymap == {"help": "q", "quit": "f10", "node.stop": UNBOUND}
     (warning,) = config.warnings
     assert (
-        "node.stop has no key: x is yours for commands.mine; quit is on f10: q is yours for help" in warning
+        "node.stop has no key: you bound x to commands.mine; quit is on f10: you bound q to help" in warning
     )
 
 
