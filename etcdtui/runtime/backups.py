@@ -149,7 +149,7 @@ class Backups:
             self._publish()
 
     def _list(self, cluster_id: str) -> SnapshotStore:
-        """Update the time of the last snapshot, whoever saved it; return the store. Raises EtcdtuiError."""
+        """Update the time of the last snapshot from a listing; return the store. Raises EtcdtuiError."""
         from etcdtui.ops.backups.snapshots import directory_for
         from etcdtui.ops.backups.store import SnapshotStore
 

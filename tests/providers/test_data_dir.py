@@ -72,7 +72,7 @@ def test_empty_and_damaged_data_directories_are_distinguished(tmp_path: Path) ->
     database = (data / "member/snap/db").read_bytes()
     # Make each page header claim a size of 16 TB.
     (data / "member/snap/db").write_bytes(database[:8192] + b"\xff" * (len(database) - 8192))
-    with pytest.raises(NodeError, match=r"n1: .*/member is damaged: snap/db ends too early"):
+    with pytest.raises(NodeError, match=r"n1: .*/member is damaged: snap/db is truncated"):
         inspect("n1", LocalFiles(data))
     (data / "member/snap/db").write_bytes(b"\0" * 8192)
     with pytest.raises(NodeError, match=r"n1: .*/member is damaged: the database has no valid meta page"):

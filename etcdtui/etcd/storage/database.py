@@ -13,14 +13,14 @@ BLOCK = 512
 """Bytes; files are read in whole blocks."""
 CHUNK = 64 * BLOCK
 Parts = Sequence[tuple[int, int]]
-"""Parts of a file, each given by its first block and the number of blocks."""
+"""Ranges of a file, as (first block, number of blocks)."""
 
 
 class File:
-    """One file, read in chunks that are kept.
+    """A local or remote file, read in cached chunks.
 
     Args:
-        read: returns parts of the file; one that reaches beyond its end is shorter.
+        read: returns ranges of the file; a range past the end is cut short.
         name: for messages.
     """
 
@@ -30,9 +30,9 @@ class File:
         self._chunks: dict[int, bytes] = {}
 
     def read(self, at: int, length: int) -> bytes:
-        """Return these bytes. Raises ValueError if the file is shorter."""
+        """Return a byte range. Raises ValueError if the file is shorter."""
         if at + length > self.size:
-            raise ValueError(f"{self._name} ends too early")
+            raise ValueError(f"{self._name} is truncated")
         wanted = range(at // CHUNK, (at + length - 1) // CHUNK + 1)
         missing = [n for n in wanted if n not in self._chunks]
         if missing:
@@ -40,7 +40,7 @@ class File:
             self._chunks |= dict(zip(missing, self._read(parts), strict=True))
         data = b"".join(self._chunks[n] for n in wanted)[at % CHUNK :][:length]
         if len(data) < length:
-            raise ValueError(f"{self._name} ends too early")
+            raise ValueError(f"{self._name} is truncated")
         return data
 
     def filled(self) -> int:
@@ -64,25 +64,25 @@ DAMAGED = (ValueError, IndexError, AttributeError, RecursionError, struct.error)
 
 @dataclass(frozen=True, slots=True)
 class Database:
-    """What a database holds."""
+    """The metadata of a database."""
 
     revision: int
-    """The last one."""
+    """The latest revision."""
     applied: int
-    """Index of the last entry of the raft log that it has applied."""
+    """The index of the last applied raft entry."""
     members: int
     """The number of members."""
     peers: tuple[tuple[int, tuple[str, ...]], ...]
-    """ID and peer URLs of each of them, as far as they could be read."""
+    """The ID and peer URLs of each member whose entry could be parsed."""
     removed: tuple[int, ...]
     """IDs of former members."""
     size: int
-    """Bytes of all its pages: a shorter file is incomplete."""
+    """The size of all pages in bytes. A shorter file is incomplete."""
 
 
 @dataclass(frozen=True, slots=True)
 class Tree:
-    """A bucket: its root page, or for a small one its only page inline."""
+    """A bucket. A small bucket has no root page; its only page is inline."""
 
     file: File
     page_size: int
@@ -99,19 +99,19 @@ class Tree:
 
     def _page(self, number: int) -> bytes:
         at = number * self.page_size
-        (more,) = struct.unpack("<I", self.file.read(at + 12, 4))
-        return self.file.read(at, (more + 1) * self.page_size)
+        (overflow,) = struct.unpack("<I", self.file.read(at + 12, 4))
+        return self.file.read(at, (overflow + 1) * self.page_size)
 
     def _items(self, page: bytes, last: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
         flags, count = struct.unpack_from("<HH", page, 8)
         for number in range(count - 1 if last and count and flags & BRANCH else 0, count):
             at = 16 + 16 * number
             if flags & BRANCH:
-                (below,) = struct.unpack_from("<Q", page, at + 8)
-                if below in seen:
-                    raise ValueError(f"page {below} of the database refers to itself")
-                seen.add(below)
-                yield from self._items(self._page(below), last, seen)
+                (child,) = struct.unpack_from("<Q", page, at + 8)
+                if child in seen:
+                    raise ValueError(f"page {child} of the database refers to itself")
+                seen.add(child)
+                yield from self._items(self._page(child), last, seen)
             elif flags & LEAF:
                 kind, begin, key, value = struct.unpack_from("<IIII", page, at)
                 middle = at + begin + key
@@ -120,28 +120,28 @@ class Tree:
                 raise ValueError("a page of the database has an unknown type")
 
     def bucket(self, name: bytes) -> Tree | None:
-        """Return a bucket in this one."""
-        found = next((v for key, v, kind in self.items() if key == name and kind & BUCKET), None)
-        if found is None:
+        """Return a nested bucket; None if it does not exist."""
+        header = next((value for key, value, kind in self.items() if key == name and kind & BUCKET), None)
+        if header is None:
             return None
-        root = struct.unpack_from("<Q", found)[0]
-        return Tree(self.file, self.page_size, root, b"" if root else found[16:])
+        root = struct.unpack_from("<Q", header)[0]
+        return Tree(self.file, self.page_size, root, b"" if root else header[16:])
 
 
 def read_database(file: File) -> Database:
-    """Return what a database holds, from a few of its pages. Raises one of `DAMAGED`."""
+    """Return the metadata of a database, reading only a few pages. Raises one of `DAMAGED`."""
     top, size = read_root(file)
     keys, meta = (top.bucket(name) for name in (b"key", b"meta"))
     members, removed = (
-        list(found.items()) if (found := top.bucket(name)) else []
+        list(bucket.items()) if (bucket := top.bucket(name)) else []
         for name in (b"members", b"members_removed")
     )
     revisions = [key[:8] for key, _, _ in keys.items(last=True)][-1:] if keys else []
     values = {key: value for key, value, _ in meta.items()} if meta else {}
-    # If the last revision was a deletion, it may be compacted.
+    # If the last revision was a deletion, a compaction may have removed it from the key bucket.
     revisions += [value[:8] for key, value in values.items() if key.endswith(b"CompactRev")]
     return Database(
-        revision=max((int.from_bytes(each) for each in revisions), default=1),
+        revision=max((int.from_bytes(revision) for revision in revisions), default=1),
         applied=int.from_bytes(values.get(b"consistent_index", b"")),
         members=len(members),
         peers=tuple(filter(None, (_peer(value) for _, value, _ in members))),
@@ -151,7 +151,7 @@ def read_database(file: File) -> Database:
 
 
 def read_file(path: Path) -> Database:
-    """Return what a snapshot, or a copy of a database, holds. Raises OSError or one of `DAMAGED`."""
+    """Return the metadata of a snapshot or database file. Raises OSError or one of `DAMAGED`."""
     with path.open("rb") as stream:
 
         def read(parts: Parts) -> Sequence[bytes]:
@@ -161,7 +161,7 @@ def read_file(path: Path) -> Database:
 
 
 def _peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
-    """Return ID and peer URLs of a member in the database; None if they are not what etcd writes."""
+    """Return ID and peer URLs of a member in the database; None if the entry is invalid."""
     try:
         member = read_json(value)
         return int(member["id"]), tuple(map(str, member["peerURLs"]))
@@ -170,21 +170,21 @@ def _peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
 
 
 def read_root(file: File) -> tuple[Tree, int]:
-    """Return the tree of the last transaction, and the size of all pages.
+    """Return the root bucket of the last transaction, and the size of all pages.
 
-    It is in one of two meta pages, which are written in turns.
+    bbolt alternates between two meta pages. The valid one with the higher transaction ID counts.
     """
-    found = []
+    metas = []
     for at in (0, *(1 << power for power in range(9, 17))):
         head = file.read(at, 80) if at + 80 <= file.size else b"\0" * 80
         magic, _, page_size, _, root, _, _, pages, number, digest = struct.unpack_from(
             "<IIIIQQQQQQ", head, 16
         )
         if magic == _MAGIC and digest == _fnv(head[16:72]) and at in (0, page_size):
-            found.append((number, root, page_size, pages))
-    if not found:
+            metas.append((number, root, page_size, pages))
+    if not metas:
         raise ValueError("the database has no valid meta page")
-    _, root, page_size, pages = max(found)
+    _, root, page_size, pages = max(metas)
     return Tree(file, page_size, root), pages * page_size
 
 

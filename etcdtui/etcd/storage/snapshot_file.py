@@ -1,7 +1,7 @@
 """Reads the keys in a snapshot, or in the database of a stopped member, as they were at any revision in it.
 
-No etcd is started. The database has its keys by revision, so they are sorted by name first, on disk: memory
-does not grow with the file.
+No etcd is started. The database is ordered by revision, so an index by key is built first. The index is a
+temporary SQLite file, so that memory does not grow with the snapshot.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from etcdtui.etcd.values import KeyPage, KeyValue, prefix_range
 from etcdtui.model import wire
 
 _KEY = 0x0A
-"""The tag of a record's key."""
+"""The protobuf tag of the key in a KeyValue record."""
 _DELETION = 18
-"""Bytes of the revision that deleted a key: one more than that of a write (server/storage/mvcc)."""
+"""The length of a tombstone's revision key. A put has one byte less (server/storage/mvcc)."""
 _SCHEMA = """
 PRAGMA journal_mode = OFF;
 PRAGMA cache_size = -4000;
@@ -37,7 +37,7 @@ WHERE key >= ? AND key {end} AND revision <= ? AND length >= ? GROUP BY key HAVI
 
 
 def _range(end: bytes) -> tuple[str, bytes]:
-    """Return the query for a range, and what it needs for the end: ``\\0`` means to the last key."""
+    """Return the query for a range and its end parameter. The end ``\\0`` means no upper limit."""
     return (_RANGE.format(end="!= ?"), b"") if end == b"\0" else (_RANGE.format(end="< ?"), end)
 
 
@@ -48,8 +48,8 @@ class SnapshotFile:
         path: a snapshot, or the data directory of a member that is stopped.
 
     Attributes:
-        at: the revision at which it is read; the last one by default.
-        with_deleted: whether keys that were deleted before are there, too, as they last were.
+        at: the revision to read at; the latest by default.
+        with_deleted: whether to include deleted keys, with their last value.
 
     Raises:
         UsageError: there is no such file, or etcd uses it.
@@ -74,7 +74,7 @@ class SnapshotFile:
             raise UsageError(f"{self.path}: a running etcd uses it", "stop it, or save a snapshot") from None
         except DAMAGED as error:
             self.close()
-            raise NodeError(f"{self.path} is damaged, or no snapshot: {error}", "use another one") from None
+            raise NodeError(f"{self.path} is damaged or not a snapshot: {error}", "use another one") from None
         except (OSError, sqlite3.Error) as error:
             self.close()
             raise NodeError(f"{self.path}: cannot be read: {error}", "TMPDIR needs space") from None
@@ -86,13 +86,13 @@ class SnapshotFile:
 
     def _read(self) -> None:
         top, _ = read_root(_Uncached(self._stream))
-        found, meta = top.bucket(b"key"), top.bucket(b"meta")
-        if found is None or meta is None:
-            raise ValueError("etcd keeps no keys in it")
-        self._tree = found
+        keys, meta = top.bucket(b"key"), top.bucket(b"meta")
+        if keys is None or meta is None:
+            raise ValueError("it has no key bucket")
+        self._tree = keys
         compacted = (value[:8] for key, value, _ in meta.items() if key.endswith(b"CompactRev"))
-        self.compacted = max((int.from_bytes(each) for each in compacted), default=0)
-        """The first revision whose keys are all there."""
+        self.compacted = max((int.from_bytes(revision) for revision in compacted), default=0)
+        """The compacted revision. Earlier revisions are incomplete."""
         self._index.executescript(_SCHEMA)
         self._index.execute("BEGIN")
         self._index.executemany("INSERT INTO revisions VALUES (?, ?, ?, ?)", self._revisions())
@@ -100,12 +100,12 @@ class SnapshotFile:
         self._index.execute("COMMIT")
         (last,) = self._index.execute("SELECT max(revision) FROM revisions").fetchone()
         self.revision = max(last or 1, self.compacted)
-        """The last one."""
+        """The latest revision."""
         self.at = self.revision
         self.with_deleted = False
 
     def _revisions(self) -> Iterator[tuple[bytes, int, int, int]]:
-        """Yield key, revision, place and length of the record of each change; a deletion has no length."""
+        """Yield the key, revision, file offset and length of every change. A deletion has length 0."""
         last = b""
         for start, page in _leaves(self._tree):
             (count,) = struct.unpack_from("<H", page, 10)
@@ -128,18 +128,18 @@ class SnapshotFile:
             yield self._record(place, length)
 
     def page(self, start: bytes, end: bytes, limit: int, revision: int = 0) -> KeyPage:
-        """Return the first keys of a range and the number of all, as etcd does.
+        """Return the first keys of a range and the total count, like etcd's Range.
 
         Args:
-            end: empty for `start` alone, ``\\0`` for all from there on.
+            end: empty for `start` alone, ``\\0`` for no upper limit.
             limit: 0 to count them only.
         """
         query, end = _range(end or start + b"\0")
         values = (start, end, revision or self.at, 0)
         with self._lock:
             (count,) = self._index.execute(f"SELECT count(*) FROM ({query})", values).fetchone()  # noqa: S608
-            found = self._index.execute(f"{query} LIMIT ?", (*values, limit)).fetchall()
-            keys = [self._record(place, length) for _, _, place, length in found]
+            rows = self._index.execute(f"{query} LIMIT ?", (*values, limit)).fetchall()
+            keys = [self._record(place, length) for _, _, place, length in rows]
         return KeyPage(keys, count, count > len(keys), self.revision)
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
@@ -149,55 +149,54 @@ class SnapshotFile:
 
     def _record(self, place: int, length: int) -> KeyValue:
         data = self._tree.inline[place:][:length] or self._tree.file.read(place, length)
-        found = {number: value for number, _, value in wire.fields(data)}
+        fields = {number: value for number, _, value in wire.fields(data)}
         return KeyValue(
-            found.get(1, b""), found.get(5, b""), *(found.get(number, 0) for number in (2, 3, 4, 6))
+            fields.get(1, b""), fields.get(5, b""), *(fields.get(number, 0) for number in (2, 3, 4, 6))
         )
 
 
 class _Uncached(File):
-    """A file of which nothing is kept in memory."""
+    """A local file that is read without a cache."""
 
     def __init__(self, stream: BinaryIO) -> None:
         super().__init__(lambda _parts: (), stream.name, os.fstat(stream.fileno()).st_size)
         self._stream = stream
 
     def read(self, at: int, length: int) -> bytes:
-        """Return these bytes. Raises ValueError if the file is shorter."""
+        """Return a byte range. Raises ValueError if the file is shorter."""
         data = os.pread(self._stream.fileno(), length, at)
         if len(data) < length:
-            raise ValueError("the file ends too early")
+            raise ValueError("the file is truncated")
         return data
 
 
 def _key_in(page: bytes, at: int, length: int) -> bytes:
-    """Return the key of a record. It is the first field, and mostly shorter than 128 bytes."""
+    """Return the key of a record. It is the first field, and usually shorter than 128 bytes."""
     if page[at] == _KEY and (size := page[at + 1]) < 128:
         return page[at + 2 : at + 2 + size]
     _, _, key = next(wire.fields(page[at : at + length]))
-    found: bytes = key
-    return found
+    return bytes(key)
 
 
 def _leaves(tree: Tree) -> Iterator[tuple[int, bytes]]:
-    """Yield offset and content of each page with records; a small tree is one page without an offset."""
+    """Yield the offset and content of each leaf page. An inline bucket yields one page with offset 0."""
     if tree.inline:
         yield 0, tree.inline
         return
     read, size = tree.file.read, tree.page_size
-    waiting, seen, usual = [tree.root], 0, size
-    while waiting:
-        at = waiting.pop() * size
-        # Mostly as large as the one before: then one read is enough.
-        page = read(at, min(usual, tree.file.size - at))
-        flags, count, more = struct.unpack_from("<HHI", page, 8)
-        if len(page) < (usual := size * (more + 1)):
-            page = read(at, usual)
+    stack, seen, last_size = [tree.root], 0, size
+    while stack:
+        at = stack.pop() * size
+        # A page is usually as large as the previous one, so one read is usually enough.
+        page = read(at, min(last_size, tree.file.size - at))
+        flags, count, overflow = struct.unpack_from("<HHI", page, 8)
+        if len(page) < (last_size := size * (overflow + 1)):
+            page = read(at, last_size)
         seen += 1
         if flags & LEAF:
             yield at, page
         elif flags & BRANCH and seen * size <= tree.file.size:
-            below = struct.iter_unpack("<IIQ", page[16 : 16 + 16 * count])
-            waiting += reversed([number for _, _, number in below])
+            children = struct.iter_unpack("<IIQ", page[16 : 16 + 16 * count])
+            stack += reversed([number for _, _, number in children])
         else:
             raise ValueError("a page of the database has an unknown type")

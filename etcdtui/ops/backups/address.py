@@ -53,7 +53,7 @@ def split(text: str) -> tuple[str, str]:
     folder, _, name = text.rpartition("/")
     if not name or folder.endswith(":/") or text.count("/") < 3:
         raise UsageError(
-            f"{sanitize(text, 200)}: this is a folder", "etcdtui snapshot list shows what is in it"
+            f"{sanitize(text, 200)}: this is a folder", "etcdtui snapshot list shows its snapshots"
         )
     if name == ".." or not name.isprintable():
         raise UsageError(f"{sanitize(text, 200)}: not a snapshot name", "etcdtui snapshot list shows them")

@@ -14,8 +14,8 @@ _DAY = 86400.0
 def expired(saved: tuple[Saved, ...], written: Path, keep: int, days: float, now: float) -> tuple[Saved, ...]:
     """Return the snapshots to delete, oldest first.
 
-    The snapshot that was just written always stays. So does the snapshot with the highest revision: one that
-    was saved later, without quorum or after a recovery, can contain less data.
+    The snapshot that was just written always stays. So does the snapshot with the highest revision, because a
+    later snapshot can contain less data if it was saved without quorum or after a recovery.
 
     Args:
         saved: all snapshots of the cluster, oldest first.

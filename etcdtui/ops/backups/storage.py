@@ -141,7 +141,7 @@ _BLOCK_BYTES = 1 << 20
 
 
 class _RetryPolicy(NamedTuple):
-    """How long obstore tries a request. Durations are in seconds."""
+    """The retry settings for obstore. Durations are in seconds."""
 
     retries: int
     first_backoff: float
@@ -205,7 +205,7 @@ class Bucket:
 
     def _translate(self, error: BaseException, name: str) -> SnapshotError:
         subject, text = f"{self.address}{sanitize(name)}", _error_text(error)
-        code = next(iter(re.findall(r"<Code>(\w+)</Code>", text)), "")
+        code = next(iter(re.findall(r"(?:<Code>|\(code: )(\w+)", text)), "")
         for pattern, kind, message, hint in _KNOWN_ERRORS:
             if re.search(pattern, code or text):
                 reason = message.format(bucket=self.address.bucket, code=code).removesuffix(" ()")

@@ -93,7 +93,7 @@ def plan_restore(request: Request) -> Plan:
 
 def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
     """Return the steps that compare the new members with each other and with the snapshot."""
-    saved, origin = source.found.revision, source.origin
+    saved, origin = source.status.revision, source.origin
     if saved is None:
         return (compare_step(),)
     # An empty store is at revision 1, but its snapshot records 0, which etcd would interpret as "latest".

@@ -25,7 +25,7 @@ class RestoreSource:
 
     path: Path
     """The file that is sent to the nodes."""
-    found: SnapshotStatus
+    status: SnapshotStatus
     origin: Origin | None
     check: Step
     """The first step of the restore, with the guards that concern the snapshot."""

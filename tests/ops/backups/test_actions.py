@@ -10,7 +10,9 @@ import pytest
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
+from etcdtui.ops.backups import executors
 from etcdtui.ops.backups.actions import SNAPSHOT_SAVE
+from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
@@ -48,3 +50,16 @@ def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> Non
     assert len(SnapshotStore.at(where).listing().saved) == 1
     with pytest.raises(UsageError, match="not an object storage address"):
         SNAPSHOT_SAVE.plan(request(Snapshots(), directory="ftp://host/x"))
+
+
+def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path: Path, monkeypatch) -> None:
+    """The provider is a fake. tests/labs/kube/test_restore.py reads a real volume."""
+    database = saved.with_name("copy.db").read_bytes()
+    provider = SimpleNamespace(read_database=lambda _node: (len(database), [database]))
+    monkeypatch.setattr(executors, "orchestrated", lambda _provider: provider)
+    path = tmp_path / "n1.db"
+    args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
+    for _ in range(2):
+        assert "SHA-256 verified" in EXECUTORS["data.salvage"](args, SimpleNamespace(provider=None))
+    origin = origin_of(path)
+    assert (origin.member, origin.revision, origin.number) == ("n1", 41, 1)

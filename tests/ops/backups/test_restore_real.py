@@ -12,9 +12,9 @@ import pytest
 
 from etcdtui.errors import Refused
 from etcdtui.model.cluster import ClusterSnapshot
-from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.maintenance import compare
 from etcdtui.providers.local.demo import attach_demo
 from tests.cli.command import Cli
 from tests.cli.conftest import cli, demo, wait_healthy
@@ -73,11 +73,11 @@ def test_superseded_restore_does_not_return_and_leaves_no_decrypted_copy(demo, t
     assert demo.process(*restore, "--dry-run").returncode == 0
     assert not list(cache.iterdir())
 
-    def fail(*_):
+    def fail(*_, **__):
         raise Refused("injected")
 
     with monkeypatch.context() as patch:
-        patch.setitem(EXECUTORS, "keys.count", fail)
+        patch.setattr(compare, "hash_data", fail)
         assert demo(*restore, "--yes").returncode == 1
     # Resuming needs the copy.
     assert len(demo.json("plans", "demo", "-o", "json")) == 1 and list(cache.glob("*.db"))
@@ -97,7 +97,7 @@ def test_superseded_restore_does_not_return_and_leaves_no_decrypted_copy(demo, t
 
     # A restore that fails after the successful one must stay.
     with monkeypatch.context() as patch:
-        patch.setitem(EXECUTORS, "keys.count", fail)
+        patch.setattr(compare, "hash_data", fail)
         assert demo(*restore, "--yes").returncode == 1
     (interrupted,) = interrupted_plans(PlanStore(plans), outage)
     assert demo("forget", interrupted.id, "demo").returncode == 0

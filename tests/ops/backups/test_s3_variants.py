@@ -82,6 +82,20 @@ def test_checksums_can_be_turned_off(fake_s3, member, monkeypatch):
     assert not any("checksum" in name for request in fake_s3.requests for name in request.headers)
 
 
+@pytest.mark.parametrize("bulk", [False, True])
+def test_refused_delete_names_the_permission(fake_s3, member, bulk):
+    """DeleteObjects answers 200 and reports each refusal in its body."""
+    store = SnapshotStore.at(PROD)
+    name, _ = save(store, member)
+    refusal = f"<Error><Key>prod/{name}</Key><Code>AccessDenied</Code><Message>no</Message></Error>"
+    answer = (200, f"<DeleteResult>{refusal}</DeleteResult>".encode())
+    fake_s3.fault = lambda request: (
+        answer if bulk and "delete" in request.query else error(403, "AccessDenied")
+    )
+    with pytest.raises(SnapshotError, match=r"not permitted \(AccessDenied\).*delete"):
+        store.delete(name)
+
+
 @pytest.mark.parametrize("answer", [error(301, "PermanentRedirect"), (301, b""), (307, b"")])
 def test_redirect_names_aws_region(fake_s3, cli, answer):
     fake_s3.fault = lambda _request: answer
@@ -89,6 +103,7 @@ def test_redirect_names_aws_region(fake_s3, cli, answer):
 
 
 @pytest.mark.long
+@pytest.mark.timeout(400)
 def test_part_that_fails_after_three_minutes_is_retried(fake_s3, member):
     """obstore's default stops retrying 180 s after the first attempt, so this test must really wait."""
     failed = threading.Event()

@@ -27,7 +27,7 @@ def test_undelete_reads_object_storage(
         assert run("diff", place, "--endpoints", cluster.urls[0]) == 0
         assert "1 deleted, 0 changed, 0 created" in capsys.readouterr().out
         assert run("undelete", "/app/", "--from", place, "--endpoints", cluster.urls[0], "--yes") == 0
-        found = api.get(b"/app/a", 20)
+        restored = api.get(b"/app/a", 20)
         api.close()
-    assert found is not None
-    assert found.value == b"1"
+    assert restored is not None
+    assert restored.value == b"1"

@@ -205,7 +205,7 @@ def test_database_copy_without_a_checksum_gets_one_appended(
     for _ in range(2):
         assert "SHA-256 verified" in EXECUTORS["snapshot.check"](source.check.args, context)
     assert source.path.read_bytes()[:-32] == copy.read_bytes()
-    assert snapshots.check(source.path)[1] == source.found.sha256
+    assert snapshots.check(source.path)[1] == source.status.sha256
 
 
 def test_disk_is_measured_for_a_data_directory_that_does_not_exist_yet(tmp_path: Path) -> None:
