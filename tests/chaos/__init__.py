@@ -1,1 +1,1 @@
-"""Every operation under a continuous writer, its console and its nodes killed at every point of the plan."""
+"""Chaos tests: run each operation with a continuous writer, and kill its console or nodes at every step."""

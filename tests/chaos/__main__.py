@@ -1,4 +1,4 @@
-"""``python -m tests.chaos``: every operation, every point, with a seed; prints the table."""
+"""``python -m tests.chaos``: run every operation with seeded faults at every point, and print a summary."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ KEPT = "write every outcome there too, a line each as it comes; with --jobs what
 
 
 def main() -> int:
-    """Run the trials that the arguments choose; 1 when one of them found something."""
+    """Run the selected trials. Return 1 if any of them failed."""
     parser = argparse.ArgumentParser(prog="python -m tests.chaos", description=__doc__)
     parser.add_argument("--seed", type=int, default=1, help="of the delays and choices")
     parser.add_argument("--share", type=float, default=1.0, help="share of the points to try, 0 to 1")
@@ -41,7 +41,7 @@ def main() -> int:
 
 @contextlib.contextmanager
 def staging_of(args: argparse.Namespace) -> Iterator[Staging]:
-    """What makes the clusters; the lab is up meanwhile."""
+    """Yield the cluster factory for the selected provider, starting its lab if needed."""
     if args.provider == "local":
         yield staged
         return
@@ -60,7 +60,7 @@ def staging_of(args: argparse.Namespace) -> Iterator[Staging]:
 
 
 def carry_out(args: argparse.Namespace, staging: Staging) -> int:
-    """Run them all, a line each; 1 when one of them found something."""
+    """Run all trials and print one line for each. Return 1 if any of them failed."""
     began, keep = time.monotonic(), Path(args.json or os.devnull)
     several = args.jobs > 1 and args.provider == "local"
     found = _budget_patch(keep) if several else []
@@ -84,7 +84,7 @@ def carry_out(args: argparse.Namespace, staging: Staging) -> int:
 
 
 def _budget_patch(file: Path) -> list[Outcome]:
-    """What an earlier run wrote."""
+    """Load the outcomes that an earlier run saved."""
     if not file.is_file():
         return []
     kept = [json.loads(line) for line in file.read_text().splitlines()]
@@ -94,7 +94,7 @@ def _budget_patch(file: Path) -> list[Outcome]:
 
 
 def table(found: list[Outcome]) -> str:
-    """One line an operation: points, how they were settled, and the three figures that must be 0."""
+    """Format one row per operation. The columns lost, stray and "s without quorum" must be 0."""
     head = ("operation", "trials", "kill points", "hit", "done", "finished", "undone", "writes", "lost",
             "stray", "s without quorum", "failed")  # fmt: skip
     rows: list[tuple[object, ...]] = [head]

@@ -1,4 +1,4 @@
-"""The same trials on the hosts of the lab: units and static pods behind a jump host."""
+"""Chaos trials in the hosts lab, with systemd units and static pods behind a jump host."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ from tests.providers.local.support import wait_until
 HOSTS = ("n1", "n2", "n3", "n4")
 NAME = "lab"
 KINDS = (("unit", "unit", "unit"), ("unit", "static", "unit"), ("static", "static", "static"))
-"""How the nodes run their etcd, from trial to trial."""
+"""Combinations of ways in which the three nodes run etcd. Each trial picks one."""
 
 
 class HostStage(Stage):
-    """Three members on the lab's nodes and a fourth host that is free; the trial looks on over SSH."""
+    """Three members on the lab's nodes and one spare host. The trial observes them over SSH."""
 
     def __init__(self, cli: Cli, provider: SshProvider, version: str, cluster: LabCluster) -> None:
         super().__init__(cli, provider, version, 3, NAME)
@@ -33,20 +33,20 @@ class HostStage(Stage):
         self.cluster = cluster
 
     def etcdctl(self, *args: str, urls: list[str] | None = None) -> str:
-        """Asked on the jump host, which reaches all of them."""
+        """Run etcdctl on the jump host, which can reach all members."""
         return self.cluster.etcdctl_from_jump(urls or self.urls(), *args)
 
     def save(self, file: Path) -> None:
-        """Saved on the jump host and taken from its tree."""
+        """Save a snapshot on the jump host and move it to `file`."""
         self.etcdctl("snapshot", "save", "/root/saved.db", urls=self.urls()[:1])
         shutil.move(self.lab.jump.root / "root" / "saved.db", file)
 
     def another_peer_url(self, node: str) -> str:
-        """The same host by its name."""
+        """Return a peer URL that uses the host's name instead of its address."""
         return f"http://{node}:2380"
 
     def signal(self, node: str, number: int) -> bool:
-        """Sent on the machine itself, past SSH."""
+        """Send the signal directly on the machine, bypassing SSH."""
         with contextlib.suppress(RuntimeError):
             pid = self.lab[node].run("pgrep", "-ox", "etcd", check=False).strip()
             if pid:
@@ -55,7 +55,7 @@ class HostStage(Stage):
         return False
 
     def kill_for_good(self, node: str) -> None:
-        """Killed, and what would start it again told not to."""
+        """Kill etcd and prevent its service manager from restarting it."""
         self.cluster.stays_dead(self.lab[node])
         wait_until(lambda: not self.node(node).pid, "killed")
 
@@ -63,7 +63,7 @@ class HostStage(Stage):
         self.lab[node].run("rm", "-rf", f"{self.cluster.data_of(self.lab[node])}/member")
 
     def unsound(self, allowed: set[int], *, one_node: bool = False, dead: str = "") -> str:
-        """Seen anew from the root up: what another console has set up or given up shows only then."""
+        """Run a full probe first, because only that detects nodes that another console added or removed."""
         provider = self.provider
         assert isinstance(provider, SshProvider)
         for host in provider.hosts().values():
@@ -72,17 +72,17 @@ class HostStage(Stage):
         return super().unsound(allowed, one_node=one_node, dead=dead)
 
     def power(self, node: str, on: bool) -> bool:
-        # Its machine may be gone with the lab once it is to boot again.
+        # The lab may already be down when the delayed power-on runs.
         with contextlib.suppress(RuntimeError, OSError):
             self.lab[node].power(on)
         return True
 
 
 class HostStaging:
-    """Makes healthy clusters on the lab's nodes; how they run etcd changes from trial to trial.
+    """Creates healthy clusters on the lab's nodes.
 
     Args:
-        kinds: how the three nodes run it; drawn anew for each trial when empty.
+        kinds: how each of the three nodes runs etcd. If empty, it is chosen randomly for each trial.
     """
 
     def __init__(self, lab: Lab, random: Random, kinds: tuple[str, ...] = ()) -> None:
@@ -90,7 +90,7 @@ class HostStaging:
 
     @contextlib.contextmanager
     def __call__(self, root: Path, size: int, version: str, options: tuple[str, ...] = ()) -> Iterator[Stage]:
-        """One cluster, for one trial."""
+        """Create the cluster for one trial."""
         del size
         lab, cli = self._lab, Cli(root)
         for machine in lab.machines.values():

@@ -1,4 +1,4 @@
-"""The same trials on a StatefulSet of the Kubernetes lab: etcd killed and frozen in its pod, pods deleted."""
+"""Chaos trials on a StatefulSet in the Kubernetes lab: etcd is killed or frozen, and pods are deleted."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ OFFERED = (
     "upgrade 3.4 to 3.5", "add a member", "grow by two", "shrink by two", "remove a follower",
     "replace a dead member", "compact", "defragment", "restore a snapshot", "recover all from a lost quorum",
 )  # fmt: skip
-"""The operations that a StatefulSet allows, stopping and removing on its last pod."""
+"""The operations that a StatefulSet supports. Stop and remove always target its last pod."""
 
 
 class Seen:
-    """The provider as the trial looks at it: past the API server, and a node whose etcd runs has a pid."""
+    """The trial's view of the provider. It dials pods directly, and gives running nodes a dummy PID."""
 
     kind = "kube"
 
@@ -45,11 +45,11 @@ class Seen:
         self.close = provider.close
 
     def dial(self, url: str) -> EtcdWriter:
-        """The pod itself, at its address on the lab's bridge."""
+        """Connect directly to the pod's IP on the lab's bridge."""
         return dial(Target(url, url.partition("://")[2]))
 
     def nodes(self) -> tuple[Node, ...]:
-        """The nodes of the StatefulSet as it is now."""
+        """Return the StatefulSet's current nodes."""
         return tuple(self._seen(node) for node in self.provider.nodes())
 
     @staticmethod
@@ -61,14 +61,14 @@ class Seen:
 
 
 class KubeStage(Stage):
-    """Three members in pods; the trial looks on by kubectl and past the API server."""
+    """Three members in pods. The trial observes them with kubectl and direct connections."""
 
     def __init__(self, cli: Cli, provider: KubeProvider, version: str, place: Place) -> None:
         super().__init__(cli, Seen(provider), version, 3, NAME)
         self.place = place
 
     def follower(self) -> str:
-        """The last pod, which alone can be stopped and given up; another leads."""
+        """Return the last pod, the only one that can be stopped or removed. Moves leadership away from it."""
         nodes = [node for node in self.provider.nodes() if node.pid]
         last = nodes[-1]
         if self.leader() == last.name:
@@ -78,7 +78,7 @@ class KubeStage(Stage):
         return last.name
 
     def signal(self, node: str, number: int) -> bool:
-        """Sent on the machine itself: a pod's first process takes no SIGKILL from within."""
+        """Send the signal from the host, because PID 1 of a container cannot be killed from inside."""
         with contextlib.suppress(KeyError, ProcessLookupError, RuntimeError):
             uid = self.place.pods()[node]["metadata"]["uid"]
             for process in psutil.process_iter(["name"]):
@@ -89,19 +89,22 @@ class KubeStage(Stage):
         return False
 
     def power(self, node: str, on: bool) -> bool:
-        """The pod is deleted without grace, as where its machine is gone; another takes its place."""
+        """Force-delete the pod to simulate the loss of its machine. Kubernetes then recreates it."""
         if not on:
             with contextlib.suppress(RuntimeError):
                 self.place.run("delete", "pod", node, "--grace-period=0", "--force", "--wait=false")
         return True
 
     def lose_data(self, node: str) -> None:
-        """Within the container, which is there no more once it has failed for want of them."""
+        """Delete the data from inside the container.
+
+        Errors are ignored, since it may already have crashed.
+        """
         with contextlib.suppress(RuntimeError):
             self.place.run("exec", node, "--", "rm", "-rf", "/var/lib/etcd/data/member")
 
     def kill_for_good(self, node: str) -> None:
-        """Without its data it does not come back by itself."""
+        """Delete the data and kill etcd, so that it cannot restart."""
         self.lose_data(node)
         self.signal(node, signal.SIGKILL)
 
@@ -117,7 +120,7 @@ def _cgroup(pid: int) -> str:
 
 @contextlib.contextmanager
 def kube_staging(lab: Kube, root: Path, version: str) -> Iterator[Stage]:
-    """One cluster in a namespace of its own, for one trial."""
+    """Create the cluster for one trial in its own namespace."""
     cli = Cli(root)
     with namespace(lab) as place:
         place.config_files(3, image=image(release(version)))
@@ -141,7 +144,7 @@ def kube_staging(lab: Kube, root: Path, version: str) -> Iterator[Stage]:
 
 
 def _connected(provider: KubeProvider) -> None:
-    """Under load the API server may need more than one try."""
+    """Connect with retries, because the API server can be slow under load."""
     for _ in range(5):
         with contextlib.suppress(ProviderError):
             provider.connect(20)
@@ -151,7 +154,7 @@ def _connected(provider: KubeProvider) -> None:
 
 
 class KubeStaging:
-    """Makes healthy clusters in the lab."""
+    """Creates healthy clusters in the Kubernetes lab."""
 
     def __init__(self, lab: Kube) -> None:
         self._lab = lab
@@ -159,6 +162,6 @@ class KubeStaging:
     def __call__(
         self, root: Path, size: int, version: str, options: tuple[str, ...] = ()
     ) -> contextlib.AbstractContextManager[Stage]:
-        """One cluster, for one trial."""
+        """Create the cluster for one trial."""
         del size, options
         return kube_staging(self._lab, root, version)

@@ -1,4 +1,4 @@
-"""The operations that are put to the test: how each is typed, prepared, and what it must leave."""
+"""The operations under test: the command line, preparation and expected result of each."""
 
 from __future__ import annotations
 
@@ -22,34 +22,36 @@ class Operation:
 
     name: str
     argv: Callable[[Stage], list[str]]
-    """The command and its arguments, without the profile and ``--yes``; asked once the cluster is up."""
+    """Returns the command line, without the profile and ``--yes``. Called after the cluster is up."""
     prepare: Callable[[Stage], None] = _nothing
     grows: int = 0
-    """How many members more (or fewer) there are once it is finished."""
+    """Change in the number of members after the operation has finished."""
     undone: int = 0
-    """How many there may be fewer once it is undone: a removal cannot be taken back."""
+    """Allowed change in the number of members after an undo, because a removal cannot be undone."""
     sizes: tuple[int, ...] = (3, 5)
     versions: tuple[str, ...] = BOTH
     stops: bool = False
-    """Whether it leaves a node stopped by intent: the trial starts all nodes before it looks."""
+    """Whether the operation intentionally leaves a node stopped. The trial then starts all nodes before
+    checking.
+    """
     online: bool = True
-    """Whether writes must go on: otherwise the writer writes before and rests meanwhile."""
+    """Whether writes must continue during the operation. Otherwise the writer runs only before it."""
     options: tuple[str, ...] = ()
-    """Further flags of etcd."""
+    """Additional etcd flags."""
     shrinks_to_one: bool = False
-    """Whether one member is left once it is finished, the other nodes being stopped."""
+    """Whether the operation leaves one member, with the other nodes stopped."""
     unstarted: int = 0
-    """Voters that count for the quorum before they have started, of which the plan warns."""
+    """Number of voters that count for quorum before they have started. The plan warns about them."""
     hosts: bool = True
-    """Whether the lab of hosts has room for it, or its nodes work so."""
+    """Whether the operation can run in the hosts lab."""
     again: bool = False
-    """Whether it is done once more when it was undone: without it the cluster is lost."""
+    """Whether to rerun the operation after an undo, because the cluster cannot recover without it."""
     local: bool = True
-    """Whether local nodes work so."""
+    """Whether the operation can run on local nodes."""
 
 
 def _kill_and_wipe(stage: Stage) -> None:
-    """A member that will not come back: killed, its data gone."""
+    """Kill a follower and delete its data, so that it cannot come back."""
     victim = stage.follower()
     stage.notes["victim"] = victim
     stage.kill_for_good(victim)
@@ -57,7 +59,7 @@ def _kill_and_wipe(stage: Stage) -> None:
 
 
 def _fill(stage: Stage) -> None:
-    """Some thousand values and revisions, so that there is something to compact and to give back."""
+    """Write 400 revisions, so that there is history to compact and space to reclaim."""
     filler = stage.provider.dial(stage.urls()[0])
     try:
         for number in range(400):
@@ -67,7 +69,7 @@ def _fill(stage: Stage) -> None:
 
 
 def _fill_up(stage: Stage) -> None:
-    """Until etcd says NOSPACE."""
+    """Write until etcd raises the NOSPACE alarm."""
     filler = stage.provider.dial(stage.urls()[0])
     try:
         with contextlib.suppress(Refused):
@@ -79,14 +81,14 @@ def _fill_up(stage: Stage) -> None:
 
 
 def _save(stage: Stage) -> None:
-    """A snapshot to restore from, saved by etcdctl; what the writer acknowledged until then counts."""
+    """Save a snapshot with etcdctl. All writes acknowledged before it must survive the restore."""
     file = stage.cli.root / "saved.db"
     stage.save(file)
     stage.notes["snapshot"] = str(file)
 
 
 def _lose_quorum(stage: Stage) -> None:
-    """All members but one killed, for good as far as the operator knows."""
+    """Permanently kill all members except the leader."""
     stage.notes["survivor"] = survivor = stage.leader()
     for node in stage.provider.nodes():
         if node.name != survivor:

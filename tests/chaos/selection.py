@@ -1,4 +1,4 @@
-"""Which trials the arguments choose, one after the other or several at a time."""
+"""Selects trials from the arguments, and runs them sequentially or in parallel."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from tests.chaos.operations import OPERATIONS, Operation
 from tests.chaos.trial import Outcome, Point, Staging, attempt, points
 
 CLONE_NEWNET = 0x40000000
-"""Of ``unshare(2)``."""
+"""Flag of ``unshare(2)`` for a new network namespace."""
 UNDISTURBED = str(Point())
 Group = tuple[str, int, str]
-"""Name of an operation, size of the cluster, version of etcd."""
+"""Operation name, cluster size and etcd version."""
 
 
 def groups(args: argparse.Namespace) -> Iterator[Group]:
-    """What the arguments choose."""
+    """Yield the groups that the arguments select."""
     sizes = {int(word) for word in args.sizes.split(",")} if args.provider == "local" else {3}
     versions = set(args.versions.split(","))
     for operation in OPERATIONS:
@@ -36,26 +36,26 @@ def groups(args: argparse.Namespace) -> Iterator[Group]:
 
 
 def fits(operation: Operation, provider: str) -> bool:
-    """Whether an operation can be carried out there."""
+    """Return whether an operation can run on a provider."""
     from tests.chaos.kube import OFFERED
 
     return {"local": operation.local, "hosts": operation.hosts, "kube": operation.name in OFFERED}[provider]
 
 
 def trials(args: argparse.Namespace, staging: Staging) -> Iterator[Outcome]:
-    """An undisturbed run of each operation, then its points, one after the other."""
+    """Run each operation once without a fault, then once per fault point, sequentially."""
     for group in groups(args):
         yield from _one(group, args, staging)
 
 
 def at_a_time(args: argparse.Namespace, known: Sequence[Outcome]) -> Iterator[Outcome]:
-    """The same on local nodes, several trials at a time, each in a process of its own.
+    """Run the trials on local nodes in parallel worker processes.
 
-    First every operation undisturbed, then the points of all of them in an order that the seed mixes:
-    when the minutes are over, what was tried is a fair sample of the whole.
+    Every operation first runs without a fault. The fault points then run in a seeded random order, so that
+    the completed trials are a fair sample if time runs out.
 
     Args:
-        known: what came of an earlier run with the same arguments, which is not tried again.
+        known: outcomes of an earlier run with the same arguments. These trials are skipped.
     """
     ends = time.monotonic() + args.minutes * 60
     mixer = Random(args.seed)
@@ -104,12 +104,14 @@ def _tried(group: Group, point: Point, seed: int, clocks: bool) -> Outcome:
     with tempfile.TemporaryDirectory(prefix="etcdtui-chaos-") as root:
         try:
             return attempt(Path(root), operation, size, version, point, random, clocks=clocks)
-        except Exception as error:  # noqa: BLE001  # the others go on, and this one counts as failed
+        except Exception as error:  # noqa: BLE001  # count this trial as failed and continue with the others
             return Outcome(name, size, version, point, problem=f"the trial broke: {error!r}")
 
 
 def _apart() -> None:
-    """A loopback of its own for a worker, where root may make one: a stopped node's port stays its own."""
+    """If we are root, give the worker its own network namespace, so that no other trial takes a stopped
+    node's port.
+    """
     libc = ctypes.CDLL(None, use_errno=True)
     if hasattr(libc, "unshare") and libc.unshare(CLONE_NEWNET) == 0:
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)

@@ -1,4 +1,4 @@
-"""One real cluster for one trial: its nodes, its consoles, and the truth as etcd's own etcdctl tells it."""
+"""The real cluster of one trial: its nodes, its consoles, and its true state as etcdctl reports it."""
 
 from __future__ import annotations
 
@@ -35,18 +35,18 @@ def off():
     return right() + (0 if sys._getframe(1).f_globals["__name__"].startswith("grpc") else {off})
 time.time = off
 """
-"""A module that every Python process loads first."""
+"""Template for a sitecustomize module that skews the clock of a Python process."""
 CONSOLE_TIMEOUT = 280.0
-"""Seconds after which a console that does not end by itself counts as hanging."""
+"""A console that has not exited after this many seconds is considered hung."""
 
 
 class WatchedProvider(HasNodes, Provider, Protocol):
-    """Where a trial takes place, as the trial itself looks at it."""
+    """The provider through which a trial observes its cluster."""
 
 
 @dataclass
 class Stage:
-    """A demo cluster in a directory of its own, with the newest etcd on offer beside the one it runs."""
+    """A demo cluster in its own directory, with the newest etcd available for upgrades."""
 
     cli: Cli
     provider: WatchedProvider
@@ -54,22 +54,22 @@ class Stage:
     size: int
     profile: str = NAME
     notes: dict[str, Any] = field(default_factory=dict)
-    """What an operation's setup wants to remember."""
+    """Values that an operation's preparation saves for later."""
     clocks: Random | None = None
-    """Chooses how far the clock of each console is off, up to a day; None for the right time."""
+    """Random source for each console's clock skew, up to a day. None disables the skew."""
 
-    # -- what etcd says --------------------------------------------------------------------
+    # -- querying etcd ---------------------------------------------------------------------
 
     def etcdctl(self, *args: str, urls: list[str] | None = None) -> str:
-        """The real etcdctl's stdout. Raises CalledProcessError."""
+        """Run the real etcdctl and return its stdout. Raises CalledProcessError."""
         return etcdctl(urls or self.urls(), *args)
 
     def urls(self) -> list[str]:
-        """Client URLs of the nodes that have a process."""
+        """Return the client URLs of the running nodes."""
         return [node.client_urls[0] for node in self.provider.nodes() if node.pid]
 
     def members(self) -> list[dict[str, Any]]:
-        """The member list, as one healthy member has it."""
+        """Return the member list from the first member that responds."""
         last: Exception | None = None
         for url in self.urls():
             try:
@@ -83,12 +83,12 @@ class Stage:
         raise AssertionError(f"no member answers: {last}")
 
     def statuses(self) -> list[dict[str, Any]]:
-        """``endpoint status`` of every node that has a process."""
+        """Return ``endpoint status`` for every running node."""
         found: list[dict[str, Any]] = json.loads(self.etcdctl("endpoint", "status", "-w", "json"))
         return found
 
     def leader(self) -> str:
-        """Name of the node that leads, once an election that may be under way is over."""
+        """Return the leader's node name, waiting for any election to finish."""
         found: list[tuple[int, str]] = []
 
         def preflight() -> bool:
@@ -102,16 +102,16 @@ class Stage:
         return max(found)[1]
 
     def follower(self) -> str:
-        """Name of the last node that does not lead."""
+        """Return the name of the last running node that is not the leader."""
         leader = self.leader()
         return next(n.name for n in reversed(self.provider.nodes()) if n.name != leader and n.pid)
 
     def node(self, name: str) -> Node:
-        """The node of that name, as it is now."""
+        """Return the current state of a node."""
         return next(n for n in self.provider.nodes() if n.name == name)
 
     def node_at(self, url: str) -> str:
-        """Name of the node with a client URL."""
+        """Return the name of the node that has this client URL."""
         return next(n.name for n in self.provider.nodes() if n.client_urls[0] == url)
 
     def save(self, file: Path) -> None:
@@ -119,17 +119,17 @@ class Stage:
         self.etcdctl("snapshot", "save", str(file), urls=self.urls()[:1])
 
     def another_peer_url(self, node: str) -> str:
-        """A peer URL that a node might have instead."""
+        """Return an unused peer URL for the node."""
         del node
         return f"http://127.0.0.1:{free_ports(1)[0]}"
 
     def unsound(self, allowed: set[int], *, one_node: bool = False, dead: str = "") -> str:
-        """What is wrong with the cluster, empty when all is well.
+        """Describe the first problem with the cluster's membership, or return an empty string.
 
         Args:
-            allowed: how many members there may be.
-            one_node: whether only the nodes that run are looked at.
-            dead: name of a node that need not run.
+            allowed: the acceptable member counts.
+            one_node: consider only running nodes.
+            dead: name of a node that is allowed to be down.
         """
         members = self.members()
         nodes = [n for n in self.provider.nodes() if n.pid or not (one_node or n.name == dead)]
@@ -151,8 +151,8 @@ class Stage:
     # -- faults ----------------------------------------------------------------------------
 
     def signal(self, node: str, number: int) -> bool:
-        """Send a signal to a node's etcd; whether there was one."""
-        # A node may be thawed after its trial has ended and its directory is gone.
+        """Send a signal to a node's etcd, and return whether the process existed."""
+        # A delayed SIGCONT may run after the trial has finished and its directory is gone.
         with contextlib.suppress(ProcessLookupError, ProviderError):
             pid = next((n.pid for n in self.provider.nodes() if n.name == node), None)
             if pid is not None:
@@ -161,27 +161,27 @@ class Stage:
         return False
 
     def kill_for_good(self, node: str) -> None:
-        """Kill a node's etcd so that it does not come back by itself."""
+        """Kill a node's etcd so that it does not restart automatically."""
         self.signal(node, signal.SIGKILL)
         wait_until(lambda: not self.node(node).pid, "killed")
 
     def lose_data(self, node: str) -> None:
-        """Take a node's data away as a broken disk does."""
+        """Delete a node's data to simulate a disk failure."""
         shutil.rmtree(Path(self.node(node).data_dir) / "member")
 
     def keep_data(self) -> None:
-        """Copy the data of all nodes, as a snapshot of a machine's disk does."""
+        """Copy the data of all nodes to simulate a disk snapshot."""
         for node in self.provider.nodes():
             with frozen(node.pid):
-                # The next segment of the log, which etcd makes beforehand, is of no use to anybody else.
+                # Skip the preallocated WAL segment (*.tmp), which contains no data.
                 shutil.copytree(node.data_dir, self._kept(node.name), ignore=shutil.ignore_patterns("*.tmp"))
 
     def set_data_back(self, node: str) -> None:
-        """Kill a node and give it the data that was kept of it, unless it came since or has none now."""
+        """Kill a node and roll it back to the saved copy. Does nothing if it has no copy or no data."""
         if self._kept(node).exists() and (Path(self.node(node).data_dir) / "member").exists():
             self.kill_for_good(node)
             self.lose_data(node)
-            # A plan that removes the node may move the directory away meanwhile.
+            # A plan that removes the node may move the directory at the same time.
             with contextlib.suppress(shutil.Error, FileNotFoundError):
                 shutil.copytree(self._kept(node), self.node(node).data_dir, dirs_exist_ok=True)
 
@@ -189,14 +189,14 @@ class Stage:
         return self.cli.root / "kept" / node
 
     def power(self, node: str, on: bool) -> bool:
-        """Cut the power of a node's machine or give it back; whether it has one of its own."""
+        """Power a node's machine off or on. Return whether the node has its own machine."""
         del node, on
         return False
 
     # -- consoles --------------------------------------------------------------------------
 
     def console(self, *args: str) -> subprocess.Popen[str]:
-        """A headless console as a process of its own."""
+        """Start an etcdtui command in a separate process."""
         return subprocess.Popen(
             [sys.executable, "-m", "etcdtui", *args],
             stdout=subprocess.PIPE,
@@ -207,7 +207,7 @@ class Stage:
         )
 
     def _clock(self) -> dict[str, str]:
-        """Variables that set the clock of a console off, as far as Python's `time.time` tells it."""
+        """Return environment variables that skew `time.time` in a console."""
         if self.clocks is None:
             return {}
         folder = self.cli.root / "clock"
@@ -217,7 +217,7 @@ class Stage:
         return {"PYTHONPATH": str(folder)}
 
     def run(self, *args: str) -> tuple[int, str]:
-        """Exit code and stderr of a console that is left alone."""
+        """Run a command without faults, and return its exit code and stderr."""
         process = self.console(*args)
         try:
             _, said = process.communicate(timeout=CONSOLE_TIMEOUT)
@@ -228,7 +228,7 @@ class Stage:
         return process.returncode, said.strip()
 
     def audit_lines(self) -> list[dict[str, Any]]:
-        """Every whole line of the audit log."""
+        """Return every complete line of the audit log."""
         try:
             raw = self.cli.audit.read_bytes()
         except FileNotFoundError:
@@ -236,7 +236,7 @@ class Stage:
         return [json.loads(line) for line in raw.splitlines(keepends=True) if line.endswith(b"\n")]
 
     def last_words(self) -> list[str]:
-        """How each node is, and the end of its log where it does not run."""
+        """Return the state of each node, plus the last log lines of nodes that are not running."""
         found = []
         for node in self.provider.nodes():
             found.append(f"{node.name} {node.run_state} {node.detail}")
@@ -246,7 +246,7 @@ class Stage:
         return found
 
     def await_line(self, process: subprocess.Popen[str], phase: str, step: int, skip: int = 0) -> bool:
-        """Until a console has written that line (steps count from 1); False when it ended before."""
+        """Wait for an audit log line (steps start at 1). Return False if the console exits first."""
         deadline, size = time.monotonic() + CONSOLE_TIMEOUT, -1
         while time.monotonic() < deadline:
             ended, before = process.poll() is not None, size
@@ -263,7 +263,7 @@ class Stage:
 
 @contextlib.contextmanager
 def staged(root: Path, size: int, version: str, options: tuple[str, ...] = ()) -> Iterator[Stage]:
-    """A healthy cluster of that size and etcd, gone afterwards."""
+    """Run a healthy cluster with this size and etcd version, and shut it down afterwards."""
     cli = Cli(root, {"PATH": f"{etcd().parent}:{os.environ['PATH']}"})
     provider = open_demo(cli.demo, nodes=size, binary=etcd(version), options=(*QUICK, *options))
     try:
@@ -278,7 +278,7 @@ def staged(root: Path, size: int, version: str, options: tuple[str, ...] = ()) -
 
 @contextlib.contextmanager
 def frozen(pid: int | None) -> Iterator[None]:
-    """A process that changes nothing meanwhile."""
+    """Suspend a process for the duration of the context."""
     stage_signal(pid, signal.SIGSTOP)
     try:
         yield
@@ -287,7 +287,7 @@ def frozen(pid: int | None) -> Iterator[None]:
 
 
 def stage_signal(pid: int | None, number: int) -> None:
-    """Send a signal to a process that may be gone."""
+    """Send a signal to a process that may already have exited."""
     if pid is not None:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, number)
@@ -302,7 +302,7 @@ def _well(stage: Stage) -> bool:
 
 
 def writing(stage: Stage, prefix: bytes = PREFIX) -> Writer:
-    """A writer that follows the nodes as they come and go."""
+    """Return a writer that follows the nodes as they are added and removed."""
 
     def current() -> list[str]:
         return stage.urls() or [n.client_urls[0] for n in stage.provider.nodes()]

@@ -1,4 +1,4 @@
-"""A seeded selection of the trials that ``make chaos`` runs in full."""
+"""A seeded subset of the trials that ``make chaos`` runs."""
 
 from __future__ import annotations
 
@@ -29,5 +29,5 @@ def test_nothing_is_lost(name: str, size: int, version: str, point: Point, tmp_p
     outcome = attempt(tmp_path, BY_NAME[name], size, version, point, Random(1))
     assert outcome.hit, "the plan ended before the fault came"
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0), outcome
-    # A machine that does other things beside may take longer for an election.
+    # An election can take longer on a busy machine.
     assert outcome.without_quorum < patience(ELECTIONS)

@@ -1,4 +1,4 @@
-"""One trial: an operation, a fault at one point of its plan, the next launch, and what is left."""
+"""One trial: run an operation, inject a fault, resume or undo the plan, and check the result."""
 
 from __future__ import annotations
 
@@ -22,45 +22,45 @@ from tests.providers.local.support import wait_until
 from tests.support.writer import Tally, Writer
 
 FROZEN = 6.0
-"""Seconds a frozen node stands still."""
+"""Seconds for which a node stays frozen or powered off."""
 ELECTION = 3.0
-"""Seconds without an acknowledged write that an election may explain; longer counts as without quorum."""
+"""A write gap of up to this many seconds is attributed to an election. A longer gap counts as quorum loss."""
 NOTHING = ("nothing of", "nothing was changed yet")
-"""What a console says that cannot undo a plan because there is nothing to take back."""
+"""Fragments of the errors that `undo` prints if there is nothing to undo."""
 FURTHER = 20
-"""Writes that the cluster must take once everything is over."""
+"""Number of writes that the cluster must accept at the end of a trial."""
 ROUNDS = 4
-"""How often the next launch may be needed before a trial counts as stuck."""
+"""Maximum number of resume or undo attempts before a trial counts as stuck."""
 
 
 Staging = Callable[[Path, int, str, tuple[str, ...]], AbstractContextManager[Stage]]
-"""Makes a healthy cluster of a size and version with further flags of etcd, and clears it away."""
+"""Context manager factory for a healthy cluster with a given size, etcd version and extra flags."""
 
 
 class Fault(StrEnum):
-    """What goes wrong."""
+    """The kind of fault to inject."""
 
     NONE = "none"
     CONSOLE = "console killed"
     NODE_KILLED = "node killed"
     NODE_FROZEN = "node frozen"
     POWER_CUT = "power cut"
-    """Of the node's machine, which boots again after a while."""
+    """The node's machine loses power and boots again after a while."""
     DISK_SET_BACK = "disk set back"
-    """The node is killed, and has the data of before the operation."""
+    """The node is killed, and its data is rolled back to the state before the operation."""
 
 
 @dataclass(frozen=True)
 class Point:
-    """Where it goes wrong: at the line that begins or ends a step, and some time later."""
+    """The point at which a fault is injected: a delay after a step's begin or end record in the audit log."""
 
     fault: Fault = Fault.NONE
     step: int = 0
-    """1-based."""
+    """Step number, starting at 1."""
     phase: str = "begin"
-    """``begin``: in the middle of the step; ``end``: between it and the next."""
+    """``begin`` injects the fault during the step, and ``end`` between it and the next step."""
     delay: float = 0.0
-    """Seconds after that line."""
+    """Delay in seconds after the audit log record."""
 
     def __str__(self) -> str:
         where = "in" if self.phase == "begin" else "after"
@@ -69,40 +69,40 @@ class Point:
 
 @dataclass
 class Outcome:
-    """What a trial found."""
+    """The result of a trial."""
 
     operation: str
     size: int
     version: str
     point: Point
     hit: bool = False
-    """Whether the fault came before the plan had ended."""
+    """Whether the fault was injected before the plan had finished."""
     settled: str = ""
-    """``done`` by itself, ``finished`` or ``undone`` by the next launch."""
+    """``done`` if the plan completed on its own, ``finished`` if it was resumed, or ``undone``."""
     lost: int = 0
-    """Acknowledged writes that are not there."""
+    """Number of acknowledged writes that are missing."""
     written: int = 0
     stray: int = 0
-    """1 when members, nodes and learners are not what they should be."""
+    """1 if the members, nodes or learners differ from the expected state."""
     without_quorum: float = 0.0
-    """Seconds."""
+    """Seconds for which the cluster had no quorum."""
     problem: str = ""
     history: list[str] = field(default_factory=list)
-    """What the launches afterwards were told to do, and how that ended."""
+    """The commands that were run after the fault, with their results."""
     durations: list[float] = field(default_factory=list)
-    """Seconds of each step, of an undisturbed run."""
+    """Duration of each step in seconds, measured in a run without a fault."""
 
     @property
     def ok(self) -> bool:
-        """Whether everything is as it must be."""
+        """Whether the trial passed."""
         return not (self.problem or self.lost or self.stray or self.without_quorum)
 
 
 def points(durations: list[float], random: Random, *, machines: bool = False) -> Iterator[Point]:
-    """Every point of a plan: the console killed in and after each step, the node killed and frozen in it.
+    """Yield every fault point of a plan: console faults during and after each step, node faults during it.
 
     Args:
-        machines: whether the nodes have machines of their own, whose power can be cut.
+        machines: whether each node has its own machine that can be powered off.
     """
     for step, duration in enumerate(durations, 1):
         yield Point(Fault.CONSOLE, step, "begin", random.uniform(0, min(duration, 8.0)))
@@ -127,10 +127,10 @@ def attempt(
     *,
     clocks: bool = False,
 ) -> Outcome:
-    """Carry out one trial in a directory of its own.
+    """Run one trial in its own directory.
 
     Args:
-        clocks: whether the clock of each console is off, by up to a day.
+        clocks: skew each console's clock by up to a day.
     """
     outcome = Outcome(operation.name, size, version, point)
     with staging(root, size, version, operation.options) as stage:
@@ -142,12 +142,12 @@ def attempt(
                     writer.wait_for(200, 120.0)
                     writer.stop()
                 if point.fault is Fault.DISK_SET_BACK:
-                    # While all are up: each of them stands still for it.
+                    # Do this while all nodes are up, because each one is frozen during its copy.
                     stage.keep_data()
                 operation.prepare(stage)
                 argv = operation.argv(stage)
                 _disturb(stage, argv, point, outcome)
-                # Clients come back as soon as anything serves, whatever the operator does meanwhile.
+                # Clients start writing as soon as any member serves, even during recovery.
                 with meanwhile(stage) as clients:
                     _settle(stage, point, outcome, random)
                     _revive(stage, operation, outcome)
@@ -160,7 +160,7 @@ def attempt(
 
 
 def _disturb(stage: Stage, argv: list[str], point: Point, outcome: Outcome) -> None:
-    """Run the command, and do to it what the point says."""
+    """Run the command and inject the point's fault."""
     console = stage.console(*argv, stage.profile, "--yes")
     try:
         if point.fault is Fault.NONE:
@@ -184,7 +184,7 @@ def _disturb(stage: Stage, argv: list[str], point: Point, outcome: Outcome) -> N
 
 
 def _hurt(stage: Stage, point: Point) -> None:
-    """Kill or freeze the node that the step acts on, or cut the power of its machine."""
+    """Apply the fault to the node that the step acts on."""
     victim = _acted_on(stage, point.step)
     if point.fault is Fault.NODE_KILLED:
         stage.signal(victim, signal.SIGKILL)
@@ -205,11 +205,11 @@ def _later(call: Callable[..., object], *args: object) -> None:
 
 
 def _acted_on(stage: Stage, step: int) -> str:
-    """The node a step names, or the nearest step that names one; any node where none does."""
+    """Return the node of this step, or of the nearest step that has one. Defaults to the last node."""
     names = [node.name for node in stage.provider.nodes()]
     stored = sorted((stage.cli.root / "state" / "etcdtui" / "plans").glob("*.json"))
     with contextlib.suppress(FileNotFoundError, IndexError):
-        # A plan that ends meanwhile takes its file along.
+        # The file disappears if the plan finishes in the meantime.
         steps = json.loads(stored[-1].read_text())["plan"]["steps"]
         order = sorted(range(len(steps)), key=lambda i: abs(i - (step - 1)))
         for index in order:
@@ -219,7 +219,7 @@ def _acted_on(stage: Stage, step: int) -> str:
 
 
 def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> None:
-    """The next launch: what was left is finished or undone, as often as it takes."""
+    """Resume or undo interrupted plans, chosen at random, until none is left."""
     if point.fault in (Fault.NODE_FROZEN, Fault.POWER_CUT):
         hurt = ("frozen", "unknown")
         wait_until(
@@ -245,42 +245,42 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
             return
         nothing = nothing or (code == 2 and any(words in said for words in NOTHING))
         if code == 2 or (code == 3 and how == "undo"):
-            # Also where the new cluster serves already: undoing that wants its name typed.
+            # Try the other command. Undo is also refused without an override once the new cluster is serving.
             how = "undo" if how == "resume" else "resume"
             code, said = run(how, left[0]["id"])
         if code == 0:
             outcome.settled = {"resume": "finished", "undo": "undone"}[how]
         elif code in (1, 3):
-            # What a person does then: bring back what is down, replace what has the wrong data, and go on.
+            # Act like an operator: start the stopped nodes, replace a rolled-back member, and retry.
             run("start-all")
             if old := stage.notes.get("set back"):
                 run("replace-member", str(old))
     if nothing and code == 3 and stage.run("forget", left[0]["id"], stage.profile)[0] == 0:
-        # Nothing was done yet and it is refused for good, such as a recovery whose quorum came back.
+        # Nothing was changed and resume is permanently refused, as for a recovery whose quorum has returned.
         outcome.settled = "undone"
     elif _unfinished(stage):
         outcome.problem = f"still unfinished after {ROUNDS} launches: {said}"
 
 
 def _unfinished(stage: Stage) -> list[dict[str, Any]]:
-    """What a launch would offer; where nothing at all is kept it need not be asked."""
+    """Return the interrupted plans. Skips running the command if no plan file exists."""
     kept = any((stage.cli.root / "state" / "etcdtui" / "plans").glob("*.json"))
     return list(stage.cli.json("plans", stage.profile, "-o", "json")) if kept else []
 
 
 def _revive(stage: Stage, operation: Operation, outcome: Outcome) -> None:
-    """Nodes that were hurt, or stopped by intent, run again before the count."""
+    """Restart the nodes that the fault or the operation stopped, before the result is checked."""
     if operation.again and outcome.settled in ("undone", "not begun"):
         code, said = stage.run(*operation.argv(stage), stage.profile, "--yes")
         outcome.history.append(f"again: {code} {said}".strip())
     back = operation.shrinks_to_one and outcome.settled in ("undone", "not begun")
     hurt = outcome.point.fault not in (Fault.NONE, Fault.CONSOLE)
     if operation.shrinks_to_one and hurt and not back:
-        # The one that is left may have been killed in the very last step.
+        # The surviving node may have been killed during the last step.
         code, said = stage.run("start", str(stage.notes["survivor"]), stage.profile, "--yes")
         outcome.history.append(f"start: {code} {said}".strip())
     if (old := stage.notes.get("set back")) and any(node.name == old for node in stage.provider.nodes()):
-        # The console refuses to start it with older data than it had, and says to replace it.
+        # The console refuses to start a node with rolled-back data, and suggests replacing it.
         code, said = stage.run("replace-member", str(old), stage.profile, "--yes")
         outcome.history.append(f"replace: {code} {said}".strip())
     if operation.stops or back or (hurt and not operation.shrinks_to_one):
@@ -290,7 +290,7 @@ def _revive(stage: Stage, operation: Operation, outcome: Outcome) -> None:
 
 @contextlib.contextmanager
 def meanwhile(stage: Stage) -> Iterator[Writer]:
-    """A client that writes from then on: as nobody types a name, nothing of it may be lost."""
+    """Run a second writer during recovery. None of its writes may be lost, because no override is used."""
     clients = writing(stage, b"later/")
     clients.begin()
     try:
@@ -300,13 +300,13 @@ def meanwhile(stage: Stage) -> Iterator[Writer]:
 
 
 def _judge(stage: Stage, operation: Operation, writers: tuple[Writer, Writer], outcome: Outcome) -> None:
-    """Members, nodes, writes and the time without quorum."""
+    """Check the members, nodes, lost writes and time without quorum."""
     writer, clients = writers
     target = 1 if operation.shrinks_to_one else stage.size + operation.grows
     least = min(stage.size + operation.undone, target)
     through = outcome.settled in ("done", "finished")
     allowed = {target} if through else set(range(least, max(stage.size, target) + 1))
-    # What was dead before is so again when it was not replaced after all.
+    # A member that was dead before the operation may still be dead if the replacement did not complete.
     dead = "" if through else str(stage.notes.get("victim", ""))
     last = [""]
 
@@ -323,10 +323,10 @@ def _judge(stage: Stage, operation: Operation, writers: tuple[Writer, Writer], o
     tally: Tally = writer.verify(stage.urls())
     later = clients.verify(stage.urls())
     outcome.written = tally.acknowledged + later.acknowledged
-    # Doing it once more is confirmed with the name, and gives up what came since.
+    # Rerunning the operation uses an override, which accepts the loss of later writes.
     outcome.lost = len(tally.lost) + (0 if operation.again else len(later.lost))
     hurt = outcome.point.fault not in (Fault.NONE, Fault.CONSOLE)
-    # With two voters left, or a fourth that has not started, the fault alone costs the quorum.
+    # With two voters, or a fourth that has not started, the fault alone breaks the quorum.
     spared = min(stage.size, target) >= 3 and stage.size - 1 >= quorum_of(stage.size + operation.unstarted)
     ours = spared or not hurt
     if operation.online and ours and tally.longest_gap > ELECTION:

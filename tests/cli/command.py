@@ -1,4 +1,4 @@
-"""Runs the command with directories of its own, as a real process or in this one."""
+"""Runs etcdtui with isolated directories, either as a subprocess or in the test process."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from etcdtui.cli import main
 
 
 class _Process(subprocess.Popen[Any]):
-    """A process with the environment that Python has, where none is named."""
+    """A Popen that defaults to `os.environ` instead of the C library's environment."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         if kwargs.get("env") is None:
@@ -30,9 +30,9 @@ class _Process(subprocess.Popen[Any]):
 
 @contextlib.contextmanager
 def environment(variables: dict[str, str]) -> Iterator[None]:
-    """Have other variables for Python and its children alone.
+    """Replace the environment for Python and its child processes only.
 
-    gRPC's threads read those of the C library at any time, and one that changes meanwhile ends the process.
+    gRPC's threads can read the C library's environment at any time, and changing it would crash the process.
     """
     with (
         patch.object(os, "putenv", lambda *_: None),
@@ -45,14 +45,14 @@ def environment(variables: dict[str, str]) -> Iterator[None]:
 
 @dataclass
 class Cli:
-    """The command with its XDG directories under one root."""
+    """The etcdtui command, with all XDG directories under one root."""
 
     root: Path
     env: dict[str, str] = field(default_factory=dict)
     timeout: float = 120
-    """Seconds that a process may take."""
+    """Timeout in seconds for a subprocess."""
     apart: bool = True
-    """Whether a call starts a process: that takes ten times as long as most commands."""
+    """Whether to run commands in a subprocess. That takes ten times as long as most commands."""
 
     @property
     def demo(self) -> Path:
@@ -88,7 +88,7 @@ class Cli:
     def here(self, *args: str, **env: str) -> subprocess.CompletedProcess[str]:
         """Run the command in this process."""
         out, err = io.StringIO(), io.StringIO()
-        # A deadline takes the one timer that there is, which is pytest's.
+        # --deadline uses the only interval timer, which pytest-timeout also needs, so save and restore it.
         timer = signal.getitimer(signal.ITIMER_REAL)
         try:
             with (
@@ -122,7 +122,7 @@ class Cli:
 
 
 def one_line(done: subprocess.CompletedProcess[str]) -> str:
-    """The only line on stderr, without its beginning."""
+    """Assert that stderr has exactly one line, and return it without the "etcdtui: " prefix."""
     lines = done.stderr.splitlines()
     assert len(lines) == 1, done.stderr
     assert lines[0].startswith("etcdtui: ")

@@ -1,4 +1,4 @@
-"""The mapping ``bootstrap`` of a profile: what it gives, one line for every mistake in it, its reference."""
+"""A profile's ``bootstrap`` section: parsing, error messages, and its reference in the docs."""
 
 from __future__ import annotations
 
@@ -116,7 +116,7 @@ def test_every_mistake_is_one_line_at_its_key(tmp_path: Path, text: str, line: s
 
 
 def test_a_plan_is_written_as_it_is_read(tmp_path: Path) -> None:
-    """With every key that the example has."""
+    """Covers every key in config.example.yaml."""
     seen = 0
     for profile in load(EXAMPLE).profiles.values():
         if isinstance(profile, SshProfile | KubeProfile) and profile.bootstrap is not None:
@@ -129,8 +129,8 @@ def test_a_plan_is_written_as_it_is_read(tmp_path: Path) -> None:
 
 
 def row(about: About) -> str:
-    """A setting as the reference has it."""
-    # The source of a release is the key of its path or URL.
+    """Format a setting as a row of the reference table."""
+    # In the file, the release source is the key, and its path or URL is the value.
     keys = [f"release.{source}" for source in Source] if about.key == "release.where" else [about.key]
     default = str(about.default).lower() if about.kind is Kind.BOOL else about.default
     shown = f" `{default}`" if isinstance(default, str | int) and default != "" else ""
@@ -140,7 +140,7 @@ def row(about: About) -> str:
 
 
 def test_the_reference_is_made_of_the_descriptions() -> None:
-    """Whoever changes one copies the new rows from here."""
+    """After changing a description, copy the new rows from this test's failure output to the docs."""
     expected = []
     for plan in (Bootstrap(), HostsBootstrap(), MemberPlan(), KubeBootstrap()):
         rows = [row(about) for about, _ in settings_of(plan) if about.key != "release.source"]

@@ -1,4 +1,4 @@
-"""What is typed in the wizard, as a profile: whatever is said comes back from the file as it was meant."""
+"""Values entered in the wizard survive being saved as a profile and loaded again."""
 
 from __future__ import annotations
 

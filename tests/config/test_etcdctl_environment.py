@@ -1,4 +1,4 @@
-"""The ETCDCTL_* variables, each with etcdctl's meaning."""
+"""The ETCDCTL_* variables have the same meaning as in etcdctl."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_every_variable_is_read() -> None:
         ("root:pw", "", ("root", "pw")),
         ("root:p:w", "", ("root", "p:w")),
         ("root:", "", ("root", "")),
-        # With a password of its own, the whole of the user is the name.
+        # If a separate password is given, the whole user string is the name.
         ("ro:ot", "pw", ("ro:ot", "pw")),
         ("", "pw", ("", None)),
         ("root", "", ("root", None)),

@@ -1,4 +1,4 @@
-"""Files as editors and shells leave them, and what only looks like one."""
+"""Reading user files in various encodings, and special files such as pipes and devices."""
 
 from __future__ import annotations
 

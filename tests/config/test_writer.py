@@ -1,4 +1,4 @@
-"""A profile put into a configuration file that a person keeps: nothing else in it changes."""
+"""Adding a profile to a user's configuration file changes nothing else in the file."""
 
 from __future__ import annotations
 

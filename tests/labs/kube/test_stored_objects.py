@@ -1,4 +1,4 @@
-"""Objects as the API server has stored them, against what it says of them itself."""
+"""Compares our decoding of objects in the control plane's etcd with the API server's own output."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ PLACES = {"ConfigMap": "configmaps", "Secret": "secrets", "Deployment": "deploym
 
 
 def _without_empty(value: Any) -> Any:
-    """In protobuf a field that is not there may be one that is empty."""
+    """Drop empty values, because protobuf does not distinguish a missing field from an empty one."""
     if isinstance(value, dict):
         found = {key: _without_empty(each) for key, each in value.items()}
         return {key: each for key, each in found.items() if each not in (None, "", 0, False, {}, [])}
@@ -80,7 +80,7 @@ def test_objects_are_decoded_as_kubectl_shows_them(place: Place) -> None:
 
 
 def _unnamed(body: Any) -> bool:
-    """Whether a field has no name but its number; names that people gave may be numbers."""
+    """Return whether a field was decoded without a name. Skips user-defined keys, which may be numeric."""
     if not isinstance(body, dict):
         return any(map(_unnamed, body)) if isinstance(body, list) else False
     named = {key: value for key, value in body.items() if key not in ("data", "labels", "annotations")}

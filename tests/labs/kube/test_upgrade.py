@@ -1,4 +1,4 @@
-"""Another release by its image: pod after pod in health order; one that cannot be pulled costs one pod."""
+"""Image upgrades, one pod at a time. An image that cannot be pulled takes down only one pod."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_upgraded_by_image_pod_after_pod_and_back_from_one_that_is_not_there(
         assert {
             row.reading.status.version for row in console.session.fresh(5).rows if row.reading.status
         } == {NEWER}
-        # A release that cannot be pulled takes one follower, and the way back brings it again.
+        # An image that cannot be pulled takes down one follower, and undo brings it back.
         failed = console.session.execute(console.prepare("upgrade", version="3.6.99"))
         assert (
             failed.outcome is Outcome.FAILED and "etcd:v3.6.99" in failed.message.rpartition("has failed")[2]
@@ -61,7 +61,7 @@ def test_upgraded_by_image_pod_after_pod_and_back_from_one_that_is_not_there(
 def test_what_the_console_brought_up_is_restarted_and_upgraded_pod_by_pod(
     place: Place, tmp_path: Path
 ) -> None:
-    """Our own manifests, TLS included: followers first, the leader last, each pod once and none by itself."""
+    """Uses our own manifests with TLS. Each pod is replaced once, the leader last, and never by Kubernetes."""
     plan = plan_for(place, Tls.GENERATED, image(OLDER))
     with session_on(place, tmp_path, plan) as session:
         assert bring_up(session).outcome is Outcome.DONE
@@ -79,7 +79,7 @@ def test_what_the_console_brought_up_is_restarted_and_upgraded_pod_by_pod(
             assert not set(before.values()) & {pod["metadata"]["uid"] for pod in place.pods().values()}
         assert images(place) == [image(NEWER)] * 3
         assert {row.reading.status.version for row in session.fresh(5).rows if row.reading.status} == {NEWER}
-        # The profile names the older one still: that is said, and nothing is rolled back.
+        # The profile still has the old image. Bootstrap reports that and does not roll back.
         again = bring_up(session)
         assert again.outcome is Outcome.FAILED and "image" in again.message, again.message
         assert images(place) == [image(NEWER)] * 3
