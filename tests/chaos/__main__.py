@@ -63,7 +63,7 @@ def carry_out(args: argparse.Namespace, staging: Staging) -> int:
     """Run all trials and print one line for each. Return 1 if any of them failed."""
     began, keep = time.monotonic(), Path(args.json or os.devnull)
     several = args.jobs > 1 and args.provider == "local"
-    found = _budget_patch(keep) if several else []
+    found = _load_outcomes(keep) if several else []
     if not several:
         keep.write_text("")
     for outcome in at_a_time(args, tuple(found)) if several else trials(args, staging):
@@ -83,7 +83,7 @@ def carry_out(args: argparse.Namespace, staging: Staging) -> int:
     return 0 if all(o.ok for o in found) else 1
 
 
-def _budget_patch(file: Path) -> list[Outcome]:
+def _load_outcomes(file: Path) -> list[Outcome]:
     """Load the outcomes that an earlier run saved."""
     if not file.is_file():
         return []

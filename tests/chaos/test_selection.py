@@ -25,7 +25,9 @@ BY_NAME = {operation.name: operation for operation in OPERATIONS}
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("name", "size", "version", "point"), SELECTED, ids=lambda value: str(value))
 @pytest.mark.slow
-def test_nothing_is_lost(name: str, size: int, version: str, point: Point, tmp_path: Path) -> None:
+def test_no_writes_are_lost_after_a_fault(
+    name: str, size: int, version: str, point: Point, tmp_path: Path
+) -> None:
     outcome = attempt(tmp_path, BY_NAME[name], size, version, point, Random(1))
     assert outcome.hit, "the plan ended before the fault came"
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0), outcome

@@ -21,9 +21,9 @@ from tests.chaos.stage import Stage, staged, writing
 from tests.providers.local.support import wait_until
 from tests.support.writer import Tally, Writer
 
-FROZEN = 6.0
+FAULT_DURATION = 6.0
 """Seconds for which a node stays frozen or powered off."""
-ELECTION = 3.0
+MAX_ELECTION_GAP = 3.0
 """A write gap of up to this many seconds is attributed to an election. A longer gap counts as quorum loss."""
 NOTHING = ("nothing of", "nothing was changed yet")
 """Fragments of the errors that `undo` prints if there is nothing to undo."""
@@ -199,7 +199,7 @@ def _hurt(stage: Stage, point: Point) -> None:
 
 
 def _later(call: Callable[..., object], *args: object) -> None:
-    timer = threading.Timer(FROZEN, call, args)
+    timer = threading.Timer(FAULT_DURATION, call, args)
     timer.daemon = True
     timer.start()
 
@@ -223,7 +223,9 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
     if point.fault in (Fault.NODE_FROZEN, Fault.POWER_CUT):
         hurt = ("frozen", "unknown")
         wait_until(
-            lambda: all(str(n.run_state) not in hurt for n in stage.provider.nodes()), "mended", FROZEN + 25
+            lambda: all(str(n.run_state) not in hurt for n in stage.provider.nodes()),
+            "mended",
+            FAULT_DURATION + 25,
         )
     said, nothing, code = "", False, 0
 
@@ -329,5 +331,5 @@ def _judge(stage: Stage, operation: Operation, writers: tuple[Writer, Writer], o
     # With two voters, or a fourth that has not started, the fault alone breaks the quorum.
     spared = min(stage.size, target) >= 3 and stage.size - 1 >= quorum_of(stage.size + operation.unstarted)
     ours = spared or not hurt
-    if operation.online and ours and tally.longest_gap > ELECTION:
+    if operation.online and ours and tally.longest_gap > MAX_ELECTION_GAP:
         outcome.without_quorum = tally.longest_gap

@@ -30,7 +30,7 @@ SSH = "profiles: {p: {kind: ssh, hosts: [u@a:22, b, c], bootstrap: {%s}}}\n"
 KUBE = "profiles: {p: {kind: kube, bootstrap: {%s}}}\n"
 
 
-def test_hosts_give_the_plan_table_unless_there_is_one(tmp_path: Path) -> None:
+def test_members_default_to_the_hosts_unless_listed(tmp_path: Path) -> None:
     profile = load(write(tmp_path, SSH % "run: process, tls: generated")).profiles["p"]
     assert isinstance(profile, SshProfile)
     plan = profile.bootstrap
@@ -51,7 +51,7 @@ def test_hosts_give_the_plan_table_unless_there_is_one(tmp_path: Path) -> None:
     assert plan.settings == {"a": 1, "b": True, "c": "1h"}
 
 
-def test_a_stateful_set(tmp_path: Path) -> None:
+def test_statefulset_settings_are_parsed(tmp_path: Path) -> None:
     text = "members: 5, image: 'e:v3.4.29', storage: none, pod_anti_affinity: required, run_as_user: 0"
     profile = load(write(tmp_path, KUBE % text)).profiles["p"]
     assert isinstance(profile, KubeProfile)
@@ -111,11 +111,11 @@ def test_a_stateful_set(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_every_mistake_is_one_line_at_its_key(tmp_path: Path, text: str, line: str) -> None:
+def test_each_error_is_one_line_that_names_its_key(tmp_path: Path, text: str, line: str) -> None:
     assert complaint(tmp_path, text) == f"config.yaml:1: profiles.p.bootstrap.{line}"
 
 
-def test_a_plan_is_written_as_it_is_read(tmp_path: Path) -> None:
+def test_bootstrap_section_survives_a_write_and_read_round_trip(tmp_path: Path) -> None:
     """Covers every key in config.example.yaml."""
     seen = 0
     for profile in load(EXAMPLE).profiles.values():
@@ -139,7 +139,7 @@ def row(about: About) -> str:
     )
 
 
-def test_the_reference_is_made_of_the_descriptions() -> None:
+def test_docs_reference_matches_the_setting_descriptions() -> None:
     """After changing a description, copy the new rows from this test's failure output to the docs."""
     expected = []
     for plan in (Bootstrap(), HostsBootstrap(), MemberPlan(), KubeBootstrap()):

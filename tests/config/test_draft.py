@@ -57,7 +57,7 @@ ROWS = [{"host": "op@a:22"}, {"host": "b", "name": "b1", "peer_port": "3380"}, {
         },
     ],
 )
-def test_as_typed_so_read(tmp_path: Path, values: dict[str, str]) -> None:
+def test_draft_survives_saving_and_loading(tmp_path: Path, values: dict[str, str]) -> None:
     draft = Draft({"name": "new", **values}, [dict(row) for row in ROWS])
     assert not [problem for problem in draft.problems() if problem.hard]
     profile = with_profile(tmp_path / "config.yaml", "new", draft.mapping()).profile
@@ -70,7 +70,7 @@ def test_as_typed_so_read(tmp_path: Path, values: dict[str, str]) -> None:
     )
 
 
-def test_every_fault_is_told_at_its_cell() -> None:
+def test_each_problem_is_reported_at_its_field_or_cell() -> None:
     rows = [{"host": "a", "client_port": "x"}, {"host": "a b"}, {}, {"host": "d", "address": "/"}]
     draft = Draft(
         {"name": "-", "tls": "some", "release.source": "tarball", "release.tarball": "/no/such"}, rows

@@ -8,7 +8,7 @@ from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_envir
 from etcdtui.errors import UsageError
 
 
-def test_nothing_set_is_etcdctls_default() -> None:
+def test_unset_variables_give_etcdctl_defaults() -> None:
     assert etcdctl_environment({"HOME": "/", "ETCDCTL_USER": "", "ETCDCTL_KEY": ""}) == EtcdctlEnvironment()
 
 

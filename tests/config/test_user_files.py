@@ -17,7 +17,7 @@ from etcdtui.user_files import decode_text, first_line, read_user_file
 from tests.support.pki import make_pki
 
 
-def test_a_pipe_is_read_until_it_ends(tmp_path: Path) -> None:
+def test_pipe_is_read_until_eof(tmp_path: Path) -> None:
     reader, writer = os.pipe()
 
     def write() -> None:
@@ -33,7 +33,9 @@ def test_a_pipe_is_read_until_it_ends(tmp_path: Path) -> None:
     os.close(reader)
 
 
-def test_what_has_no_end_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_devices_directories_and_stalled_pipes_are_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(user_files, "PIPE_TIMEOUT", 0.1)
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
@@ -51,7 +53,7 @@ def test_what_has_no_end_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "latin-1"])
-def test_text_is_read_in_the_encodings_of_editors(encoding: str) -> None:
+def test_common_text_encodings_are_decoded(encoding: str) -> None:
     assert decode_text("Schlüssel".encode(encoding)) == "Schlüssel"
 
 
@@ -59,14 +61,14 @@ def test_a_password_is_the_first_line_of_its_file() -> None:
     assert first_line("sécret word\N{NO-BREAK SPACE}\r\nchanged in May\r\n".encode("utf-16")) == "sécret word"
 
 
-def test_secret_keys_are_read_as_windows_saves_them(tmp_path: Path) -> None:
+def test_age_key_file_in_utf16_with_crlf_is_read(tmp_path: Path) -> None:
     pyrage = pytest.importorskip("pyrage")
     file = tmp_path / "key.txt"
     file.write_bytes(f"# mine\r\n{pyrage.x25519.Identity.generate()}\r\n".encode("utf-16"))
     assert len(identities(file, "a snapshot")) == 1
 
 
-def test_variables_of_a_file_with_windows_line_ends(
+def test_trailing_carriage_return_in_variables_is_ignored(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("ETCDCTL_ENDPOINTS", "127.0.0.1:1\r")
@@ -77,7 +79,7 @@ def test_variables_of_a_file_with_windows_line_ends(
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "latin-1", "utf-16"])
-def test_certificates_are_read_with_what_editors_add(tmp_path: Path, encoding: str) -> None:
+def test_pem_files_with_editor_artifacts_are_read(tmp_path: Path, encoding: str) -> None:
     pki = make_pki(tmp_path)
     files = (pki.ca, pki.client_cert, pki.client_key)
     clean = [file.read_bytes() for file in files]

@@ -59,7 +59,7 @@ ui: {theme: dark}
         KEPT,
     ],
 )
-def test_whatever_is_there_stays(tmp_path: Path, text: str) -> None:
+def test_existing_profiles_settings_and_comments_are_preserved(tmp_path: Path, text: str) -> None:
     file = tmp_path / "config.yaml"
     file.write_text(text)
     file.chmod(0o640)
@@ -90,7 +90,7 @@ def test_a_comment_stays_with_its_profile(tmp_path: Path) -> None:
     assert "# binary" not in text and load(file).profiles["two"].kind == "endpoints"
 
 
-def test_no_profile_is_lost(tmp_path: Path) -> None:
+def test_existing_profile_or_concurrent_edit_is_never_overwritten(tmp_path: Path) -> None:
     file = tmp_path / "config.yaml"
     file.write_text(KEPT)
     with pytest.raises(ConfigError, match=r":6: profiles.one: profile already exists"):
@@ -104,7 +104,7 @@ def test_no_profile_is_lost(tmp_path: Path) -> None:
     assert file.read_text() == KEPT + "# more\n"
 
 
-def test_a_file_that_cannot_be_written_is_told_beforehand(tmp_path: Path) -> None:
+def test_unwritable_file_is_detected_in_advance(tmp_path: Path) -> None:
     check_writable(tmp_path / "new" / "config.yaml")
     for file, words in (
         (tmp_path, "is a directory"),
@@ -115,7 +115,7 @@ def test_a_file_that_cannot_be_written_is_told_beforehand(tmp_path: Path) -> Non
             check_writable(file)
 
 
-def test_a_file_that_is_not_there_and_one_that_is_linked(tmp_path: Path) -> None:
+def test_new_file_is_created_and_symlink_is_kept(tmp_path: Path) -> None:
     file = tmp_path / "fresh" / "config.yaml"
     assert save(with_profile(file, "new", NEW)) is None
     assert stat.S_IMODE(file.stat().st_mode) == 0o600

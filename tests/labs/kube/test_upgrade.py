@@ -29,7 +29,7 @@ def images(place: Place) -> list[str]:
     return [pods[name]["spec"]["containers"][0]["image"] for name in sorted(pods)]
 
 
-def test_upgraded_by_image_pod_after_pod_and_back_from_one_that_is_not_there(
+def test_upgrade_replaces_pods_in_order_and_a_missing_image_can_be_undone(
     place: Place, tmp_path: Path
 ) -> None:
     place.config_files(3, image=image(OLDER))
@@ -58,9 +58,7 @@ def test_upgraded_by_image_pod_after_pod_and_back_from_one_that_is_not_there(
         console.ready(3)
 
 
-def test_what_the_console_brought_up_is_restarted_and_upgraded_pod_by_pod(
-    place: Place, tmp_path: Path
-) -> None:
+def test_bootstrapped_cluster_is_restarted_and_upgraded_pod_by_pod(place: Place, tmp_path: Path) -> None:
     """Uses our own manifests with TLS. Each pod is replaced once, the leader last, and never by Kubernetes."""
     plan = plan_for(place, Tls.GENERATED, image(OLDER))
     with session_on(place, tmp_path, plan) as session:
