@@ -59,7 +59,9 @@ def test_upgrade_replaces_pods_in_order_and_a_missing_image_can_be_undone(
 
 
 def test_bootstrapped_cluster_is_restarted_and_upgraded_pod_by_pod(place: Place, tmp_path: Path) -> None:
-    """Uses our own manifests with TLS. Each pod is replaced once, the leader last, and never by Kubernetes."""
+    """Uses our own manifests with TLS. Each pod is replaced once, the leader last, and
+    never by Kubernetes.
+    """
     plan = plan_for(place, Tls.GENERATED, image(OLDER))
     with session_on(place, tmp_path, plan) as session:
         assert bring_up(session).outcome is Outcome.DONE
