@@ -1,4 +1,4 @@
-"""Options and fixtures that tests of several folders share."""
+"""Options and fixtures shared by several test folders."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ from tests.support.tools import CURRENT, FAULTY, binaries, missing
 
 __all__ = ["kube", "place", "pytest_terminal_summary"]
 
-# The same examples in every run, however slow the machine is for a moment: none fails by chance.
+# Use the same examples in every run and no deadline, so that a slow machine causes no random failures.
 settings.register_profile(
     "steady", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("steady")
-# Python 3.11 looks for garbage after 700 new objects, which is much too often while the tests are collected.
+# Python 3.11 runs the GC every 700 allocations, which slows down test collection.
 gc.set_threshold(50_000)
 
 
@@ -48,7 +48,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_timeout_set_timer(item: pytest.Item, settings: Any) -> object:
-    """Give a test longer where the machine has more to do."""
+    """Scale a test's timeout with the machine's load."""
     longer = settings._replace(timeout=round(patience(settings.timeout)))
     return pytest_timeout.pytest_timeout_set_timer(item, longer)
 
@@ -61,7 +61,7 @@ def _part(text: str) -> tuple[int, int]:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Leave out the combinations that only ``--matrix`` runs, and the other parts."""
+    """Deselect the matrix tests unless ``--matrix`` is given, and the tests outside ``--part``."""
     every = config.getoption("--matrix")
     part, parts = config.getoption("--part")
     wanted = [item for item in items if every or not item.get_closest_marker("matrix")][part - 1 :: parts]
@@ -73,7 +73,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 @pytest.fixture
 def patched_etcd() -> None:
-    """Skip a test in which nothing must be wrong where the console warns of the only etcd."""
+    """Skip a test that expects no warnings if the only available etcd has known issues."""
     if FAULTY:
         missing("an etcd without known faults", "make tools says why")
 
@@ -83,33 +83,34 @@ _states = itertools.count()
 
 @pytest.fixture(autouse=True)
 def own_state(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Give a test a state directory of its own: clusters at the same addresses have the same IDs."""
+    """Give each test its own state directory, because clusters at the same addresses have the same IDs."""
     monkeypatch.setenv("XDG_STATE_HOME", f"{tmp_path_factory.getbasetemp()}/state-{next(_states)}")
 
 
 MEMORY = Path("/dev/shm")
 ROOM = 4 << 30
-"""Bytes that must be free for it: the largest test has seven members with 128 MB each."""
+"""The free space needed in /dev/shm. The largest test has seven members with 128 MB each."""
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Start from the usual signals, and keep the members' data in memory where there is room.
+    """Set up ports, the environment and signal handlers, and keep etcd data in memory if there is room.
 
-    Each worker's demos have ports of their own, those of the consoles that it starts included.
-    Whoever starts the tests with nohup or in a script's background has children ignore SIGHUP or SIGINT,
-    and the tests send both. In memory elections do not wait for a slow disk.
+    Each worker gets its own ports for demo clusters, including the consoles that it starts.
+
+    Under nohup or in a script's background, children ignore SIGHUP or SIGINT, but the tests send both. With
+    the data in memory, elections do not wait for a slow disk.
     """
     if not any(version.startswith(f"{CURRENT}.") for version in binaries()):
         there = ", ".join(binaries())
         raise pytest.UsageError(f"ETCD={CURRENT}: the releases here are {there}; make tools says why")
     os.environ["ETCDTUI_PORTS"] = for_demos()
-    # The console has no colors where its terminal has none.
+    # The console uses colors only if its terminal supports them.
     os.environ["TERM"] = "xterm-256color"
     os.environ.pop("NO_COLOR", None)
     for name in [name for name in os.environ if name.startswith(("AWS_", "GOOGLE_", "AZURE_"))]:
         del os.environ[name]
     os.environ.update(NOWHERE)
-    # Files are given out in the order of the collection, which tests/labs/kube makes by their time.
+    # Distribute files in collection order, which tests/labs/kube sorts by duration.
     config.option.loadscopereorder = False
     for number, usual in ((signal.SIGHUP, signal.SIG_DFL), (signal.SIGINT, signal.default_int_handler)):
         if signal.getsignal(number) is signal.SIG_IGN:

@@ -1,4 +1,4 @@
-"""The report in Markdown."""
+"""Tests the Markdown report."""
 
 from __future__ import annotations
 

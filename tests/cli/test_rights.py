@@ -1,4 +1,4 @@
-"""What `etcdtui rights` prints; that these roles are enough is tested on a real Kubernetes."""
+"""Tests the output of `etcdtui rights`. The Kubernetes lab tests that these roles are sufficient."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_hosts_need_sudo_for_changes_alone(cli: Cli, tmp_path: Path) -> None:
 @pytest.mark.timeout(90)
 @pytest.mark.slow
 def test_a_user_with_the_printed_role_operates_a_cluster(cli: Cli, tmp_path: Path) -> None:
-    """The commands are run as they are printed, with a password; to watch takes no role at all."""
+    """The printed commands are run unchanged, apart from adding a password. Monitoring needs no role."""
     with running(tmp_path / "etcd", 3, GUARDED, extra=("--bcrypt-cost=4",)) as cluster:
         name = ("--endpoints", ",".join(proc.client_url for proc in cluster.procs))
 
@@ -73,7 +73,7 @@ def test_a_user_with_the_printed_role_operates_a_cluster(cli: Cli, tmp_path: Pat
         cluster.etcdctl("user", "grant-role", "root", "root")
         cluster.etcdctl("auth", "enable")
         for word in ("status", "members", "health", "diagnose"):
-            # On a busy machine a member may be late with its token.
+            # Retry, because a member can be slow to issue a token on a busy machine.
             wait_until(lambda: cli(word, *name, "--user", "watcher:secret").returncode == 0, word)  # noqa: B023
         last = cluster.procs[2].name
         for words in (

@@ -1,4 +1,4 @@
-"""Snapshots of a real cluster, saved and checked by the command."""
+"""Tests saving and verifying snapshots of a real cluster from the command line."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def test_save_verify_and_retention(demo: Cli, tmp_path: Path) -> None:
     where = tmp_path / "snapshots"
     names = set()
     for _ in range(3):
-        # Also within one second, and at one revision.
+        # The names must differ even within one second and at the same revision.
         done = demo("snapshot", "save", "demo", "--directory", str(where), "--keep", "2")
         assert done.returncode == 0, done.stderr
         assert "SHA-256 verified" in done.stdout and "revision" in done.stdout
@@ -46,7 +46,7 @@ def test_nothing_is_left_of_a_snapshot_that_cannot_be_written(demo: Cli, tmp_pat
 
 
 def test_without_a_quorum_a_snapshot_may_be_stale(demo: Cli, tmp_path: Path) -> None:
-    """Nobody knows then what was written last: a backup that lacks it must not pass for a good one."""
+    """Without a quorum the latest write is unknown, so the snapshot must not look like a complete backup."""
     file = tmp_path / "backup.db"
     saved = demo("snapshot", "save", "demo", "--file", str(file), "-o", "json")
     told = json.loads(saved.stdout)

@@ -1,4 +1,4 @@
-"""status, members and health as real processes on a real cluster: output, JSON and exit codes."""
+"""Runs `status`, `members` and `health` on a real cluster and checks output, JSON and exit codes."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_the_default_profile_and_local_name_the_demo(demo: Cli) -> None:
 
 
 def test_one_down_then_no_quorum(demo: Cli) -> None:
-    # The leader first: the election after it is no lost quorum.
+    # Kill the leader first: the election that follows must not be reported as a lost quorum.
     lost, other, _ = sorted(demo.json("status", "demo", "-o", "json"), key=lambda row: not row["is_leader"])
     os.kill(lost["pid"], signal.SIGKILL)
     done = demo("status", "demo", "-o", "json")
@@ -100,7 +100,7 @@ def test_a_silent_endpoint_is_told_within_the_timeout(tmp_path: Path, cli: Cli) 
 
 
 def test_health_keeps_to_its_timeout(tmp_path: Path, cli: Cli) -> None:
-    """With two frozen members the third one is asked for a read that no quorum agrees to."""
+    """With two members frozen, the linearizable read on the third member cannot reach a quorum."""
     with running(tmp_path, 3) as cluster:
         for process in cluster.procs[:2]:
             process.freeze()
@@ -113,12 +113,12 @@ def test_health_keeps_to_its_timeout(tmp_path: Path, cli: Cli) -> None:
     assert done.returncode == 5
     report = json.loads(done.stdout)
     assert [each["health"] for each in report] == [False] * 3
-    # By default etcdctl's 2 s to connect and 5 s to read.
+    # The defaults would be etcdctl's: 2 s to connect and 5 s to read.
     assert max(each["took"] for each in report) < patience(1.9)
 
 
 def test_waiting_for_a_cluster(demo: Cli) -> None:
-    """It says once what it waits for, and ends when that has come, or at its deadline."""
+    """It prints the reason for waiting only once."""
     assert demo("wait", "demo").stdout.startswith("healthy: 3 of 3 voters healthy")
     rows = demo.rows()
     os.kill(rows[0]["pid"], signal.SIGKILL)
@@ -127,7 +127,7 @@ def test_waiting_for_a_cluster(demo: Cli) -> None:
     late = demo.process("wait", "demo", "--deadline", "1s", "-o", "json")
     assert late.returncode == 124
     told = json.loads(late.stdout)
-    # On a busy machine it has not even looked by then.
+    # On a busy machine, the deadline can pass before the first poll.
     assert told["outcome"] == "cancelled" and "not healthy: " in told["message"]
     with started(demo, "wait", "demo") as process:
         assert process.stderr is not None
@@ -141,7 +141,7 @@ def test_waiting_for_a_cluster(demo: Cli) -> None:
 def test_tls_and_a_user(tmp_path: Path, cli: Cli) -> None:
     pki = make_pki(tmp_path / "pki")
     with running(tmp_path, 1, tls=pki) as cluster:
-        # The certificate's common name is root, and etcd takes that for the user; a password wins over it.
+        # etcd uses the certificate's common name, root, as the user. A password takes precedence.
         enable_auth(cluster)
         flags = ("--cacert", str(pki.ca), "--cert", str(pki.client_cert), "--key", str(pki.client_key))
         address = cluster.urls[0].removeprefix("https://")
@@ -168,7 +168,7 @@ def test_tls_and_a_user(tmp_path: Path, cli: Cli) -> None:
 
 
 def test_certificates_that_nobody_verifies(tmp_path: Path, cli: Cli) -> None:
-    """As with etcdctl: for a certificate of an unknown CA, or one that has expired."""
+    """As in etcdctl, the flag is meant for certificates that are expired or from an unknown CA."""
     pki = make_pki(tmp_path / "pki")
     with running(tmp_path, 3, tls=pki) as cluster:
         ends = ",".join(url.removeprefix("https://") for url in cluster.urls)
@@ -238,7 +238,7 @@ def test_a_bad_variable_is_named(cli: Cli) -> None:
 
 @pytest.mark.timeout(120)
 def test_users_from_the_command_line(cli: Cli, tmp_path: Path) -> None:
-    """Root's password comes from a file, and is asked of nobody where nobody is."""
+    """Root's password is read from a file. Without a terminal there is no prompt."""
     with running(tmp_path / "kv", 1) as cluster:
         end = ["--endpoints", cluster.urls[0]]
         alone = cli("auth-enable", *end, "--yes")
@@ -258,7 +258,7 @@ def test_users_from_the_command_line(cli: Cli, tmp_path: Path) -> None:
 
 
 class HangingMember:
-    """Session and clock in one: a member that runs over there never answers. No call takes real time."""
+    """A fake session and clock in which a running remote member never responds."""
 
     far = True
 
@@ -286,7 +286,7 @@ def test_healthy_members_have_time_to_answer_beside_one_that_hangs(monkeypatch: 
 
 
 class BusyHosts(HangingMember):
-    """Session and clock in one: n2 and n3 are examined for five seconds. No call takes real time."""
+    """A fake session and clock in which probing the hosts of n2 and n3 takes five seconds."""
 
     examined = 5.0
 

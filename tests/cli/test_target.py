@@ -1,4 +1,4 @@
-"""A word that is taken for the name of a profile."""
+"""Tests the errors for an argument that is interpreted as a profile name."""
 
 from __future__ import annotations
 

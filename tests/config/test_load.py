@@ -1,4 +1,4 @@
-"""Every kind of wrong configuration gets one line with file, line, key and what was expected."""
+"""Tests that every configuration error is one line with the file, line, key and expected value."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def write(tmp_path: Path, text: str) -> Path:
 
 
 def complaint(tmp_path: Path, text: str) -> str:
-    """The one line an operator sees, without the directory."""
+    """Return the error line that the user sees, without the directory."""
     try:
         config = load(write(tmp_path, text), actions=lambda: {"node.stop": "x", "quit": "q"})
         (error,) = config.errors.values()

@@ -26,14 +26,14 @@ def version(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory: pytest.TempPathFactory, version: str) -> Iterator[EtcdCluster]:
-    """Three members of one version."""
+    """Yield a cluster of three members with the same version."""
     with running(tmp_path_factory.mktemp("cluster"), 3, version) as started:
         yield started
 
 
 @pytest.fixture
 def connect() -> Iterator[Connect]:
-    """Dial processes; the connections are closed afterwards."""
+    """Yield a function that connects to an etcd process. Close the connections afterwards."""
     opened: list[EtcdWriter] = []
 
     def make(proc: Proc, tls: ClientTls | None = None, user: Credentials | None = None) -> EtcdWriter:

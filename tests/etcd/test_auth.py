@@ -1,4 +1,4 @@
-"""Authentication on real members: tokens, their expiry, and what a user may not do."""
+"""Tests authentication on real members: tokens, their expiry, and permissions."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ PLAIN = Credentials("plain", "secret-of-plain")
 
 
 def lock(cluster: EtcdCluster, version: str) -> None:
-    """Have it ask for users: root is one."""
+    """Create the root user and enable authentication."""
     cluster.etcdctl("user", "add", "root:secret-of-root", version=version)
     cluster.etcdctl("user", "grant-role", "root", "root", version=version)
     cluster.etcdctl("auth", "enable", version=version)
@@ -32,9 +32,10 @@ def lock(cluster: EtcdCluster, version: str) -> None:
 
 @pytest.fixture(scope="module")
 def locked(tmp_path_factory: pytest.TempPathFactory, version: str) -> Iterator[EtcdCluster]:
-    """One member with authentication enabled, a root user and one without any role.
+    """Yield one member with authentication enabled, a root user, and a user without roles.
 
-    It takes snapshots often: a restart replays the authentications since the last one, tokens included.
+    It takes frequent raft snapshots, because a restart replays all logins since the last one, including their
+    tokens.
     """
     extra = ["--snapshot-count", "5"]
     with running(tmp_path_factory.mktemp("locked"), 1, version, extra=extra) as started:
@@ -66,7 +67,7 @@ def test_an_ordinary_user_is_not_permitted(locked: EtcdCluster, connect: Connect
         etcd.hash_kv(20)
     with pytest.raises(NotPermitted):
         next(etcd.snapshot(20))
-    # This version answers Status to anybody.
+    # This version responds to Status without checking permissions.
     assert etcd.status(20).is_leader
 
 
@@ -91,7 +92,7 @@ def test_a_user_where_authentication_is_off_goes_on_as_etcdctl_does(
         assert etcd.put(b"a", b"1", 10) > 0
         assert etcd.get(b"a", 10) is not None
         lock(open_to_all, version)
-        # Now it counts: the next call authenticates.
+        # Authentication is now enabled, so the next request logs in.
         found = etcd.get(b"a", 10)
         assert found is not None
         assert found.value == b"1"
@@ -101,7 +102,7 @@ def _restart(cluster: EtcdCluster, proc: Proc, etcd: EtcdWriter) -> None:
     proc.kill()
     proc.start()
     cluster.wait_healthy()
-    # The connection is back once Status, which needs no token, is answered.
+    # Status needs no token, so it succeeds as soon as the connection is back.
     wait_until(lambda: _answers(etcd), "the connection is back")
 
 
@@ -118,7 +119,7 @@ def test_a_token_that_a_restart_made_invalid_is_replaced(
     etcd, stranger = connect(proc, user=ROOT), connect(proc, user=ROOT)
     etcd.put(b"before", b"1", 10)
     for turn in range(2):
-        # Push the authentication out of what a restart replays.
+        # Write enough for a raft snapshot, so that the restart does not replay the login.
         for n in range(30):
             etcd.put(b"filler", b"%d" % n, 10)
         _restart(locked, proc, etcd)
@@ -132,7 +133,7 @@ def test_a_token_that_a_restart_made_invalid_is_replaced(
 def test_a_token_of_the_cluster_that_was_there_before_is_not_shown_to_the_next(
     tmp_path: Path, version: str, connect: Connect
 ) -> None:
-    """etcd holds a call back until it has applied the index in its token; a new cluster has not for long."""
+    """etcd blocks a request until it has applied the token's raft index, which takes long in a new cluster."""
     with running(tmp_path, 1, version) as cluster:
         lock(cluster, version)
         (proc,) = cluster.procs
@@ -161,17 +162,17 @@ def test_a_token_older_than_the_auth_store_is_replaced(
 def test_status_needs_no_quorum_though_a_token_would(
     tmp_path_factory: pytest.TempPathFactory, connect: Connect
 ) -> None:
-    """Later releases of 3.5 and all after want a token for the status, too."""
+    """Later 3.5 releases and all newer versions require a token for Status too."""
     with running(tmp_path_factory.mktemp("three"), 3, OLD) as cluster:
         lock(cluster, OLD)
         for proc in cluster.procs[1:]:
             proc.kill()
-        # A token would not be had for 6 s: so long does etcd wait for a quorum.
+        # Requesting a token would block for 6 s while etcd waits for a quorum.
         assert connect(cluster.procs[0], user=ROOT).status(20).member_id
 
 
 def test_a_password_is_not_sent_in_clear_where_the_cluster_has_tls(locked: EtcdCluster) -> None:
-    """Any member may advertise ``http://`` and listen there."""
+    """Any member can advertise an ``http://`` URL and listen on it."""
     url = locked.procs[0].client_url
     etcd = dial(Target(url, url.split("://")[1], login=Login(ROOT, tls_only=True)))
     try:

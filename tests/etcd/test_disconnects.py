@@ -1,4 +1,4 @@
-"""Members that die, freeze and come back: what is noticed, how fast, and in which words."""
+"""Tests how fast members that die, freeze or come back are detected, and the resulting errors."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ STOPS = [
 
 
 class Bell:
-    """A callback that remembers when it was called."""
+    """A callback that records when and how often it was called."""
 
     def __init__(self) -> None:
         self.rung = threading.Event()
@@ -50,7 +50,7 @@ class Bell:
 
 
 def _status_again(etcd: EtcdWriter, within: float) -> None:
-    """Until the endpoint answers, for so many seconds."""
+    """Retry Status until the endpoint responds, for at most `within` seconds."""
     deadline = time.monotonic() + patience(within)
     while True:
         try:
@@ -72,7 +72,7 @@ def test_kill_is_noticed_and_a_restart_too(tmp_path: Path, version: str, connect
         for turn in (1, 2):
             bell.rung.clear()
             proc.kill()
-            # Nobody calls meanwhile, and a ping would take 13 s: only the connection itself can tell.
+            # No request is running and a keepalive would take 13 s, so only the socket can reveal the loss.
             assert bell.rung.wait(patience(10)), "the lost connection was never reported"
             _refused(etcd)
             proc.start()
@@ -81,7 +81,7 @@ def test_kill_is_noticed_and_a_restart_too(tmp_path: Path, version: str, connect
 
 
 def _refused(etcd: EtcdWriter) -> None:
-    """Until the reason is that nothing listens: at the very moment of a kill it may be a reset."""
+    """Wait until the error is "connection refused". Right after a kill it may be a reset instead."""
 
     def refused() -> bool:
         with pytest.raises(Unreachable) as caught:
@@ -92,13 +92,13 @@ def _refused(etcd: EtcdWriter) -> None:
 
 
 def test_attempts_to_reconnect_never_become_rare() -> None:
-    """However long a member was away, it is found again within a tick."""
+    """A member is detected within one refresh of coming back, however long it was down."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(0.05)
         address = f"127.0.0.1:{server.getsockname()[1]}"
         etcd = dial(Target(f"http://{address}", address))
         began, attempts = time.monotonic(), [0.0]
-        # Five that come after so long that doubled pauses would have become longer than a tick by then.
+        # Collect five attempts after 3 s, when an exponential backoff would already exceed one second.
         while sum(at > 3 for at in attempts) < 5:
             with pytest.raises((Unreachable, DeadlineExceeded)):
                 etcd.status(0.05)
@@ -113,7 +113,9 @@ def test_attempts_to_reconnect_never_become_rare() -> None:
 @pytest.mark.long
 @pytest.mark.timeout(90)
 def test_a_connection_that_fell_silent_is_given_up(cluster: EtcdCluster) -> None:
-    """Else one whose way forgot it would hold the endpoint down for minutes, and the next end be missed."""
+    """Otherwise a connection dropped by a firewall would keep the endpoint down for minutes and hide the next
+    disconnect.
+    """
     gate = Gate(("127.0.0.1", port_of(cluster.urls[0])))
     address = f"127.0.0.1:{gate.port}"
     etcd, bell = dial(Target(f"http://{address}", address)), Bell()
@@ -132,7 +134,7 @@ def test_a_connection_that_fell_silent_is_given_up(cluster: EtcdCluster) -> None
 
 
 def _answers_steadily(etcd: EtcdWriter, bell: Bell) -> None:
-    """Ask for long enough to be looked after, which must not be taken for an end."""
+    """Poll long enough for the idle connection to be set up, which must not count as a disconnect."""
     before = bell.count
     for _ in range(30):
         etcd.status(20)
@@ -151,7 +153,7 @@ def test_a_stop_is_noticed_and_not_held_up(
         files.client_key.read_bytes(),
         verify=security == "tls",
     )
-    # For a client's stream it would wait for 5 s and two elections.
+    # With an open client stream, etcd would delay its shutdown by 5 s plus two election timeouts.
     with running(tmp_path, 1, version, tls=files, election_ms=2000) as cluster:
         proc = cluster.procs[0]
         etcd, bell = connect(proc, tls), Bell()
@@ -164,7 +166,7 @@ def test_a_stop_is_noticed_and_not_held_up(
 
 
 def test_where_http_has_a_port_of_its_own(tmp_path: Path, connect: Connect) -> None:
-    """The client port then speaks gRPC alone."""
+    """The client port then serves only gRPC."""
     flags = ["--listen-client-http-urls", f"http://127.0.0.1:{free_ports(1)[0]}"]
     cluster = make_cluster(tmp_path, 1, "3.6", extra=flags)
     try:
@@ -180,7 +182,7 @@ def test_where_http_has_a_port_of_its_own(tmp_path: Path, connect: Connect) -> N
 
 
 def test_a_learner_is_watched_too(tmp_path: Path, connect: Connect) -> None:
-    """Learners refuse most calls."""
+    """Learners refuse most requests."""
     with running(tmp_path, 1) as cluster:
         proc = joining(cluster, "n2")
         connect(cluster.procs[0]).member_add([proc.peer_url], 3, learner=True)
@@ -228,7 +230,7 @@ def test_closing_is_no_disconnect(cluster: EtcdCluster) -> None:
 
 
 def _watched(url: str) -> bool:
-    """Whether an idle connection to the endpoint is open."""
+    """Return whether an idle connection to the endpoint is open."""
     for key in list(WATCHER._selector.get_map().values()) if WATCHER._selector else ():
         with contextlib.suppress(OSError):
             if key.data[0].socket.getpeername()[1] == port_of(url):
@@ -237,7 +239,7 @@ def _watched(url: str) -> bool:
 
 
 def test_closing_waits_for_no_callback(tmp_path: Path) -> None:
-    """Whoever closes may hold what a callback waits for."""
+    """The caller of `close` may hold a lock that the callback is waiting for."""
     with running(tmp_path, 1) as cluster:
         url = cluster.procs[0].client_url
         etcd, bell, lock = dial(Target(url, url.split("://")[1])), Bell(), threading.Lock()

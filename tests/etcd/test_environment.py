@@ -1,4 +1,4 @@
-"""What importing the package does to a process: in processes of their own."""
+"""Tests the side effects of importing the gRPC package, each in a separate process."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The words for errors, without a server: texts as etcd and gRPC were seen to give them."""
+"""Tests error translation without a server, using messages observed from etcd and gRPC."""
 
 from __future__ import annotations
 
@@ -136,7 +136,7 @@ def test_a_change_whose_answer_was_lost_may_have_happened(code: str, details: st
 
 
 def test_a_removed_member_is_told_though_it_panics_over_the_next_call() -> None:
-    """As 3.6.17 does when its status is asked for while it ends."""
+    """etcd 3.6.17 panics like this if it gets a Status request while shutting down."""
     lines = (
         '{"level":"warn","msg":"server error","error":"the member has been permanently removed"}',
         '{"level":"panic","msg":"failed to find local ID in cluster members"}',

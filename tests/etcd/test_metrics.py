@@ -1,4 +1,4 @@
-"""`/metrics` of a member that is hostile: its answer has an end, and so has what is kept of it."""
+"""Tests that the time and memory spent on a hostile member's `/metrics` are bounded."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.support.patience import patience
 
 @contextlib.contextmanager
 def member(answer: Callable[[socket.socket], None]) -> Iterator[str]:
-    """Give the address of somebody who answers every connection so, until it breaks."""
+    """Yield the address of a server that handles every connection with `answer`."""
 
     def serve() -> None:
         with contextlib.suppress(OSError):
@@ -34,13 +34,13 @@ def member(answer: Callable[[socket.socket], None]) -> Iterator[str]:
 
 
 def without_end(connection: socket.socket) -> None:
-    """Ask the client to wait for the real answer, for ever."""
+    """Send "100 Continue" forever."""
     while True:
         connection.sendall(b"HTTP/1.1 100 Continue\r\n\r\n" * 100)
 
 
 def byte_by_byte(connection: socket.socket) -> None:
-    """Send a header that grows as long as the client waits for its end."""
+    """Send a header that never ends."""
     connection.sendall(b"HTTP/1.1 200 OK\r\nX-Header: ")
     while True:
         connection.sendall(b"x")

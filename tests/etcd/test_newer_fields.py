@@ -1,4 +1,4 @@
-"""etcd 3.6's fields and unknown ones, from a small gRPC server: proves our reading, not etcd 3.6 itself."""
+"""Tests parsing etcd 3.6's fields and unknown fields from a fake gRPC server, not from a real etcd 3.6."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def _varint(value: int) -> bytes:
 
 
 def number(field: int, value: int) -> bytes:
-    """A varint field, written out by hand so that our own messages are not what they are tested against."""
+    """Encode a varint field manually, so that our message definitions are not tested against themselves."""
     return _varint(field << 3) + _varint(value)
 
 
@@ -155,7 +155,7 @@ def test_a_server_without_streams_is_watched_all_the_same() -> None:
 
 
 def test_a_member_list_without_end_is_refused() -> None:
-    """Of a member that turned hostile: it would fill memory, and be drawn every second."""
+    """A hostile member's list would fill memory and be redrawn every second."""
     member = number(1, 7) + text(2, b"n1") + text(3, b"http://" + b"x" * (32 << 20))
     with (
         serving(MemberList=HEADER + text(2, member)) as (etcd, _),
