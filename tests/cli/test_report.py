@@ -26,7 +26,7 @@ from etcdtui.model.charts import CHARTS
         "n_1",
     ],
 )
-def test_names_of_members_stay_text(name: str) -> None:
+def test_member_names_are_not_interpreted_as_markup(name: str) -> None:
     shown = MarkdownIt().enable("table").render("\n".join(_table(["member"], [[name]])))
     (cell,) = re.findall("<td>(.*)</td>", shown)
     assert "<" not in cell and html.unescape(cell) == name

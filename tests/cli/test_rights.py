@@ -40,7 +40,7 @@ def test_the_role_is_the_documented_one(cli: Cli) -> None:
     } in printed["rules"]
 
 
-def test_hosts_need_sudo_for_changes_alone(cli: Cli, tmp_path: Path) -> None:
+def test_sudoers_lines_are_printed_only_for_changes(cli: Cli, tmp_path: Path) -> None:
     file = tmp_path / "ssh_config"
     file.write_text("Host b\n    User pat\n")
     cli.config(f"profiles: {{prod: {{kind: ssh, hosts: [ops@a, b, ops@c, root@d], ssh_config: {file}}}}}\n")

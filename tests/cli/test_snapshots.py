@@ -38,14 +38,14 @@ def test_save_verify_and_retention(demo: Cli, tmp_path: Path) -> None:
     assert "not an etcd snapshot" in one_line(demo("snapshot", "verify", str(Path(__file__))))
 
 
-def test_nothing_is_left_of_a_snapshot_that_cannot_be_written(demo: Cli, tmp_path: Path) -> None:
+def test_unwritable_snapshot_directory_is_reported(demo: Cli, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("in the way")
     done = demo.process("snapshot", "save", "demo", "--directory", str(tmp_path / "file"))
     assert done.returncode == 1
     assert str(tmp_path / "file") in one_line(done)
 
 
-def test_without_a_quorum_a_snapshot_may_be_stale(demo: Cli, tmp_path: Path) -> None:
+def test_snapshot_without_quorum_needs_allow_stale(demo: Cli, tmp_path: Path) -> None:
     """Without a quorum the latest write is unknown, so the snapshot must not look like a complete backup."""
     file = tmp_path / "backup.db"
     saved = demo("snapshot", "save", "demo", "--file", str(file), "-o", "json")

@@ -27,7 +27,7 @@ COLUMNS = {
 }  # fmt: skip
 
 
-def test_a_healthy_demo(demo: Cli) -> None:
+def test_healthy_demo_is_reported_by_status_members_and_health(demo: Cli) -> None:
     done = demo.process("status", "demo", "-o", "json")
     assert (done.returncode, done.stderr) == (0, "")
     rows = demo.json("status", "demo", "-o", "json")
@@ -54,13 +54,13 @@ def test_a_healthy_demo(demo: Cli) -> None:
     assert demo("health", "demo").returncode == 0
 
 
-def test_the_default_profile_and_local_name_the_demo(demo: Cli) -> None:
+def test_demo_is_selected_by_default_profile_or_local_flag(demo: Cli) -> None:
     assert demo("status", "--local", "--dir", str(demo.demo)).returncode == 0
     demo.config("default: demo\n")
     assert demo("status").returncode == 0
 
 
-def test_one_down_then_no_quorum(demo: Cli) -> None:
+def test_exit_codes_for_one_member_down_and_for_lost_quorum(demo: Cli) -> None:
     # Kill the leader first: the election that follows must not be reported as a lost quorum.
     lost, other, _ = sorted(demo.json("status", "demo", "-o", "json"), key=lambda row: not row["is_leader"])
     os.kill(lost["pid"], signal.SIGKILL)
@@ -88,7 +88,7 @@ def test_endpoints_from_the_flag_and_from_etcdctls_variable(tmp_path: Path, cli:
         assert "not supported for kind" in one_line(done)
 
 
-def test_a_silent_endpoint_is_told_within_the_timeout(tmp_path: Path, cli: Cli) -> None:
+def test_unresponsive_endpoint_is_reported_within_the_timeout(tmp_path: Path, cli: Cli) -> None:
     with running(tmp_path, 1) as cluster:
         cluster.procs[0].freeze()
         try:
@@ -99,7 +99,7 @@ def test_a_silent_endpoint_is_told_within_the_timeout(tmp_path: Path, cli: Cli) 
     assert "is down" in one_line(done)
 
 
-def test_health_keeps_to_its_timeout(tmp_path: Path, cli: Cli) -> None:
+def test_health_respects_its_timeout(tmp_path: Path, cli: Cli) -> None:
     """With two members frozen, the linearizable read on the third member cannot reach a quorum."""
     with running(tmp_path, 3) as cluster:
         for process in cluster.procs[:2]:
@@ -117,7 +117,7 @@ def test_health_keeps_to_its_timeout(tmp_path: Path, cli: Cli) -> None:
     assert max(each["took"] for each in report) < patience(1.9)
 
 
-def test_waiting_for_a_cluster(demo: Cli) -> None:
+def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> None:
     """It prints the reason for waiting only once."""
     assert demo("wait", "demo").stdout.startswith("healthy: 3 of 3 voters healthy")
     rows = demo.rows()
@@ -138,7 +138,7 @@ def test_waiting_for_a_cluster(demo: Cli) -> None:
     assert out.startswith("healthy: 3 of 3")
 
 
-def test_tls_and_a_user(tmp_path: Path, cli: Cli) -> None:
+def test_tls_and_password_authentication(tmp_path: Path, cli: Cli) -> None:
     pki = make_pki(tmp_path / "pki")
     with running(tmp_path, 1, tls=pki) as cluster:
         # etcd uses the certificate's common name, root, as the user. A password takes precedence.
@@ -167,7 +167,7 @@ def test_tls_and_a_user(tmp_path: Path, cli: Cli) -> None:
         assert plain.returncode == 5
 
 
-def test_certificates_that_nobody_verifies(tmp_path: Path, cli: Cli) -> None:
+def test_insecure_skip_tls_verify_accepts_an_unknown_ca(tmp_path: Path, cli: Cli) -> None:
     """As in etcdctl, the flag is meant for certificates that are expired or from an unknown CA."""
     pki = make_pki(tmp_path / "pki")
     with running(tmp_path, 3, tls=pki) as cluster:
@@ -220,7 +220,7 @@ def enable_auth(cluster: EtcdCluster) -> None:
         (["config", "check", "/nowhere.yaml"], 2, "/nowhere.yaml: file not found"),
     ],
 )
-def test_one_line_and_the_exit_code(cli: Cli, args: list[str], code: int, word: str) -> None:
+def test_usage_errors_give_one_line_and_an_exit_code(cli: Cli, args: list[str], code: int, word: str) -> None:
     cli.config(
         "profiles: {prod: {kind: endpoints, endpoints: ['a:1']}, "
         "kube: {kind: kube, kubeconfig: /nowhere/config}}"
@@ -230,14 +230,14 @@ def test_one_line_and_the_exit_code(cli: Cli, args: list[str], code: int, word: 
     assert done.returncode == code
 
 
-def test_a_bad_variable_is_named(cli: Cli) -> None:
+def test_invalid_environment_variable_is_named_in_the_error(cli: Cli) -> None:
     assert "ETCDCTL_ENDPOINTS" in one_line(cli("status"))
     done = cli("status", ETCDCTL_ENDPOINTS="a:1", ETCDCTL_COMMAND_TIMEOUT="soon")
     assert (done.returncode, "ETCDCTL_COMMAND_TIMEOUT" in one_line(done)) == (2, True)
 
 
 @pytest.mark.timeout(120)
-def test_users_from_the_command_line(cli: Cli, tmp_path: Path) -> None:
+def test_auth_is_enabled_and_disabled_from_the_command_line(cli: Cli, tmp_path: Path) -> None:
     """Root's password is read from a file. Without a terminal there is no prompt."""
     with running(tmp_path / "kv", 1) as cluster:
         end = ["--endpoints", cluster.urls[0]]
@@ -299,7 +299,7 @@ class BusyHosts(HangingMember):
         return snapshot([up(1), unknown, unknown])
 
 
-def test_a_member_is_not_called_unknown_while_its_host_is_examined(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_member_is_not_reported_unknown_while_its_host_is_probed(monkeypatch: pytest.MonkeyPatch) -> None:
     busy = BusyHosts()
     monkeypatch.setattr(cli_session, "time", busy)
     shown = cli_session.wait_for_snapshot(cast(Session, busy), 1.5)
@@ -307,7 +307,7 @@ def test_a_member_is_not_called_unknown_while_its_host_is_examined(monkeypatch: 
     assert busy.now < 7
 
 
-def test_hosts_that_stay_unknown_are_waited_for_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_wait_for_unknown_hosts_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
     busy = BusyHosts()
     busy.examined = 1000
     monkeypatch.setattr(cli_session, "time", busy)

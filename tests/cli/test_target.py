@@ -24,7 +24,7 @@ from tests.cli.command import Cli
         ),
     ],
 )
-def test_a_word_that_is_taken_for_a_profile_is_called_so(cli: Cli, args: list[str], said: str) -> None:
+def test_error_says_that_the_argument_was_taken_as_a_profile(cli: Cli, args: list[str], said: str) -> None:
     cli.config("profiles: {prod: {kind: kube}}")
     done = cli(*args)
     assert done.returncode == 2 and said in " ".join(done.stderr.split()), done.stderr

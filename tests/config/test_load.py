@@ -281,11 +281,11 @@ def test_all_profiles_are_typed(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_one_line_a_mistake(tmp_path: Path, text: str, line: str) -> None:
+def test_each_mistake_gives_a_one_line_error(tmp_path: Path, text: str, line: str) -> None:
     assert complaint(tmp_path, text) == line
 
 
-def test_an_error_blocks_its_own_profile_alone(tmp_path: Path) -> None:
+def test_error_in_one_profile_does_not_block_the_others(tmp_path: Path) -> None:
     text = "profiles:\n  a: {kind: local}\n  b: {kind: local, node: 3}\n  c: [x]\n  d: {kind: kube}\n"
     text += "  e: {kind: local}\n  e: {kind: kube}\n"
     config = load(write(tmp_path, text))
@@ -299,7 +299,7 @@ def test_an_error_blocks_its_own_profile_alone(tmp_path: Path) -> None:
     assert "profiles with errors: e, b, c (" in warning
 
 
-def test_the_operators_keys_win_over_default_ones(tmp_path: Path) -> None:
+def test_user_key_bindings_override_the_defaults(tmp_path: Path) -> None:
     defaults = {"node.stop": "x", "quit": "q,f10", "help": "h"}
     text = "ui: {keymap: {help: q}, commands: {mine: {run: [ssh], key: x}}}"
     config = load(write(tmp_path, text), actions=lambda: defaults)
@@ -310,7 +310,7 @@ def test_the_operators_keys_win_over_default_ones(tmp_path: Path) -> None:
     )
 
 
-def test_no_complaint_repeats_a_password(tmp_path: Path) -> None:
+def test_error_messages_never_contain_a_password(tmp_path: Path) -> None:
     for wrong in ("password: [s3cret]", "password: s3cret\n    password_file: x", "passwd: s3cret"):
         text = f"profiles:\n  p:\n    kind: endpoints\n    endpoints: [a:1]\n    user: u\n    {wrong}\n"
         assert "s3cret" not in complaint(tmp_path, text)
@@ -351,7 +351,7 @@ def test_anchors_and_merge_keys(tmp_path: Path) -> None:
     assert (b.endpoints, b.tls) == (("b:1",), c.tls)
 
 
-def test_missing_files(tmp_path: Path) -> None:
+def test_missing_file_is_an_error_only_if_required(tmp_path: Path) -> None:
     absent = tmp_path / "absent.yaml"
     assert load(absent, required=False).file is None
     with pytest.raises(ConfigError, match="file not found"):
@@ -370,7 +370,7 @@ def test_a_directory_and_a_device_are_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "latin-1"])
-def test_a_file_as_editors_and_web_pages_leave_it(tmp_path: Path, encoding: str) -> None:
+def test_other_encodings_crlf_and_no_break_spaces_are_accepted(tmp_path: Path, encoding: str) -> None:
     text = "profiles:\r\n\xa0 a:\r\n    kind:\xa0local\r\n    description: für uns\r\n"
     file = tmp_path / "config.yaml"
     file.write_bytes(text.encode(encoding))
@@ -378,14 +378,14 @@ def test_a_file_as_editors_and_web_pages_leave_it(tmp_path: Path, encoding: str)
 
 
 @pytest.mark.skipif(os.geteuid() == 0, reason="root reads every file")
-def test_an_unreadable_file_is_named(tmp_path: Path) -> None:
+def test_unreadable_file_is_reported(tmp_path: Path) -> None:
     file = write(tmp_path, "ui: {}")
     file.chmod(0)
     with pytest.raises(ConfigError, match="cannot be read: Permission denied"):
         load(file)
 
 
-def test_a_loop_of_links_is_named(tmp_path: Path) -> None:
+def test_symlink_loop_is_reported(tmp_path: Path) -> None:
     file = tmp_path / "config.yaml"
     file.symlink_to(file)
     with pytest.raises(ConfigError, match="cannot be read"):
@@ -405,14 +405,14 @@ def test_a_readable_password_is_warned_about(tmp_path: Path) -> None:
     assert "s3cret" not in warning
 
 
-def test_actions_are_asked_for_only_when_needed(tmp_path: Path) -> None:
+def test_default_keys_are_loaded_only_if_needed(tmp_path: Path) -> None:
     def never() -> dict[str, str]:
         raise AssertionError
 
     load(write(tmp_path, "ui: {theme: x}"), actions=never)
 
 
-def test_which_file_is_read() -> None:
+def test_flag_overrides_environment_and_default_config_path() -> None:
     assert find_file("a.yaml", {"ETCDTUI_CONFIG": "b.yaml"}) == (Path("a.yaml"), True)
     assert find_file(None, {"ETCDTUI_CONFIG": "b.yaml"}) == (Path("b.yaml"), True)
     assert find_file(None, {}) == (paths.config_file(), False)
@@ -421,12 +421,12 @@ def test_which_file_is_read() -> None:
 @pytest.mark.parametrize(
     ("text", "value"), [("500ms", 0.5), ("1s", 1), ("2.5", 2.5), (" 1m ", 60), (".5", 0.5)]
 )
-def test_spans(text: str, value: float) -> None:
+def test_valid_durations_are_parsed(text: str, value: float) -> None:
     assert seconds(text) == pytest.approx(value)
 
 
 @pytest.mark.parametrize("text", ["", "-1", "99ms", "1h", "nan", "inf", "1e3", "s", "61m"])
-def test_no_spans(text: str) -> None:
+def test_invalid_durations_are_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="expected a duration"):
         seconds(text)
 

@@ -71,22 +71,20 @@ def test_an_ordinary_user_is_not_permitted(locked: EtcdCluster, connect: Connect
     assert etcd.status(20).is_leader
 
 
-def test_without_a_user(locked: EtcdCluster, connect: Connect) -> None:
+def test_request_without_a_user_is_not_permitted(locked: EtcdCluster, connect: Connect) -> None:
     with pytest.raises(NotPermitted, match=r"no user was given \(specify a user") as caught:
         connect(locked.procs[0]).get(b"health", 10)
     assert not is_permission_denied(caught.value)
 
 
-def test_a_wrong_password(locked: EtcdCluster, connect: Connect) -> None:
+def test_wrong_password_is_refused_and_not_shown(locked: EtcdCluster, connect: Connect) -> None:
     wrong = Credentials("root", "guess-of-mine")
     with pytest.raises(NotPermitted, match="wrong user name or password") as caught:
         connect(locked.procs[0], user=wrong).get(b"health", 10)
     assert "guess-of-mine" not in f"{caught.value!r} {caught.value} {wrong!r}"
 
 
-def test_a_user_where_authentication_is_off_goes_on_as_etcdctl_does(
-    tmp_path: Path, version: str, connect: Connect
-) -> None:
+def test_user_is_ignored_while_authentication_is_off(tmp_path: Path, version: str, connect: Connect) -> None:
     with running(tmp_path, 1, version) as open_to_all:
         etcd = connect(open_to_all.procs[0], user=ROOT)
         assert etcd.put(b"a", b"1", 10) > 0
@@ -112,7 +110,7 @@ def _answers(etcd: EtcdWriter) -> bool:
     return False
 
 
-def test_a_token_that_a_restart_made_invalid_is_replaced(
+def test_token_invalidated_by_a_restart_is_replaced(
     locked: EtcdCluster, version: str, connect: Connect
 ) -> None:
     proc = locked.procs[0]
@@ -130,7 +128,7 @@ def test_a_token_that_a_restart_made_invalid_is_replaced(
     assert stranger.get(b"after", 10) is not None
 
 
-def test_a_token_of_the_cluster_that_was_there_before_is_not_shown_to_the_next(
+def test_token_of_the_previous_cluster_is_not_sent_to_its_replacement(
     tmp_path: Path, version: str, connect: Connect
 ) -> None:
     """etcd blocks a request until it has applied the token's raft index, which takes long in a new cluster."""
@@ -159,7 +157,7 @@ def test_a_token_older_than_the_auth_store_is_replaced(
     assert etcd.put(b"after", b"1", 10) > 0
 
 
-def test_status_needs_no_quorum_though_a_token_would(
+def test_status_works_without_quorum_by_skipping_the_login(
     tmp_path_factory: pytest.TempPathFactory, connect: Connect
 ) -> None:
     """Later 3.5 releases and all newer versions require a token for Status too."""
@@ -171,7 +169,7 @@ def test_status_needs_no_quorum_though_a_token_would(
         assert connect(cluster.procs[0], user=ROOT).status(20).member_id
 
 
-def test_a_password_is_not_sent_in_clear_where_the_cluster_has_tls(locked: EtcdCluster) -> None:
+def test_password_is_not_sent_in_plain_text_if_the_cluster_uses_tls(locked: EtcdCluster) -> None:
     """Any member can advertise an ``http://`` URL and listen on it."""
     url = locked.procs[0].client_url
     etcd = dial(Target(url, url.split("://")[1], login=Login(ROOT, tls_only=True)))

@@ -91,7 +91,7 @@ def _refused(etcd: EtcdWriter) -> None:
     wait_until(refused, "the connection is refused")
 
 
-def test_attempts_to_reconnect_never_become_rare() -> None:
+def test_reconnect_backoff_stays_below_one_second() -> None:
     """A member is detected within one refresh of coming back, however long it was down."""
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(0.05)
@@ -112,7 +112,7 @@ def test_attempts_to_reconnect_never_become_rare() -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(90)
-def test_a_connection_that_fell_silent_is_given_up(cluster: EtcdCluster) -> None:
+def test_silently_dropped_connection_is_abandoned(cluster: EtcdCluster) -> None:
     """Otherwise a connection dropped by a firewall would keep the endpoint down for minutes and hide the next
     disconnect.
     """
@@ -143,7 +143,7 @@ def _answers_steadily(etcd: EtcdWriter, bell: Bell) -> None:
 
 
 @pytest.mark.parametrize(("version", "security"), STOPS)
-def test_a_stop_is_noticed_and_not_held_up(
+def test_graceful_stop_is_detected_and_not_delayed(
     tmp_path: Path, version: str, security: str, connect: Connect
 ) -> None:
     files = make_pki(tmp_path / "pki") if security != "plain" else None
@@ -165,7 +165,7 @@ def test_a_stop_is_noticed_and_not_held_up(
         assert bell.rung.wait(patience(10))
 
 
-def test_where_http_has_a_port_of_its_own(tmp_path: Path, connect: Connect) -> None:
+def test_kill_is_detected_with_a_separate_http_port(tmp_path: Path, connect: Connect) -> None:
     """The client port then serves only gRPC."""
     flags = ["--listen-client-http-urls", f"http://127.0.0.1:{free_ports(1)[0]}"]
     cluster = make_cluster(tmp_path, 1, "3.6", extra=flags)
@@ -238,7 +238,7 @@ def _watched(url: str) -> bool:
     return False
 
 
-def test_closing_waits_for_no_callback(tmp_path: Path) -> None:
+def test_close_does_not_wait_for_a_running_callback(tmp_path: Path) -> None:
     """The caller of `close` may hold a lock that the callback is waiting for."""
     with running(tmp_path, 1) as cluster:
         url = cluster.procs[0].client_url
@@ -288,7 +288,7 @@ def test_dialling_never_blocks_nor_raises() -> None:
         end.close()
 
 
-def test_nothing_listens() -> None:
+def test_closed_port_is_reported_as_connection_refused() -> None:
     port = free_ports(1)[0]
     etcd = dial(Target(f"http://localhost:{port}", f"localhost:{port}"))
     with pytest.raises(Unreachable, match=f"connection refused: nothing listens on localhost:{port}$"):

@@ -34,13 +34,13 @@ def run(code: str, **env: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_nothing_reaches_the_terminal() -> None:
+def test_grpc_logs_nothing_to_the_terminal() -> None:
     done = run(QUIET, GRPC_VERBOSITY="DEBUG", GRPC_TRACE="all")
     assert (done.returncode, done.stdout, done.stderr) == (0, "done\n", "")
 
 
 @pytest.mark.parametrize("implementation", ["python", "upb"])
-def test_any_protobuf_will_do_also_one_that_was_imported_before(implementation: str) -> None:
+def test_any_protobuf_implementation_works_even_if_already_imported(implementation: str) -> None:
     code = """
 import google.protobuf.struct_pb2
 from google.protobuf.internal import api_implementation
@@ -53,7 +53,7 @@ print(api_implementation.Type(), request.SerializeToString(), etcdrpc.AlarmType.
     assert (done.stdout, done.stderr) == (f"{implementation} b'\\x12\\x05\\x12\\x03\\n\\x01a' 2\n", "")
 
 
-def test_the_layers_above_do_not_pay_for_it() -> None:
+def test_higher_layers_do_not_import_grpc() -> None:
     code = """
 import sys
 import etcdtui.etcd.api, etcdtui.etcd.errors, etcdtui.runtime.health

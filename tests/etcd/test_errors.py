@@ -70,7 +70,7 @@ TARGET = Target("https://db-1.example:2379", "unix:/run/tunnel")
         ("UNAVAILABLE", "words never seen before", Unreachable, "not reachable: words never seen before"),
     ],
 )
-def test_each_answer_has_its_kind_and_its_words(
+def test_each_grpc_error_maps_to_its_class_and_message(
     code: str, details: str, kind: type[EtcdError], words: str
 ) -> None:
     error = explain(code, details, TARGET, 1.5)
@@ -97,11 +97,11 @@ def test_lines_of_the_log_are_explained(line: str) -> None:
     assert found.hint
 
 
-def test_what_is_not_known_has_no_explanation() -> None:
+def test_unknown_log_line_has_no_explanation() -> None:
     assert explanation("serving client traffic") is None
 
 
-def test_untrusted_text_is_made_harmless_and_kept_verbatim() -> None:
+def test_untrusted_text_is_sanitized_in_the_message_and_kept_in_details() -> None:
     evil = "\x1b[2Jgone\u202e"
     error = explain("UNKNOWN", evil, TARGET, 1)
     assert "\x1b" not in str(error)
@@ -109,7 +109,7 @@ def test_untrusted_text_is_made_harmless_and_kept_verbatim() -> None:
     assert error.details == evil
 
 
-def test_only_a_token_problem_is_worth_a_new_token() -> None:
+def test_stale_token_is_distinguished_from_permission_denied() -> None:
     assert is_stale_token(explain("UNAUTHENTICATED", "etcdserver: invalid auth token", TARGET, 1))
     assert not is_stale_token(explain("PERMISSION_DENIED", "etcdserver: permission denied", TARGET, 1))
     assert is_permission_denied(explain("PERMISSION_DENIED", "etcdserver: permission denied", TARGET, 1))
@@ -131,11 +131,11 @@ def test_only_a_token_problem_is_worth_a_new_token() -> None:
         ("UNAVAILABLE", "connect: No route to host (113)", False),
     ],
 )
-def test_a_change_whose_answer_was_lost_may_have_happened(code: str, details: str, may: bool) -> None:
+def test_write_with_a_lost_response_may_have_been_applied(code: str, details: str, may: bool) -> None:
     assert may_have_happened(explain(code, details, TARGET, 1.5)) is may
 
 
-def test_a_removed_member_is_told_though_it_panics_over_the_next_call() -> None:
+def test_removal_is_reported_as_the_exit_reason_despite_a_later_panic() -> None:
     """etcd 3.6.17 panics like this if it gets a Status request while shutting down."""
     lines = (
         '{"level":"warn","msg":"server error","error":"the member has been permanently removed"}',

@@ -49,7 +49,7 @@ def byte_by_byte(connection: socket.socket) -> None:
 
 @pytest.mark.timeout(20)
 @pytest.mark.parametrize("answer", [without_end, byte_by_byte])
-def test_an_answer_without_end_is_given_up_in_time(answer: Callable[[socket.socket], None]) -> None:
+def test_endless_response_times_out(answer: Callable[[socket.socket], None]) -> None:
     with member(answer) as address:
         began = time.monotonic()
         with pytest.raises((OSError, HTTPException, ValueError)):
@@ -57,13 +57,13 @@ def test_an_answer_without_end_is_given_up_in_time(answer: Callable[[socket.sock
         assert time.monotonic() - began < patience(3)
 
 
-def test_numbers_that_no_computer_can_add_are_none() -> None:
+def test_values_that_overflow_are_ignored() -> None:
     lines = "".join(f'process_open_fds{{n="{n}"}} 1.7e308\n' for n in range(3))
     scrape = metrics.parse(f"\n# TYPE process_open_fds gauge\n{lines}".encode(), 1.0)
     assert metrics.measure([scrape]).files == 0
 
 
-def test_a_member_that_publishes_too_much_is_not_remembered() -> None:
+def test_too_many_series_are_rejected() -> None:
     lines = "".join(f'etcd_server_proposals_committed_total{{n="{n}"}} 1\n' for n in range(20_000))
     with pytest.raises(ValueError, match="too many"):
         metrics.parse(f"\n# TYPE etcd_server_proposals_committed_total counter\n{lines}".encode(), 1.0)

@@ -76,7 +76,7 @@ def serving(**answers: bytes) -> Iterator[tuple[EtcdWriter, _Server]]:
         server.stop(0).wait()
 
 
-def test_every_field_of_36() -> None:
+def test_all_status_fields_of_3_6_are_parsed() -> None:
     with serving(Status=status_36()) as (etcd, _):
         status = etcd.status(20)
     assert (status.cluster_id, status.member_id, status.revision, status.raft_term) == (11, 22, 33, 44)
@@ -91,32 +91,32 @@ def parse(data: bytes) -> EndpointStatus:
         return etcd.status(20)
 
 
-def test_what_36_leaves_out_as_zero_is_zero_and_not_unknown() -> None:
+def test_fields_omitted_by_3_6_are_zero_not_unknown() -> None:
     status = parse(HEADER + text(2, b"3.6.0-rc.1"))
     assert (status.db_size_quota, status.downgrade_enabled, status.storage_version) == (0, False, "")
     assert (status.raft_applied_index, status.db_size_in_use) == (0, 0)
 
 
 @pytest.mark.parametrize(("version", "known"), [(b"3.3.27", False), (b"3.4.0", True), (b"", False)])
-def test_what_a_server_is_too_old_to_send_is_none(version: bytes, known: bool) -> None:
+def test_fields_that_an_old_server_cannot_send_are_none(version: bytes, known: bool) -> None:
     status = parse(HEADER + text(2, version))
     assert (status.raft_applied_index is not None) is known
     assert (status.db_size_in_use is not None) is known
     assert status.db_size_quota is None
 
 
-def test_unknown_fields_of_the_future_do_no_harm() -> None:
+def test_unknown_future_fields_are_ignored() -> None:
     future = status_36(b"4.2.0") + number(99, 7) + text(100, b"\xff\x00nested") + text(14, number(1, 1))
     with serving(Status=future) as (etcd, _):
         assert etcd.status(20).version == "4.2.0"
 
 
-def test_an_unknown_alarm_of_the_future_is_named_unknown() -> None:
+def test_unknown_alarm_type_is_reported_as_unknown() -> None:
     with serving(Alarm=HEADER + text(2, number(1, 5) + number(2, 9))) as (etcd, _):
         assert [(a.member_id, a.kind) for a in etcd.alarms(20)] == [(5, "UNKNOWN")]
 
 
-def test_hash_revision() -> None:
+def test_hash_kv_sends_and_returns_the_revision() -> None:
     answer = HEADER + number(2, 2**32 - 1) + number(3, 5) + number(4, 31)
     with serving(HashKV=answer) as (etcd, server):
         found = etcd.hash_kv(2, revision=31)
@@ -140,12 +140,12 @@ def test_requests_carry_etcds_field_numbers() -> None:
     assert server.asked["Downgrade"] == number(1, 2) + text(2, b"3.5.0")
 
 
-def test_an_answer_that_is_no_message_is_an_error() -> None:
+def test_unparsable_response_is_an_error() -> None:
     with serving(Status=b"\xff\xff\xff") as (etcd, _), pytest.raises(Refused, match="deserializ"):
         etcd.status(20)
 
 
-def test_a_server_without_streams_is_watched_all_the_same() -> None:
+def test_server_without_streams_causes_no_false_disconnects() -> None:
     with serving(Status=status_36()) as (etcd, _):
         calls: list[int] = []
         etcd.on_disconnect(lambda: calls.append(1))
@@ -154,7 +154,7 @@ def test_a_server_without_streams_is_watched_all_the_same() -> None:
         assert calls == []
 
 
-def test_a_member_list_without_end_is_refused() -> None:
+def test_oversized_member_list_is_refused() -> None:
     """A hostile member's list would fill memory and be redrawn every second."""
     member = number(1, 7) + text(2, b"n1") + text(3, b"http://" + b"x" * (32 << 20))
     with (
