@@ -131,7 +131,9 @@ def test_token_invalidated_by_a_restart_is_replaced(
 def test_token_of_the_previous_cluster_is_not_sent_to_its_replacement(
     tmp_path: Path, version: str, connect: Connect
 ) -> None:
-    """etcd blocks a request until it has applied the token's raft index, which takes long in a new cluster."""
+    """etcd blocks a request until it has applied the token's raft index, which takes long in a
+    new cluster.
+    """
     with running(tmp_path, 1, version) as cluster:
         lock(cluster, version)
         (proc,) = cluster.procs
