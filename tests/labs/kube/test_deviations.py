@@ -1,4 +1,4 @@
-"""StatefulSets as others make them, on a real Kubernetes and with a writer at work: no write is lost."""
+"""Third-party StatefulSet variants on a real Kubernetes under write load. No write may be lost."""
 
 from __future__ import annotations
 
@@ -39,13 +39,13 @@ def by_flags(
     spaces: Mapping[str, str] | None = None,
     **spec: Any,
 ) -> None:
-    """Apply a StatefulSet whose pods have all settings in flags.
+    """Apply a StatefulSet whose pods get all etcd settings from flags.
 
     Args:
-        pods: the initial members, in whatever set.
-        volume: holds the data instead of PVCs.
-        spaces: the namespaces of sets, where it is not this one.
-        spec: further fields of the set.
+        pods: the initial members, which may be in several StatefulSets.
+        volume: a volume that holds the data instead of PVCs.
+        spaces: namespace by StatefulSet name, for sets in other namespaces.
+        spec: additional fields of the StatefulSet spec.
     """
     objects = {o["kind"]: o for o in place.manifests("config-files")}
     service, made = objects["Service"], objects["StatefulSet"]
@@ -80,7 +80,7 @@ def by_flags(
 
 @contextlib.contextmanager
 def written(console: Console) -> Iterator[None]:
-    """Write all the time; every acknowledged write must be there at the end."""
+    """Write continuously, then verify that no acknowledged write was lost."""
     provider = console.session.provider
     assert isinstance(provider, KubeProvider)
 
@@ -93,7 +93,7 @@ def written(console: Console) -> Iterator[None]:
 
 
 def lose_data(place: Place, console: Console, pod: str) -> None:
-    """Delete the PVC of a pod, and wait until its new one makes etcd fail."""
+    """Delete a pod and its PVC, and wait until etcd fails on the new empty volume."""
     place.run("delete", "pvc", f"data-{pod}", "--wait=false")
     place.run("delete", "pod", pod)
     console.from_now()
@@ -105,7 +105,7 @@ def lose_data(place: Place, console: Console, pod: str) -> None:
 def test_flags_ordinals_from_one_in_order_and_claims_that_go_with_their_pods(
     place: Place, tmp_path: Path
 ) -> None:
-    """Four deviations at once."""
+    """Combines four deviations from the default StatefulSet."""
     retention = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     by_flags(
         place, start=1, podManagementPolicy="OrderedReady", persistentVolumeClaimRetentionPolicy=retention
@@ -119,7 +119,7 @@ def test_flags_ordinals_from_one_in_order_and_claims_that_go_with_their_pods(
                     console.prepare(*refused)
             lose_data(place, console, "etcd-2")
             console.do("replace-member", "etcd-2")
-            # Without its data, no pod votes again.
+            # The state is back to "new", so a pod that loses its data fails instead of voting again.
             command = place.get("statefulset", "etcd")["spec"]["template"]["spec"]["containers"][0]["command"]
             assert "--initial-cluster-state=new" in command
             console.do("scale", voters=4)
@@ -147,7 +147,7 @@ def test_no_pod_ends_unasked_whose_data_ends_with_it(place: Place, tmp_path: Pat
         with written(console):
             result = console.session.execute(console.prepare("replace-member", "etcd-1"), override="test")
             assert result.outcome is Outcome.DONE, result.message
-        # Without the third voter, one more would cost the quorum its data.
+        # With the third voter gone, another restart would leave fewer than a quorum with data.
         place.run("scale", "statefulset/etcd", "--replicas=2")
         console.from_now()
         console.until(lambda shot: len(shot.answers) == 2)
@@ -217,7 +217,7 @@ def test_one_cluster_in_sets_of_two_namespaces(place: Place, tmp_path: Path) -> 
 def test_sets_that_no_initial_cluster_names_any_more_are_started_together(
     place: Place, tmp_path: Path
 ) -> None:
-    """After a restore each pod's file names its own member alone, and stopped members tell nothing."""
+    """After a restore each pod's configuration lists only itself, and stopped members cannot be queried."""
     shape = Shape(sets={"etcd": 1, "more": 1, "other": 1})
     place.apply(objects(shape, place.name, image()))
     place.wait_ready(3)
@@ -274,7 +274,7 @@ def test_the_documented_read_only_role_is_enough_to_watch(place: Place, tmp_path
 @pytest.mark.usefixtures("in_the_lab")
 @pytest.mark.parametrize("policy", ["Parallel", "OrderedReady"])
 def test_the_controller_takes_the_pods_that_the_picture_names(place: Place, policy: str) -> None:
-    """The pods do nothing: only their names count."""
+    """The pods only run pause, because only their names matter."""
     labels = {"app": "idle"}
     idle = {"name": "idle", "image": "localhost/pause:lab", "imagePullPolicy": "Never"}
     pod = {"containers": [idle], "terminationGracePeriodSeconds": 0}

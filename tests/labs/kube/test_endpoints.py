@@ -1,4 +1,4 @@
-"""Reaching etcd in a real Kubernetes: what is shown is what kubectl says, by sockets for us alone."""
+"""Reaching etcd in a real Kubernetes: the displayed state matches kubectl, and tunnels are private."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ from tests.support.kube import Place, wait_until
 from tests.support.proxy import PASSWORD, USER, proxied
 
 MANY = 5000
-"""Lines that hold the whole log of a pod of these tests."""
+"""A line count large enough for the whole log of a test pod."""
 FAR = 600.0
-"""Seconds between two looks, longer than any test waits."""
+"""A poll interval in seconds that is longer than any test waits."""
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
@@ -52,7 +52,7 @@ def test_pods_members_and_claims_are_what_kubectl_says(three: Place, tmp_path: P
             facts = dict(row.node.details)
             assert facts["PVC"] == f"data-{row.name} 1Gi"
             assert facts["Kubernetes node"] == pods[row.name]["spec"]["nodeName"]
-        # Controllers write that down some time after the pods are ready.
+        # The controllers update these statuses some time after the pods are ready.
         note = f"{three.name}/etcd 3/3 ready, PDB allows 1"
         console.until(lambda s: s.provider_note == note)
         report = console.session.check_health()
@@ -98,7 +98,7 @@ def test_forwards_end_on_sockets_that_others_cannot_reach_and_leave_nothing(thre
 def test_everything_goes_through_the_proxy_that_the_kubeconfig_names(
     three: Place, tmp_path: Path, kind: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # As with kubectl, it counts for a proxy of the environment alone.
+    # As in kubectl, NO_PROXY only applies to proxies from the environment.
     monkeypatch.setenv("NO_PROXY", "*")
     file = tmp_path / "kubeconfig"
     config = json.loads(three.kube.run("config", "view", "--minify", "--flatten", "-o", "json"))
@@ -116,7 +116,7 @@ def test_everything_goes_through_the_proxy_that_the_kubeconfig_names(
                 assert endpoint.status(5).version.startswith("3.")
                 endpoint.close()
             server = urlsplit(config["clusters"][0]["cluster"]["server"]).netloc
-            # Requests, the watch and a port-forward to each pod.
+            # At least the REST requests, the watch and the port-forwards.
             assert set(proxy.asked) == {server} and len(proxy.asked) >= 4 and not proxy.refused
         assert proxy.refused
 
@@ -128,7 +128,7 @@ cp -r "$1" /run/secrets/kubernetes.io/serviceaccount && shift && exec "$@"
 
 
 def test_in_a_pod_its_service_account_counts(three: Place, tmp_path: Path) -> None:
-    """Not in a container, but where one has its account, and with the variables that it has."""
+    """Simulates a pod by mounting the service account files and setting the environment variables."""
     if os.geteuid() != 0:
         pytest.skip("mounts the account's files where a pod has them: as root")
     three.run("create", "serviceaccount", "console")
@@ -185,7 +185,7 @@ def test_a_pods_death_shows_at_once_and_the_next_one_answers_by_itself(three: Pl
             row = console.session.snapshot().find("etcd-2")
             return row is None or not row.reading.answered or renewed()
 
-        # Whatever is seen now is told by the watch or by a connection: the next look is far off.
+        # With polling effectively off, the change can only come from the watch or a closed connection.
         console.session.refresh = FAR
         three.run("delete", "pod", "etcd-2", "--grace-period=0", "--force", "--wait=false")
         wait_until(gone, "kubectl sees it go", 20, 0.02)
@@ -246,7 +246,7 @@ def test_log_tail_follow_and_the_run_before(three: Place) -> None:
         )
         follower.start()
         endpoint = provider.dial(provider.seeds()[0])
-        # A compaction is logged; the follower is given some, for it may begin later than the first.
+        # Each compaction logs a line. Repeat it, because following may start after the first one.
         for _ in range(150):
             with contextlib.suppress(EtcdError):
                 endpoint.compact(endpoint.put(b"k", b"v", 5), 5)
@@ -255,7 +255,7 @@ def test_log_tail_follow_and_the_run_before(three: Place) -> None:
                 break
         assert not follower.is_alive() and got
         endpoint.close()
-        # Nothing is logged any more, and nobody wants the log: its thread ends all the same.
+        # Following must stop when asked, even if no new lines arrive.
         closed = threading.Event()
         quiet = threading.Thread(
             target=lambda: list(provider.log_follow("etcd-1", closed.is_set)), daemon=True
@@ -268,7 +268,7 @@ def test_log_tail_follow_and_the_run_before(three: Place) -> None:
         assert not quiet.is_alive()
 
 
-# -- rights ------------------------------------------------------------------------------------
+# -- permissions -------------------------------------------------------------------------------
 
 
 def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: Path) -> None:
@@ -285,7 +285,7 @@ def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: P
             provider = console.session.provider
             assert isinstance(provider, KubeProvider)
             provider.restart_node("etcd-1")
-        # A plan that would lack a right in its middle is not begun.
+        # A plan that would lack a permission halfway through is refused up front.
         for action, row, lacking in (
             (
                 "scale",
@@ -304,7 +304,7 @@ def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: P
     assert f"ok: rights: may list pods in namespace {three.name}" in lines
     wanted = f"may not watch pods in namespace {three.name}: needed to detect failed pods at once"
     assert f"warning: rights: {wanted}" in lines
-    # Without any at all they are still named one by one.
+    # With no permissions at all, each one is still listed.
     as_somebody(three, file, [])
     bare = cli("doctor", "--context", three.kube.context, "-n", three.name)
     assert bare.returncode == 1, bare.stderr
@@ -342,7 +342,7 @@ def test_where_only_exec_is_permitted_the_pods_own_etcdctl_is_asked(three: Place
     assert {row["id"] for row in rows} == {f"{m['ID']:x}" for m in three.members()}
     for follower in (row["name"] for row in rows if row["state"] == "follower"):
         done = cli("move-leader", follower, *name, "--yes", "--timeout", "10s")
-        # Unless it was elected since.
+        # Try the other follower if this one has been elected in the meantime.
         if "leads already" not in done.stdout:
             break
     assert done.returncode == 0 and f"{follower} leads in term" in done.stdout, done.stderr

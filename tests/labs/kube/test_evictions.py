@@ -1,4 +1,4 @@
-"""Pods evicted by others in the middle of a plan, by the Eviction API in the version that the server has."""
+"""Pods that are evicted through the Eviction API in the middle of a plan."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(400)]
 
 
 def evict(place: Place, pod: str) -> None:
-    """As `kubectl drain` does; the disruption budget is asked. RuntimeError when it refuses."""
+    """Evict a pod as `kubectl drain` does. Raises RuntimeError if the disruption budget forbids it."""
     resources = json.loads(place.kube.run("get", "--raw", "/api/v1"))["resources"]
     version = next(r for r in resources if r["name"] == "pods/eviction")["version"]
     meta = {"name": pod, "namespace": place.name}
@@ -28,11 +28,11 @@ def evict(place: Place, pod: str) -> None:
 
 
 def settled(console: Console, action: str, after: str, act: Callable[[], None], **options: Any) -> list[str]:
-    """Carry an action out, and finish it as often as it was stopped; what each run said.
+    """Run an action, resuming it whenever it fails. Returns the message of each run.
 
     Args:
-        after: the verb of a step; once the first one of these is done,
-        act: is done.
+        after: the verb of the step that triggers `act`.
+        act: called once the first step with that verb has finished.
     """
     plan = console.prepare(action, **options)
     index = [step.verb for step in plan.steps].index(after)
@@ -70,7 +70,7 @@ def test_a_pod_that_is_evicted_in_mid_plan_costs_no_quorum_and_the_plan_goes_on(
         after_uids = {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
         assert all(after_uids[name] != uid for name, uid in before.items())
         assert {m["ID"] for m in place.members()} == members
-        # The learner is added, and one of those that must promote it goes away.
+        # Evict a voter after the learner is added and before it is promoted.
         console.from_now()
         console.ready(3)
         settled(console, "scale", "member.add", lambda: evict(place, "etcd-1"), voters=4)

@@ -1,4 +1,4 @@
-"""A PVC that is full: etcd's own word for it stands beside the node, and all goes on once there is room."""
+"""A full PVC: the node shows etcd's error message, and the member recovers once there is space."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ FULL = "no space left on device"
 
 @contextlib.contextmanager
 def no_room(place: Place, pod: str) -> Iterator[None]:
-    """The volume of a pod's PVC covered by one of 4 MB meanwhile, for whatever is started then."""
+    """Temporarily mount a 4 MB tmpfs over a pod's volume. Only newly started containers see it."""
     volume = place.get("pvc", f"data-{pod}")["spec"]["volumeName"]
     path = place.get("pv", volume)["spec"]["hostPath"]["path"]
     holder = Processes(settings.from_environment().state_dir).pid("mountns")
 
     def there(*words: str) -> None:
-        """Where the lab's containers have their mounts from."""
+        """Run a command in the mount namespace that the lab's containers inherit."""
         subprocess.run(["nsenter", "-t", str(holder), "-m", *words], check=True, timeout=20)
 
     there("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", path)
@@ -44,7 +44,7 @@ def no_room(place: Place, pod: str) -> Iterator[None]:
 
 
 def test_a_full_claim_is_told_in_etcds_words_and_the_member_comes_back(place: Place, tmp_path: Path) -> None:
-    """One member: a further one that finds no data would end for having been bootstrapped already."""
+    """Uses one member. In a larger cluster, an empty member would fail with "already bootstrapped" first."""
     place.config_files(1)
     place.wait_ready(1)
     with console_on(place, tmp_path) as console:
@@ -58,5 +58,5 @@ def test_a_full_claim_is_told_in_etcds_words_and_the_member_comes_back(place: Pl
             shot = console.until(failed, 90)
             assert not shot.answers and [row.state for row in shot.rows] == [State.DOWN]
         console.from_now()
-        # Kubernetes waits longer and longer before it starts a container again.
+        # Allow for the CrashLoopBackOff delay.
         console.until(lambda s: [status.member_id for status in s.answers] == [member], 90)

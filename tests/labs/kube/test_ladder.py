@@ -1,4 +1,4 @@
-"""Pods from 3.4 to 3.7 and back down to 3.5 by their image, under a writer."""
+"""Upgrades pod images from 3.4 to 3.7 and downgrades them to 3.5 under write load."""
 
 from __future__ import annotations
 

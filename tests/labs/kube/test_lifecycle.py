@@ -1,4 +1,4 @@
-"""Restarting, stopping, starting and killing real pods, as far as a StatefulSet allows."""
+"""Restarting, stopping, starting and killing real pods, within the limits of a StatefulSet."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_only_the_last_can_be_stopped_and_its_member_stays(console: Console, thr
 def test_a_stop_does_not_write_over_a_newer_number_of_replicas(
     console: Console, three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Another client scales between the look that a stop was decided on and its patch."""
+    """Another client scales the StatefulSet between the stop's read and its patch."""
     provider = console.session.provider
     assert isinstance(provider, KubeProvider)
 
@@ -87,7 +87,7 @@ def test_stop_all_keeps_the_number_for_start_all(console: Console, three: Place)
 
 def test_kill_ends_the_pod_and_it_comes_again(console: Console, three: Place) -> None:
     before = three.pods()["etcd-1"]["metadata"]["uid"]
-    # With 0 Kubernetes would start the next one while this one may still run.
+    # With a grace period of 0, Kubernetes could start the new pod while the old one is still running.
     assert '"gracePeriodSeconds": 1' in console.prepare("kill-node", "etcd-1").steps[0].call
     console.do("kill-node", "etcd-1")
     three.wait_ready(3)

@@ -1,4 +1,4 @@
-"""A login that ends while the console is open: the real API server no longer takes the old token."""
+"""A token that expires while the console is open, so that the real API server rejects it."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
 def log_in(place: Place, folder: Path, number: int, seconds: float | None) -> None:
-    """Have the plugin give a new token, which ends with a Secret."""
+    """Make the exec plugin return a new token that is bound to a Secret and is revoked with it."""
     place.run("create", "secret", "generic", f"login-{number}")
     token = place.run(
         "create", "token", "operator", "--bound-object-kind=Secret", f"--bound-object-name=login-{number}"
@@ -33,7 +33,7 @@ def log_in(place: Place, folder: Path, number: int, seconds: float | None) -> No
 def test_a_login_that_ends_is_renewed_and_nobody_sees_it(
     three: Place, tmp_path: Path, seconds: float | None
 ) -> None:
-    """Args: seconds: after which the plugin says that its token ends; None if it does not say."""
+    """`seconds` is the token lifetime that the plugin reports, or None if it reports no expiry."""
     for name in ("login-1", "login-2"):
         three.run("delete", "secret", name, "--ignore-not-found")
     account = f"--serviceaccount={three.name}:operator"

@@ -1,4 +1,4 @@
-"""The lock on pods: a Lease beside a real StatefulSet, between two consoles."""
+"""The node lock in Kubernetes, which is a Lease. Tested with two consoles and a real StatefulSet."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ def test_a_lease_is_held_by_one_console_until_that_is_gone(
         wait_until(lock.lost, "the first has lost it", 10, 0.1)
         other.release()
         assert first.nodes_locked() is None
-        # One whose console dies renews it no more.
+        # A console that has crashed stops renewing its Lease.
         monkeypatch.setattr(node_lock.NodeLock, "_renew", lambda _self: None)
         first.lock_nodes("a dead one")
         monkeypatch.undo()
         monkeypatch.setattr(node_lock, "DURATION", 4.0)
         second.lock_nodes("the second").release()
-        # A console whose clock is years behind.
+        # A console whose clock is years behind still keeps its lock.
         renewed = node_lock._renewed
 
         def late(name: str) -> dict[str, str]:

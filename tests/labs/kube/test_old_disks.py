@@ -1,4 +1,4 @@
-"""Volumes that were set back while all pods were stopped: together, they must not outvote the newest one."""
+"""Volumes that were rolled back while all pods were stopped must not outvote the newest volume."""
 
 from __future__ import annotations
 
@@ -50,5 +50,5 @@ def test_start_all_names_the_volume_with_acknowledged_writes_that_others_lack(
         refused = console.session.execute(console.prepare("start-all"))
         assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True), refused.message
         assert "etcd-0 lacks" in refused.message and "recover the quorum from etcd-2" in refused.message
-        # Those that read the volumes may be there still.
+        # Only the helper pods that inspected the volumes may exist.
         assert all(name.endswith("-etcdtui") for name in place.pods())

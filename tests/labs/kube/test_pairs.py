@@ -1,9 +1,10 @@
-"""Two deviations at once, through every action and with a writer at work.
+"""Runs every action on pairs of StatefulSet deviations under write load.
 
-Some rules hold for all: no acknowledged write is lost; what is refused has changed nothing; what is done is
-what the action promises, and nothing else; and only what the documentation says is refused.
-The ordinary run has a few pairs; all of them: ``pytest --matrix tests/labs/kube/test_pairs.py``, which
-takes some ten hours; a twentieth: ``--part 1/20``.
+The invariants are: no acknowledged write is lost, a refused action changes nothing, a successful action
+changes exactly the expected objects, and only documented cases are refused.
+
+The default run covers a few pairs. ``pytest --matrix tests/labs/kube/test_pairs.py`` runs all of them and
+takes about ten hours. Add ``--part 1/20`` to run a twentieth.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ pytestmark = [
 
 OLDER, NEWER = BUILT["3.5"], BUILT["3.6"]
 ORDINARY = 6
-"""Pairs of the ordinary run."""
+"""Number of pairs in the default run."""
 PAIRS = [
     pytest.param(pair, id="+".join(pair), marks=pytest.mark.matrix if at >= ORDINARY else ())
     for at, pair in enumerate(pairs())
@@ -44,7 +45,7 @@ PAIRS = [
 
 
 class World(NamedTuple):
-    """What kubectl and etcdctl tell."""
+    """The pods, PVCs and members as reported by kubectl and etcdctl."""
 
     pods: dict[str, str]
     pvcs: dict[str, str]
@@ -53,7 +54,7 @@ class World(NamedTuple):
 
 @dataclass
 class Case:
-    """One cluster, and what was found wrong with it."""
+    """One cluster under test and the violations found so far."""
 
     place: Place
     shape: Shape
@@ -61,7 +62,7 @@ class Case:
     wrong: list[str] = field(default_factory=list)
 
     def world(self) -> World:
-        """Return what there is, once no pod is being deleted."""
+        """Wait until no object is being deleted, then return the current state."""
         found: list[dict[str, Any]] = []
 
         def still() -> bool:
@@ -80,7 +81,7 @@ class Case:
         return World(uids["Pod"], uids["PersistentVolumeClaim"], self.members(*run[:1]))
 
     def members(self, pod: str = "") -> dict[str, int]:
-        """Return the IDs of the members by name; none while all pods are stopped."""
+        """Return the member IDs by name, or an empty dict if all pods are stopped."""
         if not pod:
             return {}
         words = ("etcdctl", "--command-timeout=30s", "member", "list", "-w", "json")
@@ -88,7 +89,7 @@ class Case:
         return {member.get("name", ""): member["ID"] for member in found["members"]}
 
     def carry_out(self, action: str, node: str = "", **options: Any) -> Result | str:
-        """Carry an action out, by the cluster's name if it needs that; return its result, or its refusal."""
+        """Run an action, overriding guards if needed. Returns its result, or the refusal message."""
         try:
             plan = self.console.prepare(action, node, **options)
         except EtcdtuiError as error:
@@ -101,7 +102,7 @@ class Case:
         return result.message if result.outcome is Outcome.REFUSED else result
 
     def do(self, action: str, node: str = "", **options: Any) -> bool:
-        """Carry an action out and judge it; return whether it was done."""
+        """Run an action and check the invariants. Returns whether it succeeded."""
         what, before, began = f"{action} {node}".strip(), self.world(), time.monotonic()
         result = self.carry_out(action, node, **options)
         told = result if isinstance(result, str) else result.message
@@ -133,7 +134,7 @@ class Case:
         return True
 
     def finish(self, what: str) -> bool:
-        """Undo what was interrupted; return whether it could only be completed instead."""
+        """Undo any interrupted plan. Returns True if one could not be undone and was resumed instead."""
         session, completed = self.console.session, False
         for left in session.interrupted():
             try:
@@ -146,7 +147,7 @@ class Case:
         return completed
 
     def judge(self, what: str, action: str, node: str, before: World, now: World) -> None:
-        """Compare what an action has changed with what it promises."""
+        """Compare the objects that an action changed with the expected changes."""
         renewed = {name for name, uid in now.pods.items() if before.pods.get(name, uid) != uid}
         came, went = now.pods.keys() - before.pods, before.pods.keys() - now.pods
         every = set(before.pods)
@@ -183,7 +184,7 @@ class Case:
         self.console.ready(count)
 
     def lose_data(self, pod: str) -> None:
-        """Delete a pod with its PVC, and wait until its new one makes etcd fail."""
+        """Delete a pod and its PVC, and wait until etcd fails on the new empty volume."""
         if self.shape.volume:
             return
         self.place.run("delete", "pvc", f"data-{pod}", "--wait=false")
@@ -279,7 +280,7 @@ def test_every_action_on_two_deviations(place: Place, tmp_path: Path, pair: tupl
 
 
 def restored(case: Case, writer: Writer, where: Path) -> None:
-    """Restore a snapshot of all writes: what came later is gone, and nothing else."""
+    """Save a snapshot, restore it, and check that no acknowledged write was lost."""
     urls = [row.endpoint for row in case.console.session.snapshot().rows]
     tally = writer.verify(urls[:1])
     if not tally.acknowledged or tally.lost:

@@ -1,4 +1,4 @@
-"""kubectl finds etcdtui as its plugin."""
+"""etcdtui works as a kubectl plugin."""
 
 from __future__ import annotations
 

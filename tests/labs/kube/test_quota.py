@@ -1,4 +1,4 @@
-"""A quota that is reached in the middle of a growth: told in Kubernetes' words, and taken back."""
+"""A ResourceQuota that blocks a scale-up: the Kubernetes error is shown and the plan can be undone."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_a_quota_that_allows_no_further_pod_is_told_and_the_growth_taken_back(
 
     with console_on(place, tmp_path) as console:
         console.ready(1)
-        # Who cancels as it does not come is told why. Tried again it does not come either.
+        # Cancelling the wait shows the reason. Resuming fails for the same reason.
         plan = console.prepare("scale", voters=2)
         first = console.session.execute(plan, progress=watch, cancel=told)
         assert first.outcome is Outcome.FAILED and WHY in first.message, first.message

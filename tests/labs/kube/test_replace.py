@@ -1,4 +1,4 @@
-"""A pod whose data is lost comes back as another member on another volume."""
+"""A pod that has lost its data is replaced by a new member on a new volume."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Snapshots restored and quorums recovered on the PVCs of real pods, cut off, undone and finished."""
+"""Restores and quorum recoveries on the PVCs of real pods, including interrupted, undone and resumed plans."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def no_helper_is_left(place: Place) -> None:
 
 
 def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_path: Path) -> None:
-    """With the rights that the documentation gives for it, and no others."""
+    """Runs with only the documented permissions."""
     place.config_files(3)
     place.wait_ready(3)
     reading, acting = documented_rules()
@@ -77,7 +77,7 @@ def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_p
             settings = yaml.safe_load(text)
             assert settings["initial-cluster-state"] == "existing", name
             assert settings["initial-cluster-token"] == f"restored-{plan.id}"
-        # The files fit what lies on the PVCs: a pod that is created again is the member it was.
+        # The configuration matches the restored data, so a recreated pod comes back as the same member.
         console.from_now()
         console.ready(3)
         console.do("restart-node", "etcd-2")
@@ -87,7 +87,7 @@ def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_p
 def test_a_directory_that_only_the_pods_know_is_remembered_while_they_are_stopped(
     place: Place, tmp_path: Path
 ) -> None:
-    """It is in a Secret, which nobody may read, and there is no shell to look at the files of etcd."""
+    """The path is set in a Secret, which etcdtui does not read, and the image has no shell."""
     made = objects(Shape(settings="variables"), place.name, place.kube.image())
     (container,) = made[-1]["spec"]["template"]["spec"]["containers"]
     container["env"] = [each for each in container["env"] if each["name"] != "ETCD_DATA_DIR"]
@@ -113,7 +113,7 @@ def test_a_directory_that_only_the_pods_know_is_remembered_while_they_are_stoppe
 def test_pods_that_manage_themselves_are_restored_and_what_was_cut_off_goes_on(
     place: Place, tmp_path: Path
 ) -> None:
-    """Steps: check, trial, stop, 3 x move aside, 3 x restore, start, wait, compare, count."""
+    """The steps are: check, dry run, stop, 3 x archive, 3 x restore, start, wait, compare, count."""
     place.self_managed(3)
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:
@@ -173,7 +173,7 @@ def test_a_quorum_is_recovered_from_the_survivor_and_from_a_claim(place: Place, 
         carried_out(console.session, plan)
         assert place.etcdctl("get", "color", "--print-value-only", pod="etcd-2").strip() == "blue-2"
 
-        # Nothing runs, and one volume is gone for good.
+        # Now all pods are stopped and one PVC is deleted.
         carried_out(console.session, console.session.prepare("stop-all"))
         place.run("delete", "pvc", "data-etcd-0")
         wait_until(lambda: all(n.run_state is RunState.STOPPED for n in console.session.snapshot().nodes), "")
@@ -194,7 +194,7 @@ def test_a_quorum_is_recovered_from_the_survivor_and_from_a_claim(place: Place, 
 def test_a_quorum_is_recovered_from_a_survivor_that_its_probe_ends_again_and_again(
     place: Place, tmp_path: Path
 ) -> None:
-    """``/health`` fails without a quorum: as a liveness probe it ends the very member that has the data."""
+    """``/health`` fails without a quorum, so as a liveness probe it kills the member that has the data."""
     probe = {
         "httpGet": {"path": "/health", "port": 2379},
         "initialDelaySeconds": 15, "periodSeconds": 1, "timeoutSeconds": 1, "failureThreshold": 3,
@@ -221,7 +221,7 @@ def test_a_quorum_is_recovered_from_a_survivor_that_its_probe_ends_again_and_aga
 
 @pytest.mark.long
 def test_pods_without_data_found_no_cluster_after_a_recovery_was_undone(place: Place, tmp_path: Path) -> None:
-    """The recovery has made their volumes, so that nothing else keeps them from starting."""
+    """The recovery recreated their PVCs, so only their settings stop them from bootstrapping."""
     place.config_files(3, image=SHELL)
     place.wait_ready(3)
     place.etcdctl("put", "color", "blue")
@@ -247,7 +247,7 @@ def test_pods_without_data_found_no_cluster_after_a_recovery_was_undone(place: P
 @pytest.mark.long
 @pytest.mark.usefixtures("data_home")
 def test_a_quorum_is_recovered_where_etcd_has_certificates_and_users(place: Place, tmp_path: Path) -> None:
-    """Without a quorum nobody can log in: the recovery goes by the files of the survivor."""
+    """Authentication is impossible without a quorum, so the recovery reads the survivor's files."""
     with session_for(place, tmp_path, Combination(3, Tls.GENERATED, SHELL, users=True)) as session:
         done(bring_up(session))
         session.writer(session.fresh(5).members[0].id).put(b"color", b"blue", 5)
@@ -274,11 +274,11 @@ cp member/snap/db older
 for key in 1 2 3 later; do etcdctl put key$key x >/dev/null; done
 cp -a member crashed; mv older crashed/snap/db
 """
-"""Leaves data as a power cut does: the last writes are in the log alone."""
+"""Script that simulates a power failure: the last writes are only in the WAL."""
 
 
 def test_a_recovery_applies_what_only_the_log_has(place: Place, tmp_path: Path) -> None:
-    """Where no shell is beside etcd, which is ended by its terminal."""
+    """Uses a helper image, so the etcd that replays the WAL is stopped through its terminal, not a shell."""
     place.config_files(1, image=SHELL)
     place.wait_ready(1)
     place.run("exec", "etcd-0", "--", "sh", "-c", CRASHED)

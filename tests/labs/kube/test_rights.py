@@ -1,4 +1,4 @@
-"""The Roles that `etcdtui rights` prints: a service account that is bound to them and to nothing else."""
+"""Tests the Roles that `etcdtui rights` prints, using a service account that has no other permissions."""
 
 from __future__ import annotations
 

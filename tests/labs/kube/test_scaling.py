@@ -1,4 +1,4 @@
-"""Growing and shrinking a real StatefulSet by learners: no stray member, no stale data."""
+"""Scaling a real StatefulSet with learners must leave no stray members and no stale data."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def pvcs(place: Place) -> list[str]:
 
 
 def test_grow_by_learners_and_shrink_leader_and_all(place: Place, tmp_path: Path) -> None:
-    """With the rights that the documentation gives for it, and no others."""
+    """Runs with only the documented permissions."""
     place.config_files(1)
     place.wait_ready(1)
     reading, acting = documented_rules()
@@ -43,7 +43,7 @@ def test_grow_by_learners_and_shrink_leader_and_all(place: Place, tmp_path: Path
         assert sorted(place.get("configmap", "etcd-config")["data"]) == ["etcd-0.yaml"]
         stale = [f.message for f in console.session.check_health().findings if "removed member" in f.message]
         assert len(stale) == 2
-        # The old members' data is deleted, by a step of its own, before nodes of their names come again.
+        # A separate step deletes a removed member's data before its pod name is reused.
         again = console.prepare("scale", voters=2)
         assert again.steps[0].verb == "node.discard" and "DELETE" in again.steps[0].call
         console.do("scale", voters=2)
@@ -55,7 +55,7 @@ def test_grow_by_learners_and_shrink_leader_and_all(place: Place, tmp_path: Path
 
 @pytest.mark.long
 def test_an_old_scaling_leaves_the_member_that_came_after_it_alone(place: Place, tmp_path: Path) -> None:
-    """The new etcd-1 has the name, the pod and the peer URL of the first one."""
+    """The new etcd-1 has the same name, pod and peer URL as the first one."""
     place.config_files(1)
     place.wait_ready(1)
     with console_on(place, tmp_path) as console:

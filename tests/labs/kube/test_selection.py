@@ -1,4 +1,4 @@
-"""Which etcd is meant: candidates are named and chosen in the console; static pods are among them."""
+"""Selecting an etcd cluster from several candidates in the console, including static pods."""
 
 from __future__ import annotations
 
@@ -27,12 +27,15 @@ from tests.support.static_pod import as_kubeadm_names, start, static_etcd
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 CLIENT = 22379
-"""Client port of the first; its peer port is the next one."""
+"""Client port of the first static pod. Its peer port is one higher."""
 
 
 @pytest.fixture(scope="module")
 def static_pod(kube: Kube, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Name of a static pod that runs etcd, beside one for events; another cluster has kubeadm's, or none."""
+    """Yield the name of an etcd static pod.
+
+    The lab also starts an events etcd; other clusters use kubeadm's.
+    """
     if not kube.lab:
         found = json.loads(kube.run("-n", "kube-system", "get", "pods", "-l", "component=etcd", "-o", "json"))
         if not found["items"]:
@@ -66,7 +69,7 @@ def static_pod(kube: Kube, tmp_path_factory: pytest.TempPathFactory) -> Iterator
 
 @pytest.fixture
 def rights(kube: Kube, tmp_path: Path) -> Iterator[Path]:
-    """A kubeconfig with the rights that `etcdtui rights` prints for static pods, and no others."""
+    """A kubeconfig with only the permissions that `etcdtui rights --static-pods` prints."""
     yield as_printed(Place(kube, SYSTEM), tmp_path, "--static-pods")
     kube.run("-n", SYSTEM, "delete", "role,rolebinding,serviceaccount", "etcdtui-read-only")
 
@@ -77,11 +80,11 @@ def test_static_pods_are_seen_and_maintained_and_what_cannot_be_done_is_said(
     cli = Cli(tmp_path, {"KUBECONFIG": str(rights)})
     name = ("--context", kube.context, "--static-pods")
     (row,) = cli.json("status", *name, "-o", "json", "--timeout", "10s")
-    # kubeadm calls the member as its host, the pod `etcd-` and that.
+    # kubeadm names the member after its host, and the pod is `etcd-<host>`.
     assert static_pod.endswith(row["name"]) and row["state"] == str(State.LEADER)
 
     def healthy() -> bool:
-        """A check has etcdctl's five seconds, which a busy machine may miss; it fails for nothing else."""
+        """Run a health check. The only tolerated failure is the 5 s timeout on a busy machine."""
         health = cli("health", *name)
         assert "can neither start, stop nor restart them" in health.stdout
         assert health.returncode == 0 or "deadline exceeded" in health.stderr, health.stderr
@@ -117,7 +120,7 @@ def test_the_console_lets_choose_and_opens_what_was_chosen(place: Place, tmp_pat
     cli = Cli(tmp_path, {"KUBECONFIG": place.kube.kubeconfig} if place.kube.kubeconfig else {})
     with on_a_terminal(cli, "launch", "--context", place.kube.context, "-n", place.name) as master:
         read_until(master, b"Select an etcd cluster")
-        # This terminal never says that it has drawn the panel: keys count after a while.
+        # This pty never confirms that the panel is drawn, so keys are only accepted after a timeout.
         time.sleep(3 * DRAWN_WAIT)
         os.write(master, b"j\r")
         read_until(master, f"StatefulSet {place.name}/two: 0 wanted".encode())

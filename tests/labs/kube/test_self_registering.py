@@ -1,4 +1,4 @@
-"""StatefulSets that manage themselves, for real: grown, shrunk, and what their scripts leave mended."""
+"""Scaling and repairing a real StatefulSet whose pods register their own members."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def test_self_managing_set_grows_shrinks_and_is_mended(place: Place, tmp_path: P
         assert names(place) == ["etcd-0", "etcd-1", "etcd-2", "etcd-3"]
         with pytest.raises(EtcdtuiError, match="preStop script removes its member"):
             console.prepare("restart-node", "etcd-3")
-        # Its container is started again: it adds itself again, and loops for good.
+        # After a container restart, the script tries to add the member again and crash-loops.
         place.end_container("etcd-3")
 
         def loops() -> bool:
