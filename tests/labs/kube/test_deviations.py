@@ -102,9 +102,7 @@ def lose_data(place: Place, console: Console, pod: str) -> None:
 
 
 @pytest.mark.long
-def test_flags_ordinals_from_one_in_order_and_claims_that_go_with_their_pods(
-    place: Place, tmp_path: Path
-) -> None:
+def test_set_with_flags_start_ordinal_ordered_ready_and_pvc_deletion(place: Place, tmp_path: Path) -> None:
     """Combines four deviations from the default StatefulSet."""
     retention = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     by_flags(
@@ -131,7 +129,7 @@ def test_flags_ordinals_from_one_in_order_and_claims_that_go_with_their_pods(
 
 
 @pytest.mark.long
-def test_no_pod_ends_unasked_whose_data_ends_with_it(place: Place, tmp_path: Path) -> None:
+def test_pod_with_ephemeral_data_is_not_stopped_without_an_override(place: Place, tmp_path: Path) -> None:
     by_flags(place, volume={"emptyDir": {}})
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:
@@ -156,7 +154,7 @@ def test_no_pod_ends_unasked_whose_data_ends_with_it(place: Place, tmp_path: Pat
 
 
 @pytest.mark.long
-def test_one_cluster_in_two_sets(place: Place, tmp_path: Path) -> None:
+def test_cluster_can_span_two_statefulsets(place: Place, tmp_path: Path) -> None:
     members = ("a-0", "a-1", "b-0")
     by_flags(place, *members, name="a", replicas=2)
     by_flags(place, *members, name="b", replicas=1)
@@ -181,7 +179,7 @@ def test_one_cluster_in_two_sets(place: Place, tmp_path: Path) -> None:
 
 
 @pytest.mark.long
-def test_one_cluster_in_sets_of_two_namespaces(place: Place, tmp_path: Path) -> None:
+def test_cluster_can_span_two_namespaces(place: Place, tmp_path: Path) -> None:
     members = ("a-0", "a-1", "b-0")
     with namespace(place.kube) as other:
         spaces = {"a": place.name, "b": other.name}
@@ -214,9 +212,7 @@ def test_one_cluster_in_sets_of_two_namespaces(place: Place, tmp_path: Path) -> 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("in_the_lab")
-def test_sets_that_no_initial_cluster_names_any_more_are_started_together(
-    place: Place, tmp_path: Path
-) -> None:
+def test_start_all_finds_all_statefulsets_after_a_restore(place: Place, tmp_path: Path) -> None:
     """After a restore each pod's configuration lists only itself, and stopped members cannot be queried."""
     shape = Shape(sets={"etcd": 1, "more": 1, "other": 1})
     place.apply(objects(shape, place.name, image()))
@@ -237,7 +233,7 @@ def test_sets_that_no_initial_cluster_names_any_more_are_started_together(
 
 
 @pytest.mark.long
-def test_a_plan_stops_waiting_when_somebody_sets_its_change_back(place: Place, tmp_path: Path) -> None:
+def test_plan_fails_early_if_an_operator_reverts_the_replicas(place: Place, tmp_path: Path) -> None:
     place.config_files(3)
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:
@@ -273,7 +269,7 @@ def test_the_documented_read_only_role_is_enough_to_watch(place: Place, tmp_path
 
 @pytest.mark.usefixtures("in_the_lab")
 @pytest.mark.parametrize("policy", ["Parallel", "OrderedReady"])
-def test_the_controller_takes_the_pods_that_the_picture_names(place: Place, policy: str) -> None:
+def test_expected_pod_names_match_the_statefulset_controller(place: Place, policy: str) -> None:
     """The pods only run pause, because only their names matter."""
     labels = {"app": "idle"}
     idle = {"name": "idle", "image": "localhost/pause:lab", "imagePullPolicy": "Never"}

@@ -32,15 +32,15 @@ from tests.labs.kube.support import (
 from tests.support.kube import Place, wait_until
 from tests.support.proxy import PASSWORD, USER, proxied
 
-MANY = 5000
+ALL_LOG_LINES = 5000
 """A line count large enough for the whole log of a test pod."""
-FAR = 600.0
+LONG_POLL_INTERVAL = 600.0
 """A poll interval in seconds that is longer than any test waits."""
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
-def test_pods_members_and_claims_are_what_kubectl_says(three: Place, tmp_path: Path) -> None:
+def test_pods_members_and_pvcs_match_kubectl(three: Place, tmp_path: Path) -> None:
     with console_on(three, tmp_path) as console:
         shot = console.ready(3)
         assert {m.id for m in shot.members} == {m["ID"] for m in three.members()}
@@ -82,7 +82,7 @@ def test_a_healthy_set_under_load_has_no_finding(three: Place, tmp_path: Path) -
     assert [(each["severity"], each["check"]) for each in json.loads(found.stdout)] == [("ok", "writes")]
 
 
-def test_forwards_end_on_sockets_that_others_cannot_reach_and_leave_nothing(three: Place) -> None:
+def test_port_forwards_use_private_sockets_and_clean_up(three: Place) -> None:
     with provider_on(three) as provider:
         url = provider.seeds()[0]
         endpoint = provider.dial(url)
@@ -127,7 +127,7 @@ cp -r "$1" /run/secrets/kubernetes.io/serviceaccount && shift && exec "$@"
 """
 
 
-def test_in_a_pod_its_service_account_counts(three: Place, tmp_path: Path) -> None:
+def test_in_cluster_service_account_is_used(three: Place, tmp_path: Path) -> None:
     """Simulates a pod by mounting the service account files and setting the environment variables."""
     if os.geteuid() != 0:
         pytest.skip("mounts the account's files where a pod has them: as root")
@@ -163,12 +163,14 @@ def test_in_a_pod_its_service_account_counts(three: Place, tmp_path: Path) -> No
     assert [row["name"] for row in json.loads(done.stdout)] == ["etcd-0", "etcd-1", "etcd-2"]
 
 
-def test_url_that_names_no_pod_is_refused_in_words(three: Place) -> None:
+def test_url_that_matches_no_pod_is_refused(three: Place) -> None:
     with provider_on(three) as provider, pytest.raises(ProviderError, match="not a pod of StatefulSet etcd"):
         provider.dial("http://localhost:2379")
 
 
-def test_a_pods_death_shows_at_once_and_the_next_one_answers_by_itself(three: Place, tmp_path: Path) -> None:
+def test_pod_deletion_is_detected_immediately_and_the_new_pod_is_reconnected(
+    three: Place, tmp_path: Path
+) -> None:
     with console_on(three, tmp_path) as console:
         before = {r.name: r.node.run for r in console.ready(3).rows if r.node}
         uid = three.pods()["etcd-2"]["metadata"]["uid"]
@@ -186,7 +188,7 @@ def test_a_pods_death_shows_at_once_and_the_next_one_answers_by_itself(three: Pl
             return row is None or not row.reading.answered or renewed()
 
         # With polling effectively off, the change can only come from the watch or a closed connection.
-        console.session.refresh = FAR
+        console.session.refresh = LONG_POLL_INTERVAL
         three.run("delete", "pod", "etcd-2", "--grace-period=0", "--force", "--wait=false")
         wait_until(gone, "kubectl sees it go", 20, 0.02)
         wait_until(seen, "the console sees it go", 20, 0.01)
@@ -198,7 +200,7 @@ def test_a_pods_death_shows_at_once_and_the_next_one_answers_by_itself(three: Pl
         wait_until(lambda: any("etcd-2: Started" in t for t in console.told()), "Kubernetes' own events", 60)
 
 
-def test_the_set_is_found_when_it_is_the_only_one(three: Place) -> None:
+def test_only_statefulset_is_selected_automatically(three: Place) -> None:
     with provider_on(three) as provider:
         assert provider.reader().name == "etcd"
     text = _refused(three, statefulset="db")
@@ -231,12 +233,12 @@ def _refused(place: Place, **more: str) -> str:
         provider.close()
 
 
-def test_log_tail_follow_and_the_run_before(three: Place) -> None:
+def test_log_tail_follow_and_previous_container(three: Place) -> None:
     with provider_on(three) as provider:
-        assert any("etcd-version" in line for line in provider.log_tail("etcd-0", MANY))
+        assert any("etcd-version" in line for line in provider.log_tail("etcd-0", ALL_LOG_LINES))
         (etcd,) = three.pods()["etcd-0"]["status"]["containerStatuses"]
         assert bool(provider.log_previous("etcd-0", 10)) == bool(etcd["restartCount"])
-        stamps = [stamp_of(line) for line in provider.log_tail("etcd-0", MANY)]
+        stamps = [stamp_of(line) for line in provider.log_tail("etcd-0", ALL_LOG_LINES)]
         assert stamp_of(provider.log_from("etcd-0", stamps[0], 3)[0]) == stamps[0]
         assert len(provider.log_from("etcd-0", stamps[0], 3)) == 3
         assert provider.log_from("etcd-0", "2999-01-01 00:00:00", 3) == ()
@@ -271,7 +273,7 @@ def test_log_tail_follow_and_the_run_before(three: Place) -> None:
 # -- permissions -------------------------------------------------------------------------------
 
 
-def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: Path) -> None:
+def test_missing_permissions_are_reported_and_monitoring_continues(three: Place, tmp_path: Path) -> None:
     rules: list[dict[str, object]] = [
         {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get", "list"]},
         {"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]},
@@ -312,7 +314,7 @@ def test_missing_rights_are_named_and_the_rest_goes_on(three: Place, tmp_path: P
         assert f"critical: rights: may not {needed} in namespace {three.name}" in bare.stdout
 
 
-def test_without_port_forward_the_reason_is_the_right_that_is_missing(three: Place, tmp_path: Path) -> None:
+def test_missing_port_forward_permission_is_reported_as_the_reason(three: Place, tmp_path: Path) -> None:
     rules: list[dict[str, object]] = [
         {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get"]},
         {"apiGroups": [""], "resources": ["pods"], "verbs": ["list", "watch"]},
@@ -329,7 +331,7 @@ def test_without_port_forward_the_reason_is_the_right_that_is_missing(three: Pla
     assert "critical: rights: may not create pods/portforward" in doctor.stdout
 
 
-def test_where_only_exec_is_permitted_the_pods_own_etcdctl_is_asked(three: Place, tmp_path: Path) -> None:
+def test_etcdctl_in_the_pod_is_used_if_only_exec_is_permitted(three: Place, tmp_path: Path) -> None:
     rules: list[dict[str, object]] = [
         {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get"]},
         {"apiGroups": [""], "resources": ["pods"], "verbs": ["list", "watch"]},
@@ -351,7 +353,7 @@ def test_where_only_exec_is_permitted_the_pods_own_etcdctl_is_asked(three: Place
     assert f"ok: rights: may create pods/exec in namespace {three.name}" in doctor.stdout
 
 
-def test_the_documented_roles_are_enough_and_no_more_is_needed(three: Place, tmp_path: Path) -> None:
+def test_documented_roles_are_sufficient(three: Place, tmp_path: Path) -> None:
     reading, acting = documented_rules()
     cli = Cli(tmp_path / "home")
     name = ("--context", three.kube.context, "-n", three.name)

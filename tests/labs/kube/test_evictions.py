@@ -55,9 +55,7 @@ def settled(console: Console, action: str, after: str, act: Callable[[], None], 
     raise AssertionError(said)
 
 
-def test_a_pod_that_is_evicted_in_mid_plan_costs_no_quorum_and_the_plan_goes_on(
-    place: Place, tmp_path: Path
-) -> None:
+def test_plan_survives_a_pod_eviction_without_losing_quorum(place: Place, tmp_path: Path) -> None:
     place.config_files(3)
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:

@@ -43,7 +43,7 @@ def no_room(place: Place, pod: str) -> Iterator[None]:
         there("umount", "-l", path)
 
 
-def test_a_full_claim_is_told_in_etcds_words_and_the_member_comes_back(place: Place, tmp_path: Path) -> None:
+def test_full_pvc_shows_the_etcd_error_and_the_member_recovers(place: Place, tmp_path: Path) -> None:
     """Uses one member. In a larger cluster, an empty member would fail with "already bootstrapped" first."""
     place.config_files(1)
     place.wait_ready(1)

@@ -20,7 +20,7 @@ pytestmark = [
 ]
 
 
-def test_three_pods_go_from_34_to_37_and_back_to_35_under_a_writer(place: Place, tmp_path: Path) -> None:
+def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=f"localhost/etcd:v{DEBIAN}")
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:

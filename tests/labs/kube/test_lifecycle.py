@@ -23,7 +23,7 @@ def console(three: Place, tmp_path: Path) -> Iterator[Console]:
         yield opened
 
 
-def test_restart_of_the_leader_makes_its_pod_anew_and_waits_for_the_member(
+def test_restarting_the_leader_recreates_its_pod_and_waits_for_the_member(
     console: Console, three: Place
 ) -> None:
     leader = leader_of(console.session)
@@ -35,7 +35,9 @@ def test_restart_of_the_leader_makes_its_pod_anew_and_waits_for_the_member(
     assert {m["ID"] for m in three.members()} == {m.id for m in console.ready(3).members}
 
 
-def test_only_the_last_can_be_stopped_and_its_member_stays(console: Console, three: Place) -> None:
+def test_only_the_highest_ordinal_can_be_stopped_and_it_stays_a_member(
+    console: Console, three: Place
+) -> None:
     first = "the highest ordinal first, and that is etcd-2"
     with pytest.raises(EtcdtuiError, match=first):
         console.session.prepare("stop-node", console.row("etcd-0"))
@@ -51,7 +53,7 @@ def test_only_the_last_can_be_stopped_and_its_member_stays(console: Console, thr
     assert len(three.ready()) >= 2 and len(three.members()) == 3
 
 
-def test_a_stop_does_not_write_over_a_newer_number_of_replicas(
+def test_stop_does_not_overwrite_a_concurrent_replica_change(
     console: Console, three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Another client scales the StatefulSet between the stop's read and its patch."""
@@ -70,7 +72,7 @@ def test_a_stop_does_not_write_over_a_newer_number_of_replicas(
     wait_until(lambda: len(three.pods()) == 3, "etcd-3 is gone", 60, 0.5)
 
 
-def test_stop_all_keeps_the_number_for_start_all(console: Console, three: Place) -> None:
+def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three: Place) -> None:
     plan = console.prepare("stop-all")
     result = console.session.execute(plan, override="test")
     assert result.outcome.value == "done", result.message
@@ -85,7 +87,7 @@ def test_stop_all_keeps_the_number_for_start_all(console: Console, three: Place)
     )
 
 
-def test_kill_ends_the_pod_and_it_comes_again(console: Console, three: Place) -> None:
+def test_killed_pod_is_recreated(console: Console, three: Place) -> None:
     before = three.pods()["etcd-1"]["metadata"]["uid"]
     # With a grace period of 0, Kubernetes could start the new pod while the old one is still running.
     assert '"gracePeriodSeconds": 1' in console.prepare("kill-node", "etcd-1").steps[0].call
@@ -96,7 +98,7 @@ def test_kill_ends_the_pod_and_it_comes_again(console: Console, three: Place) ->
     assert three.pods()["etcd-1"]["metadata"]["uid"] != before
 
 
-def test_rolling_restart_renews_every_pod_the_leader_last(console: Console, three: Place) -> None:
+def test_rolling_restart_recreates_every_pod_with_the_leader_last(console: Console, three: Place) -> None:
     before = {name: p["metadata"]["uid"] for name, p in three.pods().items()}
     led = leader_of(console.session)
     plan = console.prepare("rolling-restart")

@@ -30,7 +30,7 @@ def log_in(place: Place, folder: Path, number: int, seconds: float | None) -> No
 
 
 @pytest.mark.parametrize("seconds", [None, 10.0])
-def test_a_login_that_ends_is_renewed_and_nobody_sees_it(
+def test_expired_token_is_renewed_without_a_visible_error(
     three: Place, tmp_path: Path, seconds: float | None
 ) -> None:
     """`seconds` is the token lifetime that the plugin reports, or None if it reports no expiry."""

@@ -12,7 +12,7 @@ from tests.support.kube import Place, wait_until
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(200)]
 
 
-def test_a_lease_is_held_by_one_console_until_that_is_gone(
+def test_lease_is_exclusive_until_it_is_released_or_expires(
     three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(node_lock, "DURATION", 4.0)

@@ -25,9 +25,7 @@ def stop(console: Console, place: Place) -> None:
     assert result.outcome is Outcome.DONE and not place.pods(), result.message
 
 
-def test_start_all_names_the_volume_with_acknowledged_writes_that_others_lack(
-    place: Place, tmp_path: Path
-) -> None:
+def test_start_all_is_refused_if_a_majority_of_volumes_was_rolled_back(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=image())
     place.wait_ready(3)
     volumes = settings.from_environment().state_dir / "volumes"

@@ -15,7 +15,7 @@ from tests.support.kube import Place, _kubectl
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(300)]
 
 
-def test_kubectl_runs_it_on_the_current_context(place: Place, tmp_path: Path) -> None:
+def test_kubectl_plugin_uses_the_current_context(place: Place, tmp_path: Path) -> None:
     place.config_files(1)
     place.wait_ready(1)
     programs = f"{Path(sys.executable).parent}:{os.environ['PATH']}"

@@ -18,9 +18,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
 @pytest.mark.long
-def test_a_quota_that_allows_no_further_pod_is_told_and_the_growth_taken_back(
-    place: Place, tmp_path: Path
-) -> None:
+def test_exceeded_pod_quota_is_reported_and_the_scale_up_is_undone(place: Place, tmp_path: Path) -> None:
     place.config_files(1)
     place.wait_ready(1)
     place.run("create", "quota", "few", "--hard=pods=1")

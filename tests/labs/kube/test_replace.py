@@ -18,7 +18,7 @@ pytestmark = [
 ]
 
 
-def test_lost_data_is_replaced_on_a_new_claim(place: Place, tmp_path: Path) -> None:
+def test_member_with_lost_data_is_replaced_on_a_new_pvc(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=image())
     place.wait_ready(3)
     pvc = place.get("pvc", "data-etcd-1")["metadata"]["uid"]

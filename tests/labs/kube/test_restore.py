@@ -84,9 +84,7 @@ def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_p
 
 
 @pytest.mark.long
-def test_a_directory_that_only_the_pods_know_is_remembered_while_they_are_stopped(
-    place: Place, tmp_path: Path
-) -> None:
+def test_detected_data_dir_is_remembered_while_the_pods_are_stopped(place: Place, tmp_path: Path) -> None:
     """The path is set in a Secret, which etcdtui does not read, and the image has no shell."""
     made = objects(Shape(settings="variables"), place.name, place.kube.image())
     (container,) = made[-1]["spec"]["template"]["spec"]["containers"]
@@ -110,7 +108,7 @@ def test_a_directory_that_only_the_pods_know_is_remembered_while_they_are_stoppe
 
 
 @pytest.mark.long
-def test_pods_that_manage_themselves_are_restored_and_what_was_cut_off_goes_on(
+def test_interrupted_restore_of_self_registering_pods_is_undone_and_resumed(
     place: Place, tmp_path: Path
 ) -> None:
     """The steps are: check, dry run, stop, 3 x archive, 3 x restore, start, wait, compare, count."""
@@ -143,7 +141,7 @@ def test_pods_that_manage_themselves_are_restored_and_what_was_cut_off_goes_on(
 
 
 @pytest.mark.long
-def test_a_quorum_is_recovered_from_the_survivor_and_from_a_claim(place: Place, tmp_path: Path) -> None:
+def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=SHELL)
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:
@@ -191,7 +189,7 @@ def test_a_quorum_is_recovered_from_the_survivor_and_from_a_claim(place: Place, 
 
 
 @pytest.mark.long
-def test_a_quorum_is_recovered_from_a_survivor_that_its_probe_ends_again_and_again(
+def test_quorum_is_recovered_from_a_survivor_killed_by_its_liveness_probe(
     place: Place, tmp_path: Path
 ) -> None:
     """``/health`` fails without a quorum, so as a liveness probe it kills the member that has the data."""
@@ -220,7 +218,7 @@ def test_a_quorum_is_recovered_from_a_survivor_that_its_probe_ends_again_and_aga
 
 
 @pytest.mark.long
-def test_pods_without_data_found_no_cluster_after_a_recovery_was_undone(place: Place, tmp_path: Path) -> None:
+def test_empty_pods_do_not_bootstrap_after_a_recovery_is_undone(place: Place, tmp_path: Path) -> None:
     """The recovery recreated their PVCs, so only their settings stop them from bootstrapping."""
     place.config_files(3, image=SHELL)
     place.wait_ready(3)
@@ -246,7 +244,7 @@ def test_pods_without_data_found_no_cluster_after_a_recovery_was_undone(place: P
 
 @pytest.mark.long
 @pytest.mark.usefixtures("data_home")
-def test_a_quorum_is_recovered_where_etcd_has_certificates_and_users(place: Place, tmp_path: Path) -> None:
+def test_quorum_is_recovered_with_tls_and_auth_enabled(place: Place, tmp_path: Path) -> None:
     """Authentication is impossible without a quorum, so the recovery reads the survivor's files."""
     with session_for(place, tmp_path, Combination(3, Tls.GENERATED, SHELL, users=True)) as session:
         done(bring_up(session))
@@ -277,7 +275,7 @@ cp -a member crashed; mv older crashed/snap/db
 """Script that simulates a power failure: the last writes are only in the WAL."""
 
 
-def test_a_recovery_applies_what_only_the_log_has(place: Place, tmp_path: Path) -> None:
+def test_recovery_replays_writes_that_are_only_in_the_wal(place: Place, tmp_path: Path) -> None:
     """Uses a helper image, so the etcd that replays the WAL is stopped through its terminal, not a shell."""
     place.config_files(1, image=SHELL)
     place.wait_ready(1)

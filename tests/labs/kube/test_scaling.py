@@ -20,7 +20,7 @@ def pvcs(place: Place) -> list[str]:
     return sorted(c["metadata"]["name"] for c in place.get("pvc")["items"])
 
 
-def test_grow_by_learners_and_shrink_leader_and_all(place: Place, tmp_path: Path) -> None:
+def test_scale_up_uses_learners_and_scale_down_can_remove_the_leader(place: Place, tmp_path: Path) -> None:
     """Runs with only the documented permissions."""
     place.config_files(1)
     place.wait_ready(1)
@@ -54,7 +54,7 @@ def test_grow_by_learners_and_shrink_leader_and_all(place: Place, tmp_path: Path
 
 
 @pytest.mark.long
-def test_an_old_scaling_leaves_the_member_that_came_after_it_alone(place: Place, tmp_path: Path) -> None:
+def test_stale_scale_plan_does_not_touch_a_newer_member(place: Place, tmp_path: Path) -> None:
     """The new etcd-1 has the same name, pod and peer URL as the first one."""
     place.config_files(1)
     place.wait_ready(1)

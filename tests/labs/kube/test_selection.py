@@ -74,7 +74,7 @@ def rights(kube: Kube, tmp_path: Path) -> Iterator[Path]:
     kube.run("-n", SYSTEM, "delete", "role,rolebinding,serviceaccount", "etcdtui-read-only")
 
 
-def test_static_pods_are_seen_and_maintained_and_what_cannot_be_done_is_said(
+def test_static_pods_support_status_and_maintenance_but_not_restart(
     kube: Kube, static_pod: str, rights: Path, tmp_path: Path
 ) -> None:
     cli = Cli(tmp_path, {"KUBECONFIG": str(rights)})
@@ -101,7 +101,7 @@ def test_static_pods_are_seen_and_maintained_and_what_cannot_be_done_is_said(
     assert again["name"] == row["name"]
 
 
-def test_the_console_lets_choose_and_opens_what_was_chosen(place: Place, tmp_path: Path) -> None:
+def test_console_prompts_for_a_cluster_and_opens_the_choice(place: Place, tmp_path: Path) -> None:
     objects = [o for o in place.manifests("config-files") if o["kind"] == "StatefulSet"]
     for name in ("one", "two"):
         objects[0]["metadata"]["name"] = name
