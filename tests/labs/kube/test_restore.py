@@ -1,4 +1,4 @@
-"""Restores and quorum recoveries on the PVCs of real pods, including interrupted, undone and resumed plans."""
+"""Restores and quorum recoveries on the PVCs of real pods, including interrupted plans."""
 
 from __future__ import annotations
 
