@@ -1,4 +1,4 @@
-"""The command, alone and beside a running demo cluster of real etcd processes."""
+"""Fixtures that run the etcdtui command, with or without a demo cluster of real etcd processes."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def cli(tmp_path: Path) -> Cli:
 
 @pytest.fixture
 def demo(cli: Cli) -> Iterator[Cli]:
-    """Three healthy members in the directory of ``etcdtui demo``, started by nobody in particular."""
+    """The CLI with three healthy members already running in the ``etcdtui demo`` directory."""
     provider = open_demo(cli.demo, options=FAST, binary=etcd(), settle=0)
     try:
         wait_healthy(cli)
@@ -31,7 +31,7 @@ def demo(cli: Cli) -> Iterator[Cli]:
 
 
 def wait_healthy(cli: Cli) -> None:
-    """Until the command itself says that the demo is healthy."""
+    """Wait until ``etcdtui status`` reports the demo as healthy."""
     for _ in range(30):
         done = cli("status", "demo")
         if done.returncode == 0:

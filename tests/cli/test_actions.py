@@ -1,4 +1,4 @@
-"""start, stop, restart and kill as real processes on a real cluster: guards, exit codes, audit lines."""
+"""The start, stop, restart and kill commands on a real cluster: guards, exit codes and audit records."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def states(cli: Cli) -> dict[str, str]:
 
 
 def leader(cli: Cli) -> str:
-    """The leader, once an election that may be under way is over."""
+    """Return the leader's name, waiting for any election to finish."""
     for _ in range(30):
         if found := [name for name, state in states(cli).items() if state == "leader"]:
             return found[0]
@@ -33,7 +33,7 @@ def test_leadership_is_handed_over_and_every_node_restarted(demo: Cli) -> None:
     before = {row["name"]: row["pid"] for row in demo.rows()}
     rolled = demo("rolling-restart", "demo", "--yes")
     assert rolled.returncode == 0, rolled.stderr
-    # In a log, waiting is told once for each reason, not at every look.
+    # Without a terminal, each reason for waiting is printed once, not at every poll.
     assert rolled.stdout.count(" verify: ") < 30
     after = {row["name"]: row["pid"] for row in demo.rows()}
     assert all(before[name] != after[name] for name in before)

@@ -1,4 +1,4 @@
-"""A cluster that runs already becomes a profile; real etcd by its endpoints, hosts and pods in the labs."""
+"""`adopt` saves a running cluster as a profile. The SSH and Kubernetes cases are tested in the labs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Signals, deadlines and closed streams, on a real cluster: what was begun is finished or told."""
+"""Signals, deadlines and closed streams on a real cluster. Started work is either finished or reported."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def started(cli: Cli, *args: str) -> Iterator[subprocess.Popen[str]]:
 
 
 def until(process: subprocess.Popen[str], word: str) -> None:
-    """Read lines up to the one with a word."""
+    """Read stdout until a line contains `word`."""
     assert process.stdout is not None
     assert any(word in line for line in process.stdout), word
 
@@ -56,7 +56,7 @@ def down(cli: Cli) -> list[str]:
 
 @pytest.mark.timeout(150)
 def test_a_signal_leaves_no_node_stopped_and_a_second_one_says_what_is_left(demo: Cli) -> None:
-    """Another console is told meanwhile who holds the cluster."""
+    """Also checks that another console is shown the lock holder in the meantime."""
     with started(demo, "rolling-restart", "demo", "--yes") as process:
         until(process, "[1/7] run")
         refused = demo("restart", "n2", "demo", "--yes")
@@ -65,14 +65,14 @@ def test_a_signal_leaves_no_node_stopped_and_a_second_one_says_what_is_left(demo
         process.send_signal(signal.SIGTERM)
         code, _, err = ended(process)
     assert code == 143, err
-    # A busy machine may have come to the next node.
+    # On a busy machine, the plan may already have reached the next node.
     assert re.search(r"terminated: stopping after step \d of 7", err)
     assert re.search(r"cancelled before step \d of 7", err)
     assert down(demo) == []
 
     with started(demo, "restart", "n2", "demo", "-y") as process:
         until(process, "[1/2] run")
-        # Ctrl+Z would leave n2 stopped.
+        # SIGTSTP must be ignored, because Ctrl+Z would leave n2 stopped.
         status = Path(f"/proc/{process.pid}/status").read_text()
         ignored = int(status.split("SigIgn:")[1].split()[0], 16)
         assert ignored >> (signal.SIGTSTP - 1) & 1
@@ -95,7 +95,7 @@ def test_a_signal_leaves_no_node_stopped_and_a_second_one_says_what_is_left(demo
 
 
 def test_a_node_that_another_console_has_stopped_is_no_news(demo: Cli) -> None:
-    """`start n2` meanwhile would be wrong advice, and "already stopped" soon untrue."""
+    """While another console restarts n2, both "start n2" and "already stopped" would mislead."""
     assert demo("stop", "n2", "demo", "--yes").returncode == 0
     elsewhere = {"host": "bastion", "place": "bastion", "pid": 1, "started": "1"}
     holder = {"who": "ops@bastion", "process": elsewhere, "plan": "p", "title": "restart n2", "since": 1}
@@ -196,7 +196,7 @@ def test_a_recording_lasts_until_it_is_ended_and_makes_a_report(demo: Cli) -> No
     with started(demo, "record", "demo") as process:
         until(process, "recording demo in ")
         assert demo("stop", "n2", "demo", "-y").returncode == 0
-        # An outage of half a second may pass between two readings on a busy machine.
+        # Wait, because on a busy machine a short outage can fall between two polls.
         wait_until(lambda: "n2 down: " in demo("report", "demo").stdout, "the outage is recorded", 60)
         assert demo("start", "n2", "demo", "-y").returncode == 0
         process.send_signal(signal.SIGTERM)
@@ -214,7 +214,7 @@ def test_a_recording_lasts_until_it_is_ended_and_makes_a_report(demo: Cli) -> No
 
 
 def test_a_signal_waits_for_what_must_not_be_interrupted() -> None:
-    """An exception while protobuf builds the messages of etcd's API ended the process with a crash."""
+    """Regression test: an exception while protobuf was building etcd's message types crashed the process."""
     built = False
     handled = command_signals.handling(command_signals.stop_at_once)
     with handled, pytest.raises(command_signals.Stopped, match="deadline reached"):

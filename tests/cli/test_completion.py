@@ -1,4 +1,4 @@
-"""What shells complete, and the manual page."""
+"""Shell completion and the man page."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.tools import missing
 
 @pytest.fixture
 def home(cli: Cli, tmp_path: Path) -> Cli:
-    """A home with a configuration, hosts, contexts and members that were seen."""
+    """A home directory with profiles, SSH hosts, kube contexts and cached member names."""
     (tmp_path / ".ssh").mkdir()
     (tmp_path / ".ssh/config").write_text("Host etcd-a etcd-b\n  User ops\nHost *.example\nhost bastion\n")
     (tmp_path / ".kube").mkdir()
@@ -43,7 +43,7 @@ def candidates(cli: Cli, line: str) -> list[str]:
 
 
 def test_candidates(home: Cli) -> None:
-    """In one home: the first completion makes the table of all commands, and the others read it."""
+    """The first completion builds the command table, and the later ones read it from the cache."""
     expected = {
         "stat": ["status"],
         "status ": ["prod", "staging", "demo"],
@@ -65,7 +65,7 @@ def test_candidates(home: Cli) -> None:
 
 
 def test_it_is_quick(home: Cli) -> None:
-    """No command is imported for a completion once the table is there."""
+    """No command module is imported once the table is cached."""
     candidates(home, "")
     code = "import sys; sys.argv[1:] = ['--complete', 'status', '']; from etcdtui.cli import main; main()"
     done = subprocess.run(
@@ -102,8 +102,8 @@ def test_scripts_work(home: Cli, shell: str, tmp_path: Path) -> None:
 
 
 def in_zsh(program: str, environ: dict[str, str]) -> str:
-    """Press Tab in a zsh of its own; its completion works in a terminal only."""
-    # Not by pty.fork: there are threads here, and the child might wait for a lock of theirs.
+    """Press Tab in a zsh on a pty, because zsh completion only works in a terminal."""
+    # Avoid pty.fork: this process has threads, and the child could deadlock on one of their locks.
     terminal, slave = pty.openpty()
     argv = ["setsid", "--ctty", "--wait", program, "-f"]
     process = subprocess.Popen(argv, stdin=slave, stdout=slave, stderr=slave, env=environ)

@@ -1,4 +1,4 @@
-"""``render cronjob``: what Kubernetes would run is a command that works, and has no rights there."""
+"""``render cronjob``: the job's command works, and the job has no Kubernetes permissions."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ NOWHERE = "{kind: endpoints, endpoints: ['127.0.0.1:9']}"
 
 @pytest.fixture
 def two(cli: Cli, tmp_path: Path) -> Iterator[dict[str, EtcdCluster]]:
-    """Two clusters in a group, and a profile of none."""
+    """Two clusters in the group "eu", and an unreachable profile outside the group."""
     with running(tmp_path / "a", 1) as first, running(tmp_path / "b", 1) as second:
         found = {"eu-1": first, "eu-2": second}
         profiles = ", ".join(
@@ -62,13 +62,13 @@ def test_health_and_diagnosis_of_each(cli: Cli) -> None:
 
 @contextlib.contextmanager
 def process(cli: Cli, *args: str) -> Iterator[subprocess.Popen[str]]:
-    """The command while it runs."""
+    """Yield the running command."""
     argv = [sys.executable, "-m", "etcdtui", *args]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, env=cli.environ()) as running_one:
         try:
             yield running_one
         except BaseException:
-            # Else its end is waited for.
+            # Otherwise Popen's context manager would wait for it forever.
             running_one.kill()
             raise
 
@@ -90,7 +90,8 @@ def test_one_process_records_all(cli: Cli) -> None:
     with process(cli, "record", "--all") as recording:
         assert recording.stdout is not None
         begun = {recording.stdout.readline().split()[1] for _ in range(3)}
-        # The kernel may give a signal to any thread, and prefers the one that is named.
+        # The kernel can deliver a signal to any thread. Addressing a worker thread's ID makes it prefer that
+        # thread.
         _main, other, *_ = Path(f"/proc/{recording.pid}/task").iterdir()
         os.kill(int(other.name), signal.SIGINT)
         rest = recording.stdout.read()

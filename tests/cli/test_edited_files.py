@@ -1,4 +1,4 @@
-"""What others can write tells the console nothing: a configuration, a cluster's directory, a lock."""
+"""etcdtui does not trust data that others can write: a configuration, a cluster directory or a lock key."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def test_a_configuration_that_everybody_may_write_runs_no_command(cli: Cli, tmp_
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="gives a file to another account")
 def test_a_directory_of_another_account_names_no_program(demo: Cli, tmp_path: Path) -> None:
-    """Whoever made the cluster may have written which etcd is started."""
+    """The file's owner could have chosen any binary as etcd."""
     assert demo("stop", "n1", "demo", "--yes").returncode == 0
     ran, program = tmp_path / "ran", tmp_path / "etcd"
     program.write_text(f"#!/bin/sh\necho ran > {ran}\necho etcd Version: 3.6.99\n")
@@ -44,7 +44,7 @@ def test_a_directory_of_another_account_names_no_program(demo: Cli, tmp_path: Pa
 
 
 def test_a_lock_of_no_time_is_somebody_elses_key(demo: Cli) -> None:
-    """Any user of etcd with that key, or a hostile member, can say anything there."""
+    """Any etcd user with access to the key, or a hostile member, can write any value there."""
     owner = '{"host": "x", "place": "x", "pid": 1, "started": "1"}'
     urls = [node["client_url"] for node in json.loads((demo.demo / "cluster.json").read_text())["nodes"]]
     for since in ("1e300", "NaN", "-1e300"):

@@ -1,4 +1,4 @@
-"""The edge of the command line: crashes, broken pipes, interruption, and what is printed of foreign text."""
+"""The CLI entry point: crashes, broken pipes, interrupts, argument parsing and untrusted text in output."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_a_table_is_framed_as_etcdctl_does() -> None:
 
 
 def test_an_internal_error_is_one_line_and_a_file(cli: Cli) -> None:
-    """Also where the locale has not the letters of the error, as a German one of 8 bits."""
+    """This must also work if the locale's encoding cannot represent the error message."""
     script = (
         "import etcdtui.cli.entrypoint as e; e.COMMANDS['themes'] = '\\u2192:x'; exit(e.main(['themes']))"
     )
@@ -121,7 +121,7 @@ def test_interrupting_is_130(tmp_path: Path, cli: Cli) -> None:
 
 
 def wait_connected(pid: int, port: int) -> None:
-    """Until the process has a connection to that port."""
+    """Wait until the process has a TCP connection to the port."""
     process = psutil.Process(pid)
     deadline = time.monotonic() + patience(20)
     while time.monotonic() < deadline:
@@ -199,7 +199,7 @@ def test_the_arguments_win_over_etcdctls_variables() -> None:
     assert (given.endpoints, given.user, given.password) == (("f:1",), "v", None)
     assert given.tls is not None
     assert given.tls.ca == Path("/cb")
-    # The default profile does not hide what was asked for with flags.
+    # Connection flags take precedence over the default profile.
     config = Config(UiSettings(), {"prod": EndpointsProfile(name="prod", endpoints=("p:1",))}, "prod")
     with_flag = parsed("status", "--user", "v", config=config, environ=env)
     assert isinstance(with_flag, EndpointsProfile)

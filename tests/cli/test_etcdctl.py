@@ -1,6 +1,6 @@
-"""Lines of etcdctl give the same output and exit code when only the name is changed.
+"""An etcdctl command line gives the same output and exit code when run with etcdtui.
 
-Formats are those of etcdctl 3.6, whatever release the cluster runs.
+The output formats are those of etcdctl 3.6, regardless of the cluster's version.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ Answer = tuple[str, int]
 
 
 class Both:
-    """etcdctl and etcdtui on one cluster."""
+    """Runs etcdctl and etcdtui against the same cluster."""
 
     def __init__(self, urls: list[str], cli: Cli) -> None:
         self.urls, self._cli = urls, cli
@@ -56,11 +56,11 @@ class Both:
         )
         self.errors = done.stderr.decode()
         output = done.stdout.decode(errors="surrogateescape")
-        # Of a wrong flag it prints its usage, too.
+        # Ignore the usage text that etcdctl prints for an invalid flag.
         return "" if output.startswith("NAME:") else output, done.returncode
 
     def etcdtui(self, line: str, stdin: str = "", **env: str) -> Answer:
-        """Run it in this process: starting another takes longest."""
+        """Run etcdtui in this process, because starting a subprocess would dominate the test time."""
         out, err = io.TextIOWrapper(io.BytesIO()), io.StringIO()
         given = io.TextIOWrapper(io.BytesIO(stdin.encode()))
         environ = self._cli.environ(**{"ETCDCTL_ENDPOINTS": ",".join(self.urls), **env})
@@ -187,7 +187,7 @@ def test_reading_lines_are_the_same(stocked: EtcdCluster, both: Both, line: str)
     expected = both.etcdctl(line)
     if "panic: " in both.errors:
         pytest.skip("etcdctl crashes on what this release answers")
-    # The figures of a database change for a moment after the last write.
+    # Retry, because the database statistics keep changing briefly after the last write.
     while (found := both.etcdtui(line)) != expected and (now := both.etcdctl(line)) != expected:
         expected = now
     assert found == expected
@@ -272,7 +272,7 @@ version now
 
 
 def start_again(api: EtcdWriter) -> None:
-    """Have the same keys, users and roles as before every line."""
+    """Reset the keys, users and roles to the same initial state."""
     assert isinstance(api, Verbatim)
     api.change("DeleteRange", 5, key=b"\0", range_end=b"\0")
     for name in api.ask("AuthUserList", 5).users:
@@ -288,7 +288,7 @@ def start_again(api: EtcdWriter) -> None:
 
 
 def without_revisions(text: str) -> str:
-    """Return an output without what differs from one moment to the next."""
+    """Mask revisions, versions and IDs, which differ between runs."""
     text = re.sub(r'("\w*(?:revision|raft_term|version)":)\d+', r"\1N", text)
     text = re.sub(r'("\w*(?:Revision|Version|ID)" : )-?\d+', r"\1N", text)
     return re.sub(r"(lease|compacted revision) [0-9a-f]+", r"\1 N", text)
@@ -344,7 +344,7 @@ def test_cluster_comes_from_a_profile(cluster: EtcdCluster, both: Both, cli: Cli
     nowhere = "127.0.0.1:1"
     assert both.etcdtui("get a --profile prod", ETCDCTL_ENDPOINTS=nowhere) == ("a\n1\n", 0)
     assert both.etcdtui("get a", ETCDCTL_ENDPOINTS="") == ("a\n1\n", 0)
-    # Who sets the variable means that cluster.
+    # ETCDCTL_ENDPOINTS takes precedence over the default profile.
     assert both.etcdtui("get a", ETCDCTL_ENDPOINTS=nowhere)[1] == 1
     for line in ("put a 2", "del a", "lease grant 5", "user add x:y", "member remove 1", "ctl defrag"):
         assert both.etcdtui(f"{line} --profile prod") == ("", 3)
@@ -365,7 +365,7 @@ def test_terminal_gets_no_control_characters(capsys: pytest.CaptureFixture[str])
 
 @pytest.mark.parametrize("flags", ["", "-w json", "-w fields", "--prev-kv --prefix", "--hex"])
 def test_watches_print_the_same(cluster: EtcdCluster, both: Both, cli: Cli, flags: str) -> None:
-    """Both run beside each other, so they see the same changes."""
+    """Both watches start at the same revision, so they see the same events."""
     revision = json.loads(both.etcdctl("put wa 0 -w json")[0])["header"]["revision"] + 1
     line = [*shlex.split(f"watch wa {flags}"), f"--rev={revision}", f"--endpoints={cluster.urls[0]}"]
     both.etcdctl("put wa 1")
@@ -375,7 +375,7 @@ def test_watches_print_the_same(cluster: EtcdCluster, both: Both, cli: Cli, flag
         with subprocess.Popen([*command, *line], stdout=subprocess.PIPE, env=cli.environ()) as watching:
             assert watching.stdout is not None
             text = b""
-            # An event a line in JSON, else the deletion is the last one.
+            # Read until the deletion, which is the last event.
             while b"DELETE" not in text and b'"type":1' not in text:
                 text += watching.stdout.readline()
             watching.terminate()
@@ -422,7 +422,7 @@ def test_leases_are_the_same(both: Both) -> None:
 
 
 def test_runbook_changes_members(tmp_path: Path, cli: Cli) -> None:
-    """The lines of a runbook that replaces a member, and one that would cost the quorum."""
+    """Runs a typical member replacement runbook, plus a removal that would break the quorum."""
     with running(tmp_path / "etcd", 3) as cluster:
         both = Both(cluster.urls, cli)
         leader = cluster.leader()
@@ -455,7 +455,7 @@ def test_runbook_changes_members(tmp_path: Path, cli: Cli) -> None:
         learner = next(
             line.split(",")[0] for line in both.etcdctl("member list")[0].splitlines() if ":9," in line
         )
-        assert both.etcdtui("defrag --cluster")[1] == 3  # a member is not there
+        assert both.etcdtui("defrag --cluster")[1] == 3  # refused, because the learner has not started
         assert both.etcdtui(f"member remove {learner}")[1] == 0
         output, code = both.etcdtui("defrag --cluster")
         assert code == 0, both.errors

@@ -1,4 +1,4 @@
-"""`etcdtui ctl` reads a command line as etcdctl does; etcdctl itself is the judge."""
+"""`etcdtui ctl` parses command lines like etcdctl. The real etcdctl is the reference."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ GLOBAL = {
     "--command-timeout": ("9s", "1m", "5"), "--dial-timeout": ("3s", "2"), "--keepalive-time": ("2s",),
     "--unknown": ("1",),
 }  # fmt: skip
-"""Flags for every command, with values to choose from; none for a switch."""
+"""Global flags with sample values. Boolean flags have no values."""
 RANGE = {
     "--prefix": (), "--from-key": (), "--limit": ("1", "0x1", "x"), "--keys-only": (), "--rev": ("0", "2"),
     "--order": ("descend", "up"), "--sort-by": ("key", "VALUE"), "--consistency": ("l", "s", "x"),
@@ -61,11 +61,11 @@ SWITCH = ("", "", "=true", "=false", "=F", "=1", "=no")
 
 
 def generated(random: random.Random) -> tuple[str, dict[str, str]]:
-    """Return a line with flags in any place and form, and variables for flags that it does not have."""
+    """Return a random command line, and environment variables for some flags that it omits."""
     command, own = random.choice(COMMANDS)
     words = command.split()
     last = len(words) if len(words) == 1 or words[0] == "get" else 2
-    # A name may be cut to what is left of no other command.
+    # Command names can be abbreviated to a unique prefix.
     words = [word[:4] if i < min(last, 2) and word != words[-1] and random.random() < 0.2 else word
              for i, word in enumerate(words)]  # fmt: skip
     given = [
@@ -74,7 +74,7 @@ def generated(random: random.Random) -> tuple[str, dict[str, str]]:
         if random.random() < (0.3 if flag in own else 0.12)
     ]
     for flag, is_own in given:
-        # etcdctl knows a command's flags only after it.
+        # etcdctl accepts a command's own flags only after the command.
         first = 0 if not is_own else 1 if words[-1] == "get" or command.startswith("get") else 2
         after = [at for at in range(len(words) + 1) if at >= _position(words, first)]
         words.insert(random.choice(after), flag)
@@ -87,7 +87,7 @@ def generated(random: random.Random) -> tuple[str, dict[str, str]]:
 
 
 def _position(words: list[str], count: int) -> int:
-    """Return where so many words without a dash have passed."""
+    """Return the index just after the first `count` words that are not flags."""
     seen = 0
     for at, word in enumerate(words):
         if seen == count:
@@ -128,7 +128,7 @@ COMMANDS_WITH_FLAGS = (
 
 
 def flags_of(binary: Path, *words: str) -> set[str]:
-    """Return the flags that a release's own help names for a command."""
+    """Return the flags that an etcdctl binary's help lists for a command."""
     done = subprocess.run(
         [binary, *words], capture_output=True, text=True, env={"ETCDCTL_API": "3"}, check=False
     )
@@ -199,7 +199,7 @@ def test_snapshots_are_saved_and_read(
     monkeypatch.chdir(tmp_path)
     file = next(word for word in line.split() if word in ("backup", "sub/a.db"))
     output, code = both.etcdtui(f"ctl {line}")
-    # A server that has just started does not tell etcdctl its version yet.
+    # Compare only the first line, because a freshly started server does not report its version yet.
     assert (output.splitlines()[0], code) == (f"Snapshot saved at {file}", 0)
     assert both.etcdctl(f"snapshot save {tmp_path}/other")[1] == 0
     assert both.etcdtui("ctl snapshot save")[1] == both.etcdctl("snapshot save")[1] == 128
@@ -224,7 +224,7 @@ def test_change_without_an_answer_is_in_doubt(
 
 
 def test_endpoints_beside_a_profile_are_members_of_it(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
-    """A line written for one cluster must not change another one, and must not take its login there."""
+    """A command meant for one cluster must not change another cluster or send it the credentials."""
     cli.config(f"profiles:\n  prod: {{kind: endpoints, endpoints: ['{cluster.urls[0]}']}}\n")
     host = cluster.urls[0].removeprefix("http://")
     line = f"--endpoints={host} --cacert=/etc/kubernetes/pki/etcd/ca.crt get a"

@@ -1,4 +1,4 @@
-"""Commands for several clusters, as processes: a line each, groups and patterns, exit codes."""
+"""Commands on several clusters: one line per cluster, selection by group or pattern, and exit codes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What `--help` says."""
+"""The output of `--help`."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from etcdtui.cli.parser import build_parser
 
 @pytest.fixture(scope="module")
 def commands() -> dict[str, argparse.ArgumentParser]:
-    """All commands."""
+    """Return the parser of every command by name."""
     (found,) = (a for a in build_parser()._actions if isinstance(a, argparse._SubParsersAction))
     return dict(found.choices)
 

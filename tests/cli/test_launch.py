@@ -1,4 +1,4 @@
-"""The console on a terminal of its own, ended in every way: what it started is gone, or kept when asked."""
+"""The console on a pty. However it exits, its nodes are stopped unless asked to keep them."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.support.tools import etcd
 
 
 class Console:
-    """``etcdtui demo`` on a pty whose output is read and thrown away."""
+    """Runs ``etcdtui demo`` on a pty and collects its output."""
 
     def __init__(self, cli: Cli, *args: str, stderr: IO[bytes] | None = None) -> None:
         self.cli = cli
@@ -53,15 +53,16 @@ class Console:
 
     @property
     def pid(self) -> int:
-        """The console itself; setsid may have forked to start it."""
+        """The console's pid, which differs from the child's if setsid has forked."""
         started = psutil.Process(self.process.pid)
         if not started.cmdline()[0].endswith("setsid"):
-            # Its children are nodes; one that has not become etcd yet still looks like the console.
+            # setsid did not fork. Do not search the children: a node looks like the console until it has
+            # exec'd etcd.
             return started.pid
         return next(c.pid for c in started.children() if "etcdtui" in c.cmdline())
 
     def wait_healthy(self) -> list[int]:
-        """Until another terminal's status is healthy; the nodes' process IDs."""
+        """Wait until ``etcdtui status`` reports a healthy cluster, and return the nodes' pids."""
         deadline = time.monotonic() + patience(40)
         while time.monotonic() < deadline:
             done = self.cli("status", "demo")
@@ -71,7 +72,7 @@ class Console:
         raise TimeoutError(done.stderr)
 
     def ended(self) -> int:
-        """Its exit code, once it has ended and all that it wrote was read."""
+        """Wait for the console to exit, read its remaining output, and return the exit code."""
         code = self.process.wait(patience(30))
         self._reader.join(patience(10))
         return code
@@ -100,7 +101,7 @@ def gone(pids: list[int]) -> bool:
 
 
 def lives(pid: int) -> bool:
-    # Whoever inherits it may reap it between two looks.
+    # The process may be reaped between the two calls.
     with contextlib.suppress(psutil.NoSuchProcess):
         return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
     return False
@@ -124,7 +125,7 @@ def test_every_end_stops_what_was_started(console: Console, how: str) -> None:
 
 
 def test_the_console_is_drawn_where_errors_go_to_a_file(cli: Cli, tmp_path: Path) -> None:
-    """Else it takes keys, and changes the cluster, behind an empty screen."""
+    """Otherwise it would accept keys and change the cluster behind a blank screen."""
     errors = tmp_path / "errors.log"
     with errors.open("wb") as file, contextlib.closing(Console(cli, "--nodes", "1", stderr=file)) as console:
         wait_until(lambda: b"timeline" in console.output + errors.read_bytes(), "the first frame")

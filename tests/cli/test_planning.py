@@ -1,4 +1,4 @@
-"""What a command adds to the options of an action."""
+"""How commands resolve an action's options before planning."""
 
 from __future__ import annotations
 
@@ -18,19 +18,18 @@ from tests.ui.scripted import healthy
 
 
 class Options:
-    """A session whose plan is the options that it gets."""
+    """A fake session that returns the given options instead of a plan."""
 
     profile = "prod"
 
     def prepare(self, _action: str, _row: object, given: dict[str, Any]) -> dict[str, Any]:
-        """Return the options."""
         return given
 
 
 def test_the_writes_of_a_time_are_found_in_the_history(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A command has watched for a moment only."""
+    """A command runs too briefly to observe old revisions itself."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(planning, "wait_for_snapshot", lambda _session, _timeout: healthy())
 
@@ -47,7 +46,7 @@ def test_the_writes_of_a_time_are_found_in_the_history(
 
 
 def test_a_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Only the list has the names of members whose endpoints alone were given."""
+    """With only endpoints given, member names are unknown until the member list has been read."""
     known = healthy()
     nameless = replace(
         known, members_known=False, rows=tuple(replace(row, member=None, node=None) for row in known.rows)

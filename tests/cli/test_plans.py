@@ -1,4 +1,4 @@
-"""Changes whose console is killed with SIGKILL, on a real demo: finished or undone; plans in files."""
+"""Resuming and undoing plans whose process was killed with SIGKILL, and saving plans to files."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.patience import patience
 
 
 def _stored(cli: Cli) -> list[list[str]]:
-    """The marks of the steps of every plan in the store."""
+    """Return the step marks of every plan in the store."""
     found = []
     for file in sorted((cli.root / "state" / "etcdtui" / "plans").glob("*.json")):
         try:
@@ -29,9 +29,9 @@ def _stored(cli: Cli) -> list[list[str]]:
 
 
 def kill_when(cli: Cli, test: Callable[[list[str]], bool], *args: str) -> None:
-    """Run a command and SIGKILL it as soon as its stored plan satisfies something.
+    """Run a command and SIGKILL it as soon as its stored step marks satisfy `test`.
 
-    A step takes some 50 ms: where a busy machine let the moment pass, it is sought once more.
+    A step takes about 50 ms, so a busy machine can miss the moment. In that case this retries.
     """
     for _ in range(5):
         process = subprocess.Popen(
@@ -106,7 +106,7 @@ def test_a_console_killed_after_the_last_step_left_nothing_to_do(demo: Cli) -> N
     plans = demo.root / "state" / "etcdtui" / "plans"
     (kept,) = (plans / "finished").glob("*.json")
     entry = json.loads(kept.read_text())
-    # As it stands between the last step's end and the plan's.
+    # Recreate the state between the end of the last step and the end of the plan.
     (plans / kept.name).write_text(json.dumps({**entry, "outcome": None, "message": ""}))
     kept.unlink()
     done = demo("plans", "demo")
@@ -145,7 +145,7 @@ def test_a_plan_in_a_file(demo: Cli, tmp_path: Path) -> None:
 
     steps = json.loads(file.read_text())["plan"]["steps"]
     assert "cluster ID mismatch" in changed(cluster_id=7)
-    # What is shown and done is made from the action and its options: the file only has to agree.
+    # The plan is rebuilt from the action and its options, and the file's steps must match it.
     harmless = {"verb": "store.compact", "guards": []}
     assert "the steps have changed since the plan was saved: stop n1, start n1" in changed(
         steps=[steps[0] | harmless, steps[1]]

@@ -1,4 +1,4 @@
-"""``render``: files for hosts, printed, with what could be better."""
+"""``render`` prints the bootstrap files and warns about weak settings."""
 
 from __future__ import annotations
 
