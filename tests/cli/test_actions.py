@@ -23,7 +23,7 @@ def leader(cli: Cli) -> str:
 
 @pytest.mark.slow
 @pytest.mark.timeout(150)
-def test_leadership_is_handed_over_and_every_node_restarted(demo: Cli) -> None:
+def test_move_leader_and_rolling_restart(demo: Cli) -> None:
     first = leader(demo)
     wanted = next(name for name in states(demo) if name != first)
     done = demo("move-leader", wanted, "demo", "--yes")
@@ -40,7 +40,7 @@ def test_leadership_is_handed_over_and_every_node_restarted(demo: Cli) -> None:
     assert demo("status", "demo").returncode == 0
 
 
-def test_stop_is_refused_when_it_costs_quorum_and_can_be_overruled(demo: Cli) -> None:
+def test_stop_that_breaks_quorum_is_refused_unless_overridden(demo: Cli) -> None:
     done = demo.process("stop", "n1", "demo", "--yes", "-o", "json")
     assert (done.returncode, done.stderr) == (0, "")
     assert json.loads(done.stdout)["outcome"] == "done"
@@ -84,7 +84,7 @@ def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     assert demo("status", "demo").returncode == 0
 
 
-def test_what_is_not_confirmed_is_not_done(demo: Cli) -> None:
+def test_unconfirmed_action_changes_nothing(demo: Cli) -> None:
     done = demo("stop", "n1", "demo")
     assert done.returncode == 2
     assert "1. " in done.stderr
@@ -106,7 +106,7 @@ def test_what_is_not_confirmed_is_not_done(demo: Cli) -> None:
     assert (barred.returncode, "read-only" in one_line(barred)) == (2, True)
 
 
-def test_demo_stop_ends_what_was_left_running(demo: Cli) -> None:
+def test_demo_stop_stops_all_running_nodes(demo: Cli) -> None:
     done = demo("demo", "--stop")
     assert (done.returncode, done.stdout) == (0, "stopped 3 nodes: n1, n2, n3\n")
     assert set(states(demo).values()) == {"down"}

@@ -12,7 +12,7 @@ from tests.support.tools import release
 
 
 @pytest.mark.timeout(120)
-def test_by_endpoints_and_never_over_another(cli: Cli, tmp_path: Path) -> None:
+def test_adopt_by_endpoints_does_not_overwrite_a_profile_by_default(cli: Cli, tmp_path: Path) -> None:
     file = cli.config("# mine\nprofiles:\n  old: {kind: endpoints, endpoints: ['127.0.0.1:1']}  # keep\n")
     before = file.read_text()
     with running(tmp_path / "kv") as cluster:

@@ -55,7 +55,7 @@ def down(cli: Cli) -> list[str]:
 
 
 @pytest.mark.timeout(150)
-def test_a_signal_leaves_no_node_stopped_and_a_second_one_says_what_is_left(demo: Cli) -> None:
+def test_first_signal_finishes_the_node_and_second_signal_prints_how_to_resume(demo: Cli) -> None:
     """Also checks that another console is shown the lock holder in the meantime."""
     with started(demo, "rolling-restart", "demo", "--yes") as process:
         until(process, "[1/7] run")
@@ -94,7 +94,7 @@ def test_a_signal_leaves_no_node_stopped_and_a_second_one_says_what_is_left(demo
     assert down(demo) == []
 
 
-def test_a_node_that_another_console_has_stopped_is_no_news(demo: Cli) -> None:
+def test_lock_holder_is_reported_instead_of_the_node_it_has_stopped(demo: Cli) -> None:
     """While another console restarts n2, both "start n2" and "already stopped" would mislead."""
     assert demo("stop", "n2", "demo", "--yes").returncode == 0
     elsewhere = {"host": "bastion", "place": "bastion", "pid": 1, "started": "1"}
@@ -111,14 +111,14 @@ def test_a_node_that_another_console_has_stopped_is_no_news(demo: Cli) -> None:
     assert demo("start", "n2", "demo", "--yes").returncode == 0
 
 
-def test_a_deadline_counts_for_the_whole(demo: Cli) -> None:
+def test_deadline_applies_to_the_whole_command(demo: Cli) -> None:
     done = demo.process("restart", "n1", "demo", "--yes", "--deadline", "10ms", "-o", "json")
     assert done.returncode == 124
     assert json.loads(done.stdout)["outcome"] == "cancelled"
     assert down(demo) == []
 
 
-def test_every_end_is_one_object_with_ids_as_text(demo: Cli) -> None:
+def test_every_outcome_prints_one_json_object_with_string_ids(demo: Cli) -> None:
     def object_of(code: int, *args: str) -> dict[str, Any]:
         done = demo(*args, "-w", "json")
         assert done.returncode == code, done.stderr
@@ -150,7 +150,7 @@ def test_every_end_is_one_object_with_ids_as_text(demo: Cli) -> None:
     assert {*saved} - {"file"} == {*dry} - {"verdicts", "refused"} == {*done} == {*found}
 
 
-def test_a_change_whose_answer_is_lost_ends_with_4(
+def test_write_with_a_lost_response_exits_with_4(
     tmp_path: Path, cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with running(tmp_path, 3) as cluster:
@@ -174,7 +174,7 @@ def test_a_change_whose_answer_is_lost_ends_with_4(
 
 
 @pytest.mark.parametrize("closed", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
-def test_closed_streams_are_no_reason_to_fail(cli: Cli, closed: str) -> None:
+def test_closed_standard_streams_do_not_cause_a_crash(cli: Cli, closed: str) -> None:
     done = subprocess.run(
         [
             "sh",
@@ -192,7 +192,7 @@ def test_closed_streams_are_no_reason_to_fail(cli: Cli, closed: str) -> None:
     assert "internal error" not in done.stderr
 
 
-def test_a_recording_lasts_until_it_is_ended_and_makes_a_report(demo: Cli) -> None:
+def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> None:
     with started(demo, "record", "demo") as process:
         until(process, "recording demo in ")
         assert demo("stop", "n2", "demo", "-y").returncode == 0
@@ -213,7 +213,7 @@ def test_a_recording_lasts_until_it_is_ended_and_makes_a_report(demo: Cli) -> No
     assert "file is not a database" in one_line(demo("record", "demo"))
 
 
-def test_a_signal_waits_for_what_must_not_be_interrupted() -> None:
+def test_signal_is_deferred_inside_held_back() -> None:
     """Regression test: an exception while protobuf was building etcd's message types crashed the process."""
     built = False
     handled = command_signals.handling(command_signals.stop_at_once)

@@ -42,7 +42,7 @@ def candidates(cli: Cli, line: str) -> list[str]:
     return [found.split("\t")[0] for found in cli.process("--complete", *line.split(" ")).stdout.splitlines()]
 
 
-def test_candidates(home: Cli) -> None:
+def test_completion_candidates_depend_on_the_position(home: Cli) -> None:
     """The first completion builds the command table, and the later ones read it from the cache."""
     expected = {
         "stat": ["status"],
@@ -64,7 +64,7 @@ def test_candidates(home: Cli) -> None:
     assert {line: candidates(home, line) for line in expected} == expected
 
 
-def test_it_is_quick(home: Cli) -> None:
+def test_completion_imports_few_modules(home: Cli) -> None:
     """No command module is imported once the table is cached."""
     candidates(home, "")
     code = "import sys; sys.argv[1:] = ['--complete', 'status', '']; from etcdtui.cli import main; main()"
@@ -83,7 +83,7 @@ ASK = {
 
 
 @pytest.mark.parametrize("shell", SHELLS)
-def test_scripts_work(home: Cli, shell: str, tmp_path: Path) -> None:
+def test_completion_script_works_in_each_shell(home: Cli, shell: str, tmp_path: Path) -> None:
     program = shutil.which(shell)
     if program is None:
         missing(shell, f"install {shell}")

@@ -26,7 +26,7 @@ def rendered(cli: Cli, name: str) -> dict[str, Any]:
     return {each["kind"]: each for each in yaml.safe_load_all(done.stdout)}
 
 
-def test_the_job_can_do_nothing_in_kubernetes(cli: Cli) -> None:
+def test_job_has_no_kubernetes_permissions(cli: Cli) -> None:
     cli.config(PROD.format(endpoint="https://etcd:2379", to="s3://bucket/prod"))
     found = rendered(cli, "prod")
     # No Role, no token.
@@ -41,7 +41,7 @@ def test_the_job_can_do_nothing_in_kubernetes(cli: Cli) -> None:
     assert {each["name"] for each in container["volumeMounts"]} == set(volumes)
 
 
-def test_its_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
+def test_job_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
     demo.config(PROD.format(endpoint=demo.rows()[0]["endpoint"], to="s3://bucket/prod"))
     found = rendered(demo, "prod")
     (container,) = found["CronJob"]["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
@@ -55,7 +55,7 @@ def test_its_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
     assert f"{tmp_path}/kept/" in done.stdout and "SHA-256 verified" in done.stdout
 
 
-def test_members_on_hosts_need_no_cronjob(cli: Cli) -> None:
+def test_cronjob_is_refused_for_ssh_profiles_and_without_object_storage(cli: Cli) -> None:
     cli.config("profiles: {p: {kind: ssh, hosts: [a], snapshots: {to: 's3://b/p'}}, q: {kind: kube}}")
     assert "its members run on hosts" in cli("render", "cronjob", "p").stderr
     assert "snapshots.to is not an object storage URL" in cli("render", "cronjob", "q").stderr
@@ -66,5 +66,5 @@ def test_members_on_hosts_need_no_cronjob(cli: Cli) -> None:
     [(0, "0 3 * * *"), (86_400, "0 3 * * *"), (21_600, "0 */6 * * *"), (18_000, "0 */4 * * *"),
      (3600, "0 */1 * * *"), (2400, "*/30 * * * *"), (60, "*/1 * * * *")],
 )  # fmt: skip
-def test_a_span_becomes_a_schedule(every: float, cron: str) -> None:
+def test_interval_is_converted_to_a_cron_schedule(every: float, cron: str) -> None:
     assert schedule(every) == cron

@@ -32,7 +32,7 @@ def two(cli: Cli, tmp_path: Path) -> Iterator[dict[str, EtcdCluster]]:
         yield found
 
 
-def test_a_snapshot_of_each(cli: Cli, two: dict[str, EtcdCluster], tmp_path: Path) -> None:
+def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluster], tmp_path: Path) -> None:
     for _ in range(2):
         done = cli("snapshot", "save", "eu", "--directory", str(tmp_path / "s"), "--keep", "1")
         assert done.returncode == 0, done.stderr
@@ -49,7 +49,7 @@ def test_a_snapshot_of_each(cli: Cli, two: dict[str, EtcdCluster], tmp_path: Pat
 
 
 @pytest.mark.usefixtures("two")
-def test_health_and_diagnosis_of_each(cli: Cli) -> None:
+def test_health_and_diagnose_run_on_every_cluster(cli: Cli) -> None:
     done = cli("health", "eu-*", "--parallel", "1")
     assert (done.returncode, sorted(done.stdout.splitlines())) == (0, ["eu-1: healthy", "eu-2: healthy"])
     done = cli("health", "--all", "-o", "json")
@@ -74,7 +74,7 @@ def process(cli: Cli, *args: str) -> Iterator[subprocess.Popen[str]]:
 
 
 @pytest.mark.usefixtures("two")
-def test_waiting_for_each(cli: Cli) -> None:
+def test_wait_reports_each_cluster_separately(cli: Cli) -> None:
     assert cli("wait", "eu").returncode == 0
     with process(cli, "wait", "--all") as waiting:
         assert waiting.stdout is not None
@@ -86,7 +86,7 @@ def test_waiting_for_each(cli: Cli) -> None:
 
 
 @pytest.mark.usefixtures("two")
-def test_one_process_records_all(cli: Cli) -> None:
+def test_one_record_process_covers_all_clusters(cli: Cli) -> None:
     with process(cli, "record", "--all") as recording:
         assert recording.stdout is not None
         begun = {recording.stdout.readline().split()[1] for _ in range(3)}
@@ -99,7 +99,7 @@ def test_one_process_records_all(cli: Cli) -> None:
     assert rest.count(": recorded: ") == 3
 
 
-def test_each_is_defragmented(cli: Cli, tmp_path: Path) -> None:
+def test_defrag_runs_on_every_cluster(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "a", 3) as first, running(tmp_path / "b", 3) as second:
         profiles = ", ".join(
             f"{name}: {{kind: endpoints, endpoints: {json.dumps(each.urls)}}}"

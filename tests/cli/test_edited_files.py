@@ -12,7 +12,7 @@ from tests.cli.command import Cli
 from tests.support.etcd import etcdctl
 
 
-def test_a_configuration_that_everybody_may_write_runs_no_command(cli: Cli, tmp_path: Path) -> None:
+def test_world_writable_config_is_refused_without_running_its_command(cli: Cli, tmp_path: Path) -> None:
     ran = tmp_path / "ran"
     profile = f"{{kind: endpoints, endpoints: [a:2379], user: u, password_command: [touch, {ran}]}}"
     cli.config(f"profiles: {{prod: {profile}}}\n").chmod(0o666)
@@ -22,7 +22,7 @@ def test_a_configuration_that_everybody_may_write_runs_no_command(cli: Cli, tmp_
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="gives a file to another account")
-def test_a_directory_of_another_account_names_no_program(demo: Cli, tmp_path: Path) -> None:
+def test_binary_path_in_another_users_cluster_file_is_not_run(demo: Cli, tmp_path: Path) -> None:
     """The file's owner could have chosen any binary as etcd."""
     assert demo("stop", "n1", "demo", "--yes").returncode == 0
     ran, program = tmp_path / "ran", tmp_path / "etcd"
@@ -43,7 +43,7 @@ def test_a_directory_of_another_account_names_no_program(demo: Cli, tmp_path: Pa
     assert done.returncode != 0 and "belongs to another user" in done.stderr
 
 
-def test_a_lock_of_no_time_is_somebody_elses_key(demo: Cli) -> None:
+def test_lock_with_an_invalid_timestamp_still_blocks_changes(demo: Cli) -> None:
     """Any etcd user with access to the key, or a hostile member, can write any value there."""
     owner = '{"host": "x", "place": "x", "pid": 1, "started": "1"}'
     urls = [node["client_url"] for node in json.loads((demo.demo / "cluster.json").read_text())["nodes"]]

@@ -40,7 +40,7 @@ def test_a_table_is_framed_as_etcdctl_does() -> None:
     assert width("é字") == 3
 
 
-def test_an_internal_error_is_one_line_and_a_file(cli: Cli) -> None:
+def test_internal_error_prints_one_line_and_writes_a_crash_report(cli: Cli) -> None:
     """This must also work if the locale's encoding cannot represent the error message."""
     script = (
         "import etcdtui.cli.entrypoint as e; e.COMMANDS['themes'] = '\\u2192:x'; exit(e.main(['themes']))"
@@ -73,7 +73,7 @@ exit(entrypoint.main(["themes"]))
     assert "s3cret" not in result.stdout + result.stderr + report.read_text()
 
 
-def test_a_full_disk_behind_stdout_is_one_line(cli: Cli) -> None:
+def test_full_disk_on_stdout_prints_a_one_line_error(cli: Cli) -> None:
     with Path("/dev/full").open("w") as full:
         done = subprocess.run(
             [sys.executable, "-m", "etcdtui", "themes"],
@@ -83,7 +83,7 @@ def test_a_full_disk_behind_stdout_is_one_line(cli: Cli) -> None:
     assert one_line(done) == "cannot write to standard output: No space left on device"
 
 
-def test_a_reader_that_goes_away_is_no_error(tmp_path: Path, cli: Cli) -> None:
+def test_broken_pipe_exits_silently_with_141(tmp_path: Path, cli: Cli) -> None:
     with running(tmp_path, 1) as cluster:
         reader, writer = os.pipe()
         os.close(reader)
@@ -100,7 +100,7 @@ def test_a_reader_that_goes_away_is_no_error(tmp_path: Path, cli: Cli) -> None:
     assert (done.returncode, done.stderr) == (141, "")
 
 
-def test_interrupting_is_130(tmp_path: Path, cli: Cli) -> None:
+def test_sigint_exits_with_130(tmp_path: Path, cli: Cli) -> None:
     with running(tmp_path, 1) as cluster:
         cluster.procs[0].freeze()
         process = subprocess.Popen(
@@ -130,7 +130,7 @@ def wait_connected(pid: int, port: int) -> None:
     raise TimeoutError(f"no connection to port {port}")
 
 
-def test_a_member_name_full_of_escapes_stays_text(tmp_path: Path, cli: Cli) -> None:
+def test_escape_sequences_in_a_member_name_are_sanitized(tmp_path: Path, cli: Cli) -> None:
     with running(tmp_path, 1, names=["n\x1b[31m[red]x"]) as cluster:
         for command in ("status", "members", "health"):
             done = cli(command, "--endpoints", cluster.urls[0])
@@ -139,7 +139,7 @@ def test_a_member_name_full_of_escapes_stays_text(tmp_path: Path, cli: Cli) -> N
             assert "[red]x" in done.stdout
 
 
-def test_a_question_is_asked_and_no_is_an_answer(demo: Cli) -> None:
+def test_confirmation_prompt_defaults_to_no(demo: Cli) -> None:
     master, slave = pty.openpty()
     process = subprocess.Popen(
         [sys.executable, "-m", "etcdtui", "stop", "n1", "demo"],
@@ -162,7 +162,7 @@ def parsed(*args: str, config: Config | None = None, environ: Mapping[str, str] 
     return choose(build_parser().parse_args(args), config or Config(), environ or {})
 
 
-def test_what_the_arguments_mean() -> None:
+def test_arguments_select_the_expected_profile() -> None:
     prod = EndpointsProfile(name="prod", endpoints=("p:1",))
     config = Config(UiSettings(), {"prod": prod}, "prod")
     assert parsed("status", config=config) is prod
@@ -184,7 +184,7 @@ def test_what_the_arguments_mean() -> None:
     assert parsed("status", "demo", config=Config(UiSettings(), {"demo": demo})) is demo
 
 
-def test_the_arguments_win_over_etcdctls_variables() -> None:
+def test_flags_take_precedence_over_etcdctl_variables() -> None:
     env = {
         "ETCDCTL_ENDPOINTS": "e:1", "ETCDCTL_CACERT": "/ca", "ETCDCTL_USER": "u:pw",
         "ETCDCTL_COMMAND_TIMEOUT": "7s",
@@ -206,7 +206,7 @@ def test_the_arguments_win_over_etcdctls_variables() -> None:
     assert with_flag.endpoints == ("e:1",)
 
 
-def test_tls_without_files_is_asked_for_by_etcdctls_variable() -> None:
+def test_insecure_transport_false_enables_tls_without_files() -> None:
     profile = parsed("status", environ={"ETCDCTL_ENDPOINTS": "e:1", "ETCDCTL_INSECURE_TRANSPORT": "false"})
     assert isinstance(profile, EndpointsProfile)
     assert profile.tls is not None
@@ -217,7 +217,7 @@ def test_abbreviated_flags_are_not_guessed() -> None:
         build_parser().parse_args(["stop", "n1", "--over", "x"])
 
 
-def test_help_and_version_end_well(capsys: pytest.CaptureFixture[str]) -> None:
+def test_help_and_version_exit_with_0(capsys: pytest.CaptureFixture[str]) -> None:
     for flag in ("--help", "--version"):
         with pytest.raises(SystemExit) as end:
             main([flag])
@@ -225,7 +225,7 @@ def test_help_and_version_end_well(capsys: pytest.CaptureFixture[str]) -> None:
     assert "etcdtui" in capsys.readouterr().out
 
 
-def test_a_complaint_holds_no_escapes_either(cli: Cli) -> None:
+def test_escape_sequences_in_error_messages_are_sanitized(cli: Cli) -> None:
     done = cli("status", "--dir=\x1b[31m")
     assert "\x1b" not in done.stderr
     done = cli("start\x1b[31m")
@@ -243,13 +243,13 @@ def test_a_complaint_holds_no_escapes_either(cli: Cli) -> None:
         ["n1", "--override", "x", "prod"],
     ],
 )
-def test_flags_may_stand_between_the_other_words(words: list[str]) -> None:
+def test_flags_can_appear_between_positional_arguments(words: list[str]) -> None:
     args = build_parser().parse_args(["stop", *words])
     assert (args.node, args.profile) == ("n1", "prod")
     assert build_parser().parse_args(["status", "-o", "json", "prod"]).profile == "prod"
 
 
-def test_the_fields_of_an_action_are_its_arguments() -> None:
+def test_action_fields_become_command_arguments() -> None:
     args = build_parser().parse_args(["upgrade", "3.5.9", "prod", "--pause", "7s"])
     assert (args.action, args.profile, options(args)) == (
         "upgrade",

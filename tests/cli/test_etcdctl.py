@@ -183,7 +183,7 @@ def stocked(cluster: EtcdCluster) -> EtcdCluster:
 
 
 @pytest.mark.parametrize("line", [line for line in READS.splitlines() if line])
-def test_reading_lines_are_the_same(stocked: EtcdCluster, both: Both, line: str) -> None:
+def test_read_commands_match_etcdctl(stocked: EtcdCluster, both: Both, line: str) -> None:
     expected = both.etcdctl(line)
     if "panic: " in both.errors:
         pytest.skip("etcdctl crashes on what this release answers")
@@ -295,7 +295,7 @@ def without_revisions(text: str) -> str:
 
 
 @pytest.mark.parametrize("line", [line for line in CHANGES.splitlines() if line])
-def test_changing_lines_are_the_same(cluster: EtcdCluster, both: Both, line: str) -> None:
+def test_write_commands_match_etcdctl(cluster: EtcdCluster, both: Both, line: str) -> None:
     line, _, stdin = line.partition(" < ")
     found, api = [], dial(target(cluster.urls[0]))
     assert isinstance(api, Verbatim)
@@ -351,7 +351,7 @@ def test_cluster_comes_from_a_profile(cluster: EtcdCluster, both: Both, cli: Cli
         assert "prod is read-only" in both.errors
 
 
-def test_dead_endpoint_is_passed_over(cluster: EtcdCluster, both: Both) -> None:
+def test_dead_endpoint_is_skipped(cluster: EtcdCluster, both: Both) -> None:
     both.urls = ["127.0.0.1:1", cluster.urls[0]]
     assert both.etcdtui("put a 1") == ("OK\n", 0)
     assert both.etcdtui("get a") == ("a\n1\n", 0)
@@ -364,7 +364,7 @@ def test_terminal_gets_no_control_characters(capsys: pytest.CaptureFixture[str])
 
 
 @pytest.mark.parametrize("flags", ["", "-w json", "-w fields", "--prev-kv --prefix", "--hex"])
-def test_watches_print_the_same(cluster: EtcdCluster, both: Both, cli: Cli, flags: str) -> None:
+def test_watch_output_matches_etcdctl(cluster: EtcdCluster, both: Both, cli: Cli, flags: str) -> None:
     """Both watches start at the same revision, so they see the same events."""
     revision = json.loads(both.etcdctl("put wa 0 -w json")[0])["header"]["revision"] + 1
     line = [*shlex.split(f"watch wa {flags}"), f"--rev={revision}", f"--endpoints={cluster.urls[0]}"]
@@ -395,7 +395,7 @@ def test_watch_runs_a_command(both: Both, tmp_path: Path) -> None:
     assert first == second
 
 
-def test_watch_of_a_compacted_revision_ends(both: Both) -> None:
+def test_watch_of_a_compacted_revision_fails_like_etcdctl(both: Both) -> None:
     revision = json.loads(both.etcdctl("put wc 1 -w json")[0])["header"]["revision"]
     both.etcdctl("put wc 2")
     both.etcdctl(f"compaction {revision + 1}")
@@ -404,7 +404,7 @@ def test_watch_of_a_compacted_revision_ends(both: Both) -> None:
     assert both.errors
 
 
-def test_leases_are_the_same(both: Both) -> None:
+def test_lease_commands_match_etcdctl(both: Both) -> None:
     lease = both.etcdctl("lease grant 600")[0].split()[1]
     both.etcdctl(f"put leased 1 --lease={lease}")
     for line in (
@@ -472,6 +472,6 @@ def test_lone_member_is_defragmented(both: Both) -> None:
     assert (output.split(". took")[0], code) == (f"Finished defragmenting etcd member[{both.urls[0]}]", 0)
 
 
-def test_endpoints_that_are_to_be_found_by_dns_are_not_replaced_by_the_default(cli: Cli) -> None:
+def test_discovery_srv_variable_is_refused_instead_of_using_the_default_endpoint(cli: Cli) -> None:
     done = cli("get", "x", ETCDCTL_DISCOVERY_SRV="example.com")
     assert (done.returncode, "set ETCDCTL_ENDPOINTS" in done.stderr) == (128, True), done.stderr

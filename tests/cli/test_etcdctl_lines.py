@@ -105,7 +105,7 @@ def _written(random: random.Random, flag: str, values: tuple[str, ...]) -> str:
 
 
 @pytest.mark.timeout(600)
-def test_generated_lines_are_read_as_by_etcdctl(cluster: EtcdCluster, both: Both) -> None:
+def test_random_command_lines_are_parsed_like_etcdctl(cluster: EtcdCluster, both: Both) -> None:
     chance, wrong = random.Random(SEED), []
     for _ in range(COUNT):
         line, variables = generated(chance)
@@ -163,7 +163,7 @@ def test_every_flag_of_every_release_is_known(release: str) -> None:
         ("prod get a --profile=test", "profile prod and --profile test cannot be combined"),
     ],
 )
-def test_what_is_not_available_is_refused_in_a_line(cli: Cli, line: str, words: str) -> None:
+def test_unsupported_commands_get_a_one_line_error(cli: Cli, line: str, words: str) -> None:
     done = cli("ctl", *shlex.split(line))
     assert done.returncode in (1, 2)
     assert done.stderr.startswith("Error: ")
@@ -171,7 +171,7 @@ def test_what_is_not_available_is_refused_in_a_line(cli: Cli, line: str, words: 
     assert words in done.stderr
 
 
-def test_profile_may_stand_before_the_command(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
+def test_profile_can_precede_the_command(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
     cli.config(f"profiles:\n  us: {{kind: endpoints, endpoints: [{cluster.urls[0]}]}}\n")
     for line in ("us get a", "-w simple us get a", "--profile us get a"):
         assert both.etcdtui(f"ctl {line}", ETCDCTL_ENDPOINTS="127.0.0.1:1") == ("a\n1\n", 0)
@@ -180,7 +180,7 @@ def test_profile_may_stand_before_the_command(cluster: EtcdCluster, both: Both, 
 @pytest.mark.parametrize(
     ("text", "number"), [("12", 12), ("-3", -3), ("0x1f", 31), ("010", 8), ("0", 0), ("1_000", 1000)]
 )
-def test_integers_are_those_of_go(text: str, number: int) -> None:
+def test_integers_are_parsed_like_go(text: str, number: int) -> None:
     assert go_integer(text) == number
 
 
@@ -209,7 +209,7 @@ def test_snapshots_are_saved_and_read(
 @pytest.mark.parametrize(
     ("line", "words"), [("del gone", "the keys may be gone"), ("put gone 2", "the key may have been written")]
 )
-def test_change_without_an_answer_is_in_doubt(
+def test_write_without_a_response_is_reported_as_unknown(
     cluster: EtcdCluster, both: Both, cli: Cli, line: str, words: str
 ) -> None:
     both.etcdctl("put gone 1")
@@ -223,7 +223,7 @@ def test_change_without_an_answer_is_in_doubt(
     assert json.loads(cli.audit.read_text().splitlines()[-1])["outcome"] == "unknown"
 
 
-def test_endpoints_beside_a_profile_are_members_of_it(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
+def test_endpoints_given_with_a_profile_must_belong_to_it(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
     """A command meant for one cluster must not change another cluster or send it the credentials."""
     cli.config(f"profiles:\n  prod: {{kind: endpoints, endpoints: ['{cluster.urls[0]}']}}\n")
     host = cluster.urls[0].removeprefix("http://")
@@ -236,7 +236,7 @@ def test_endpoints_beside_a_profile_are_members_of_it(cluster: EtcdCluster, both
     assert both.etcdtui(f"ctl --endpoints=127.0.0.1:1 --endpoints {host} get a") == ("a\n1\n", 0)
 
 
-def test_wrong_lines_of_a_watch_are_told(both: Both) -> None:
+def test_invalid_watch_input_is_reported_like_etcdctl(both: Both) -> None:
     for line, stdin, variables in (
         ("watch -i", "get a\nwatch\n", {}),
         ("watch a", "", {"ETCDCTL_WATCH_RANGE_END": "b"}),

@@ -14,7 +14,7 @@ NOWHERE = "{kind: endpoints, endpoints: ['127.0.0.1:9'], groups: [old]}"
 
 
 @pytest.mark.usefixtures("patched_etcd")
-def test_all_a_group_and_a_pattern(cli: Cli, tmp_path: Path) -> None:
+def test_status_selects_clusters_by_all_group_or_pattern(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "shop", 1) as shop:
         profile = f"{{kind: endpoints, endpoints: ['{shop.urls[0]}'], groups: [eu, shop]}}"
         cli.config(f"profiles: {{shop-1: {profile}, shop-2: {profile}, gone: {NOWHERE}}}")
@@ -35,7 +35,7 @@ def test_all_a_group_and_a_pattern(cli: Cli, tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("patched_etcd")
-def test_several_end_with_what_the_single_ones_would(cli: Cli, tmp_path: Path) -> None:
+def test_exit_code_for_several_clusters_is_the_worst_single_code(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "shop", 3) as shop, running(tmp_path / "one", 1) as one:
         shop_urls = ", ".join(f"'{url}'" for url in shop.urls)
         profiles = f"one: {{kind: endpoints, endpoints: ['{one.urls[0]}']}}"
@@ -55,7 +55,9 @@ def test_several_end_with_what_the_single_ones_would(cli: Cli, tmp_path: Path) -
         (["--all", "--endpoints", "a:1"], "--all cannot be combined"),
     ],
 )
-def test_what_names_no_cluster_is_said_in_a_line(cli: Cli, args: list[str], words: str) -> None:
+def test_selection_that_matches_no_cluster_gets_a_one_line_error(
+    cli: Cli, args: list[str], words: str
+) -> None:
     done = cli("status", *args)
     assert done.returncode == 2
     assert words in one_line(done)

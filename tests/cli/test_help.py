@@ -20,7 +20,7 @@ def commands() -> dict[str, argparse.ArgumentParser]:
     return dict(found.choices)
 
 
-def test_every_command_has_its_place(commands: dict[str, argparse.ArgumentParser]) -> None:
+def test_every_command_is_listed_under_a_help_subject(commands: dict[str, argparse.ArgumentParser]) -> None:
     assert sorted(" ".join(SUBJECTS.values()).split()) == sorted(commands)
 
 
@@ -33,7 +33,7 @@ def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.
             assert parser.parse_args(command_first(words[1:])).command is not None, line
 
 
-def test_help_is_asked_for_in_two_ways(capsys: pytest.CaptureFixture[str]) -> None:
+def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
         main(["scale", "--help"])
     text = capsys.readouterr().out
@@ -53,7 +53,7 @@ def test_help_is_asked_for_in_two_ways(capsys: pytest.CaptureFixture[str]) -> No
         ("snapshot save --frob", "unrecognized arguments: --frob (etcdtui snapshot save --help)"),
     ],
 )
-def test_an_error_names_the_help_that_helps(
+def test_usage_error_points_to_the_relevant_help(
     line: str, error: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(line.split()) == 2

@@ -108,7 +108,7 @@ def lives(pid: int) -> bool:
 
 
 @pytest.mark.parametrize("how", ["twice", "hang-up"])
-def test_every_end_stops_what_was_started(console: Console, how: str) -> None:
+def test_sigterm_and_hang_up_stop_the_started_nodes(console: Console, how: str) -> None:
     pids = console.wait_healthy()
     assert len(pids) == 3
     pid = console.pid
@@ -124,7 +124,7 @@ def test_every_end_stops_what_was_started(console: Console, how: str) -> None:
     assert list((console.cli.root / "state").rglob("crash-*")) == []
 
 
-def test_the_console_is_drawn_where_errors_go_to_a_file(cli: Cli, tmp_path: Path) -> None:
+def test_console_is_drawn_on_the_terminal_when_stderr_is_redirected(cli: Cli, tmp_path: Path) -> None:
     """Otherwise it would accept keys and change the cluster behind a blank screen."""
     errors = tmp_path / "errors.log"
     with errors.open("wb") as file, contextlib.closing(Console(cli, "--nodes", "1", stderr=file)) as console:
@@ -132,7 +132,7 @@ def test_the_console_is_drawn_where_errors_go_to_a_file(cli: Cli, tmp_path: Path
         assert b"\x1b" not in errors.read_bytes()
 
 
-def test_an_early_signal_leaves_nothing(cli: Cli) -> None:
+def test_signal_during_startup_leaves_no_node_running(cli: Cli) -> None:
     console = Console(cli)
     try:
         deadline = time.monotonic() + patience(20)
@@ -166,7 +166,7 @@ def test_keep_leaves_the_members_and_the_next_launch_adopts_them(cli: Cli) -> No
     assert gone(pids)
 
 
-def test_the_wrong_number_of_nodes_is_one_line(demo: Cli, tmp_path: Path) -> None:
+def test_mismatched_node_count_is_a_usage_error(demo: Cli, tmp_path: Path) -> None:
     console = Console(demo, "--nodes", "5")
     try:
         assert console.ended() == 2

@@ -26,7 +26,7 @@ class Options:
         return given
 
 
-def test_the_writes_of_a_time_are_found_in_the_history(
+def test_compact_by_age_finds_the_revision_in_the_history(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A command runs too briefly to observe old revisions itself."""

@@ -69,7 +69,7 @@ def only(cli: Cli) -> dict[str, object]:
     return entry
 
 
-def test_nothing_unfinished(demo: Cli) -> None:
+def test_finished_plan_is_not_listed_as_interrupted(demo: Cli) -> None:
     assert demo("restart", "n1", "demo", "--yes").returncode == 0
     done = demo("plans", "demo")
     assert (done.returncode, done.stdout.strip()) == (0, "no interrupted operations")
@@ -88,7 +88,7 @@ def test_nothing_unfinished(demo: Cli) -> None:
     ],
     ids=["in the middle of stopping", "between", "in the middle of starting"],
 )
-def test_a_killed_restart_is_finished(demo: Cli, moment: Callable[[list[str]], bool], where: str) -> None:
+def test_killed_restart_is_resumed(demo: Cli, moment: Callable[[list[str]], bool], where: str) -> None:
     kill_when(demo, moment, "restart", "n2", "demo", "--yes")
     left = only(demo)
     assert left["title"] == "restart n2"
@@ -101,7 +101,7 @@ def test_a_killed_restart_is_finished(demo: Cli, moment: Callable[[list[str]], b
     assert any(line.get("origin") == left["id"] for line in lines)
 
 
-def test_a_console_killed_after_the_last_step_left_nothing_to_do(demo: Cli) -> None:
+def test_plan_killed_after_its_last_step_is_not_listed_as_interrupted(demo: Cli) -> None:
     assert demo.process("restart", "n1", "demo", "--yes").returncode == 0
     plans = demo.root / "state" / "etcdtui" / "plans"
     (kept,) = (plans / "finished").glob("*.json")
@@ -129,7 +129,7 @@ def test_a_killed_stop_is_undone(demo: Cli) -> None:
     assert one_line(demo("undo", "demo", "--yes")) == "no interrupted operations"
 
 
-def test_a_plan_in_a_file(demo: Cli, tmp_path: Path) -> None:
+def test_saved_plan_runs_and_a_tampered_file_is_refused(demo: Cli, tmp_path: Path) -> None:
     file = tmp_path / "plan.json"
     assert demo("restart", "n1", "demo", "--save", str(file)).returncode == 0
     assert file.stat().st_mode & 0o777 == 0o600

@@ -6,7 +6,7 @@ from tests.cli.command import Cli
 from tests.config.test_bootstrap import SSH
 
 
-def test_render_prints_files_and_says_what_could_be_better(cli: Cli) -> None:
+def test_render_prints_the_files_and_warnings(cli: Cli) -> None:
     cli.config(SSH % "members: [{host: b}, {host: c}], run_as_user: kv")
     done = cli.process("render", "p")
     assert done.returncode == 0
