@@ -1,4 +1,4 @@
-"""The calls that change nothing, against real members and the real etcdctl."""
+"""Read-only requests against real members, compared with the real etcdctl."""
 
 from __future__ import annotations
 
@@ -27,7 +27,10 @@ from tests.support.patience import patience
 def _both(
     cluster: EtcdCluster, proc: Proc, version: str, connect: Connect
 ) -> tuple[EndpointStatus, dict[str, Any]]:
-    """Our status and etcdctl's of a member whose database rested meanwhile: etcd commits it in batches."""
+    """Return our status and etcdctl's for one member.
+
+    Retries until it is stable, because etcd commits in batches.
+    """
     ask = ("endpoint", "status", "-w", "json")
     for _ in range(20):
         before = cluster.etcdctl(*ask, endpoints=[proc.client_url], version=version)
@@ -53,7 +56,7 @@ def test_status_has_every_field_etcdctl_has(cluster: EtcdCluster, version: str, 
         assert status.db_size_in_use == told["dbSizeInUse"]
         assert status.is_learner is False
         assert status.errors == ()
-        # A server before 3.6 does not send these.
+        # Servers before 3.6 do not send these fields.
         assert status.storage_version == told.get("storageVersion")
         assert status.db_size_quota == told.get("dbSizeQuota")
         downgrade = (False, "") if "downgradeInfo" in told else (None, None)
@@ -69,7 +72,7 @@ def test_a_write_raises_the_revision(cluster: EtcdCluster, connect: Connect) -> 
 
 def test_exactly_one_member_leads(cluster: EtcdCluster, connect: Connect) -> None:
     ends = [connect(proc) for proc in cluster.procs]
-    # The members are asked one after the other: an election may come between.
+    # Retry, because the members are queried one at a time and an election can happen in between.
     wait_until(lambda: sum(end.status(20).is_leader for end in ends) == 1, "one member leads")
 
 
@@ -166,7 +169,7 @@ def test_hash_kv_is_the_same_on_every_member(cluster: EtcdCluster, connect: Conn
         hashes.add(etcd.hash_kv(5, revision=revision).hash)
     assert len(hashes) == 1
     now = connect(cluster.procs[0]).hash_kv(20)
-    # A server before 3.6 does not say at which revision.
+    # Servers before 3.6 do not report the revision of the hash.
     assert now.hash_revision in (0, now.revision)
 
 

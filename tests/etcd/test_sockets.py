@@ -1,4 +1,4 @@
-"""Directories of consoles that run are left alone, wherever their processes are seen; others are deleted."""
+"""Socket directories of running consoles are kept, even in another PID namespace. Stale ones are deleted."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ CONSOLE = "from etcdtui.etcd.sockets import make_directory as m; print(m(), flus
 
 @pytest.fixture(autouse=True)
 def place(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Where the directories are made; the path of a socket has 107 bytes at most."""
+    """Use a short temporary directory, because a socket path is limited to 107 bytes."""
     with tempfile.TemporaryDirectory(dir="/tmp") as made:
         monkeypatch.setenv("TMPDIR", made)
         monkeypatch.setattr("tempfile.tempdir", made)
@@ -37,7 +37,7 @@ def test_only_directories_of_ended_consoles_are_deleted(place: Path) -> None:
     ) as other:
         assert other.stdout is not None
         made = Path(other.stdout.readline().strip())
-        # As a console in a container sees it: there is no such process.
+        # Simulate a console in another PID namespace, whose PID does not exist here.
         theirs = made.rename(place / "etcdtui-999999999-theirs")
         ours = make_directory()
         assert theirs.exists()
@@ -69,7 +69,9 @@ def _listens(path: Path | str) -> bool:
 
 
 def test_who_takes_the_name_of_a_deleted_directory_gets_no_connection() -> None:
-    """As an ordinary user can once root has cleaned up /tmp: passwords go through these sockets."""
+    """Any user can recreate the directory after root has cleaned /tmp, and passwords pass through these
+    sockets.
+    """
     directory = make_directory()
     listener = Listener(directory / "0.sock", lambda near: near.close())
     dialed = address_of(listener.path).removeprefix("unix:")

@@ -1,4 +1,4 @@
-"""TLS against real members that demand client certificates: what works, and what each failure says."""
+"""TLS against real members that require client certificates: working setups and the error for each failure."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.pki import make_pki
 
 @pytest.fixture(scope="module")
 def files(tmp_path_factory: pytest.TempPathFactory) -> TlsFiles:
-    # As with etcdctl it is enough to be given the CA that signed, and not the one above it.
+    # As with etcdctl, trusting the intermediate CA is enough. The root CA is not needed.
     return make_pki(tmp_path_factory.mktemp("pki"), issued=True)
 
 
@@ -57,7 +57,7 @@ def test_unknown_ca(secure: EtcdCluster, good: ClientTls, connect: Connect, tmp_
 
 
 def test_no_verification(secure: EtcdCluster, good: ClientTls) -> None:
-    """Every call works, an error says as much as with verification, and no thread outlives the client."""
+    """Requests succeed, and errors are as specific as with verification."""
     threads = threading.active_count()
     target = target_of(secure.procs[0], dataclasses.replace(good, ca=b"", verify=False))
     etcd, anonymous = dial(target), dial(target_of(secure.procs[0], ClientTls(verify=False)))
@@ -142,7 +142,7 @@ def test_nothing_secret_is_printed(good: ClientTls) -> None:
 def test_tls_through_a_unix_socket_checks_the_endpoints_name(
     secure: EtcdCluster, good: ClientTls, tmp_path: Path
 ) -> None:
-    """A tunnel's end is a unix socket, and the certificate is the endpoint's."""
+    """A tunnel connects through a unix socket, but the certificate must match the endpoint's hostname."""
     proc = secure.procs[0]
     path = tmp_path / "tunnel"
     with _tunnel(path, int(proc.client_url.rsplit(":", 1)[1])):

@@ -1,4 +1,4 @@
-"""The calls that change a cluster, against real members."""
+"""Requests that change a cluster, against real members."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def test_move_leader(cluster: EtcdCluster, connect: Connect) -> None:
         connect(followers[1]).move_leader(target, 10)
     with pytest.raises(Refused, match="voter that is connected"):
         connect(leader).move_leader(12345, 10)
-    # A target that is too busy to answer within the election timeout is not waited for.
+    # Retry, because etcd aborts the transfer if a busy target does not respond within the election timeout.
     _unless_timed_out(lambda: connect(cluster.leader()).move_leader(target, 10))
     assert connect(followers[0]).status(5).is_leader
 
@@ -96,7 +96,8 @@ def test_downgrade(cluster: EtcdCluster, version: str, connect: Connect) -> None
             etcd.downgrade("validate", "3.3.0", 10)
         return
     before = f"3.{int(version[2:]) - 1}.0"
-    # A leader that cannot ask all members at first begins with the oldest version, for some seconds.
+    # If the leader cannot reach all members at startup, the cluster version starts at the minimum for a few
+    # seconds.
     wait_until(
         lambda: _cluster_version(cluster) == f"{version}.0", "the members have agreed on their version"
     )
@@ -140,7 +141,7 @@ def _until_promoted(etcd: EtcdWriter, member_id: int) -> None:
         try:
             return etcd.member_promote(member_id, 10)
         except (DeadlineExceeded, Refused) as exc:
-            # A promotion that was sent and not answered may have happened all the same.
+            # An earlier promotion that timed out may have been applied.
             if "can only promote a learner member" in exc.details and "in sync" not in exc.details:
                 return None
             if time.monotonic() > deadline:
@@ -177,7 +178,7 @@ def test_a_learner_joins_waits_and_is_promoted(tmp_path: Path, version: str, con
 
 
 def _unless_timed_out(call: Callable[[], None]) -> None:
-    """On a busy machine two voters may lose each other for a moment: then ask again."""
+    """Retry a call on timeouts and leader changes, which can happen briefly on a busy machine."""
     deadline = time.monotonic() + patience(20)
     while True:
         try:
@@ -201,7 +202,7 @@ def _until_answers(etcd: EtcdWriter) -> None:
 
 
 def _until_removed(etcd: EtcdWriter, member_id: int) -> None:
-    """strict-reconfig-check wants peers that were connected for 5 s."""
+    """Retry the removal, because strict-reconfig-check requires peers to have been connected for 5 s."""
     deadline = time.monotonic() + patience(20)
     while True:
         try:
@@ -222,11 +223,12 @@ def test_nospace_and_the_way_out(tmp_path: Path, version: str, connect: Connect)
         etcd = connect(cluster.procs[0])
         revision = 0
         with pytest.raises(Refused, match="reached its quota") as caught:
-            # The size counts once it is committed to disk, every 100 ms: a fast machine needs many.
+            # The quota applies to the committed size, updated every 100 ms, so a fast machine needs many
+            # writes.
             for _ in range(5000):
                 revision = etcd.put(b"fill", b"x" * 20_000, 10)
         assert "compact, defragment" in caught.value.hint
-        # It is raised after the write that was one too many has been answered.
+        # etcd raises the alarm after it has responded to the write that exceeded the quota.
         wait_until(lambda: bool(etcd.alarms(20)), "the alarm is raised")
         status = etcd.status(20)
         assert etcd.alarms(20) == (Alarm(status.member_id, "NOSPACE"),)

@@ -1,1 +1,1 @@
-"""Healthy clusters of all kinds, in which nothing may be found."""
+"""Checks that healthy clusters of all kinds produce no findings."""

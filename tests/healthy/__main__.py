@@ -1,4 +1,4 @@
-"""``python -m tests.healthy``: diagnoses healthy clusters under load, and fails where it finds anything."""
+"""``python -m tests.healthy``: diagnose healthy clusters under load, and fail on any finding."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.support.writer import Writer
 
 SIZES = (1, 3, 5, 7)
 Staged = tuple[Sequence[str], Callable[[str], EtcdWriter] | None, Sequence[str]]
-"""Client URLs, how to reach them, and the arguments that name the cluster."""
+"""Client URLs, a function that dials them, and the CLI arguments that select the cluster."""
 
 
 @contextmanager
@@ -50,7 +50,7 @@ def tls(root: Path, size: int, version: str) -> Iterator[Staged]:
 
 @contextmanager
 def ssh(root: Path, size: int, version: str) -> Iterator[Staged]:
-    """Each member behind a host of its own, and all of them behind a jump host."""
+    """Run each member on its own SSH host entry, with all of them behind a jump host."""
     with sshds(root, 2) as servers, running(root / "c", size, version) as cluster:
         key = keygen(root / "id")
         for server in servers:

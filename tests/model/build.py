@@ -1,4 +1,4 @@
-"""Snapshots for tests of pure code, built in one line."""
+"""Helpers that build cluster snapshots for tests of the model layer."""
 
 from __future__ import annotations
 
@@ -56,7 +56,10 @@ def snapshot(
     alarms: Sequence[Alarm] = (),
     **fields: Any,
 ) -> ClusterSnapshot:
-    """Reading number i (from 1) belongs to member i at `url(i)`; the members are all voters by default."""
+    """Build a snapshot.
+
+    The i-th reading (from 1) belongs to member i at `url(i)`. By default all are voters.
+    """
     members = tuple(member(i + 1) for i in range(len(readings))) if members is None else tuple(members)
     by_url = {url(i + 1): reading for i, reading in enumerate(readings)}
     base = ClusterSnapshot(

@@ -1,4 +1,4 @@
-"""Members that advertise their own machine: who cannot be asked is unknown, and never lost."""
+"""A member that advertises a loopback URL and cannot be queried is shown as unknown, not down."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ LOCAL = "http://localhost:2379"
 
 
 def of(members: list[Member], readings: dict[str, Reading]) -> ClusterSnapshot:
-    """A snapshot of a cluster that is asked at those endpoints."""
+    """Build a snapshot from readings keyed by endpoint."""
     return ClusterSnapshot("c", join_rows(members, [], readings), tuple(members), members_known=True)
 
 
 def local(number: int, machine: int) -> Member:
-    """A member on a machine, with the address that etcd advertises by default."""
+    """Return a member on the given machine that advertises etcd's default client URL."""
     return member(number, client_urls=(LOCAL,), peer_urls=(f"http://10.0.0.{machine}:{2380 + number}",))
 
 

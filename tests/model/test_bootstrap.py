@@ -1,4 +1,4 @@
-"""Plans of new clusters: what is found wrong as it is typed, and the settings that come of them."""
+"""Bootstrap plans: validation, and the etcd settings that are generated from them."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ THREE = HostsBootstrap(
 
 
 def line(number: int, **changes: Any) -> HostsBootstrap:
-    """The three, one line of the table changed."""
+    """Return the three-member plan with one member changed."""
     members = list(THREE.members)
     members[number] = replace(members[number], **changes)
     return replace(THREE, members=tuple(members))
@@ -197,7 +197,7 @@ def test_settings_of_a_founding_and_of_a_founded_member() -> None:
         etcd_config.host_settings(srv, member, "prod", bootstrapped=False)["discovery-srv"] == "example.net"
     )
     after = etcd_config.host_settings(srv, member, "prod", bootstrapped=True)
-    # Without its data such a member finds nobody, and ends.
+    # Without its data, this member finds no peers and exits.
     assert after["initial-cluster"] == "m1=http://10.0.0.1:2380"
     assert after["initial-cluster-state"] == "existing"
     assert "discovery-srv" not in after

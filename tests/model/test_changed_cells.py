@@ -1,4 +1,4 @@
-"""The delta between two drawn tables."""
+"""Computing the changed cells between two rendered tables."""
 
 from __future__ import annotations
 

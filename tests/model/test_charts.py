@@ -1,4 +1,4 @@
-"""Charts that rest while nothing is told."""
+"""Charts stay flat while values change only insignificantly."""
 
 from __future__ import annotations
 

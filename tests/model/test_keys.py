@@ -1,4 +1,4 @@
-"""The key space as a tree, and what is counted in it."""
+"""The key space as a prefix tree, and usage and write counts per prefix."""
 
 from __future__ import annotations
 
