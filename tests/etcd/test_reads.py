@@ -63,7 +63,7 @@ def test_status_has_every_field_etcdctl_has(cluster: EtcdCluster, version: str, 
         assert (status.downgrade_enabled, status.downgrade_target_version) == downgrade
 
 
-def test_a_write_raises_the_revision(cluster: EtcdCluster, connect: Connect) -> None:
+def test_write_increments_the_revision(cluster: EtcdCluster, connect: Connect) -> None:
     leader = connect(cluster.leader())
     before = leader.status(20)
     leader.put(b"same", b"1", 20)
@@ -109,7 +109,7 @@ def test_get_and_read_range(cluster: EtcdCluster, connect: Connect) -> None:
     assert etcd.read_range(*prefix_range(b"dir/"), 5, count_only=True, revision=revision).count == 1
 
 
-def test_a_watch_reports_what_changes_until_it_is_closed(cluster: EtcdCluster, connect: Connect) -> None:
+def test_watch_reports_changes_until_it_is_closed(cluster: EtcdCluster, connect: Connect) -> None:
     etcd = connect(cluster.procs[0])
     watch = etcd.watch(*prefix_range(b"seen/"), 5, previous=True)
     reports = iter(watch)
@@ -129,14 +129,14 @@ def test_a_watch_reports_what_changes_until_it_is_closed(cluster: EtcdCluster, c
     assert list(reports) == []
 
 
-def test_a_watch_of_compacted_revisions_says_so(cluster: EtcdCluster, connect: Connect) -> None:
+def test_watch_from_a_compacted_revision_is_refused(cluster: EtcdCluster, connect: Connect) -> None:
     etcd = connect(cluster.procs[0])
     etcd.compact(etcd.put(b"compacted", b"1", 20), 5)
     with pytest.raises(Refused, match="compacted"):
         list(etcd.watch(b"compacted", b"", 5, revision=1))
 
 
-def test_a_watch_does_not_hold_up_a_member_that_stops(tmp_path: Path, version: str, connect: Connect) -> None:
+def test_open_watch_does_not_delay_member_shutdown(tmp_path: Path, version: str, connect: Connect) -> None:
     with running(tmp_path, 1, version) as one:
         etcd = connect(one.procs[0])
         reports = iter(etcd.watch(b"a", b"", 5))
@@ -179,7 +179,7 @@ def test_snapshot_ends_with_the_sha256_of_the_rest(cluster: EtcdCluster, connect
     assert hashlib.sha256(data[:-32]).digest() == data[-32:]
 
 
-def test_a_snapshot_may_be_left_in_the_middle(cluster: EtcdCluster, connect: Connect) -> None:
+def test_snapshot_stream_can_be_closed_early(cluster: EtcdCluster, connect: Connect) -> None:
     etcd = connect(cluster.procs[0])
     chunks = etcd.snapshot(10)
     next(chunks)
@@ -198,7 +198,9 @@ def test_a_future_revision_is_refused_with_an_explanation(cluster: EtcdCluster, 
     assert caught.value.hint
 
 
-def test_the_protocols_hold_and_read_only_lacks_the_rest(cluster: EtcdCluster, connect: Connect) -> None:
+def test_client_implements_the_protocols_and_read_only_wrapper_is_no_writer(
+    cluster: EtcdCluster, connect: Connect
+) -> None:
     etcd = connect(cluster.procs[0])
     assert isinstance(etcd, EtcdWriter)
     limited: object = ReadOnlyEtcd(etcd)
@@ -207,7 +209,7 @@ def test_the_protocols_hold_and_read_only_lacks_the_rest(cluster: EtcdCluster, c
     assert limited.status(20).member_id
 
 
-def test_a_closed_connection_says_so(cluster: EtcdCluster) -> None:
+def test_closed_connection_raises_a_clear_error(cluster: EtcdCluster) -> None:
     url = cluster.procs[0].client_url
     etcd = dial(Target(url, url.split("://")[1]))
     etcd.status(20)

@@ -31,7 +31,7 @@ def place(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         yield Path(made)
 
 
-def test_only_directories_of_ended_consoles_are_deleted(place: Path) -> None:
+def test_only_directories_of_exited_consoles_are_deleted(place: Path) -> None:
     with subprocess.Popen(
         [sys.executable, "-c", CONSOLE], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as other:
@@ -48,7 +48,7 @@ def test_only_directories_of_ended_consoles_are_deleted(place: Path) -> None:
         assert not theirs.exists()
 
 
-def test_a_socket_that_others_delete_is_made_again() -> None:
+def test_deleted_socket_is_recreated() -> None:
     directory = make_directory()
     listener = Listener(directory / "0.sock", lambda near: near.close())
     for delete, path in ((shutil.rmtree, directory), (os.unlink, listener.path)):
@@ -68,7 +68,7 @@ def _listens(path: Path | str) -> bool:
         return near.connect_ex(str(path)) == 0
 
 
-def test_who_takes_the_name_of_a_deleted_directory_gets_no_connection() -> None:
+def test_directory_recreated_by_another_user_gets_no_connection() -> None:
     """Any user can recreate the directory after root has cleaned /tmp, and passwords pass through these
     sockets.
     """
@@ -91,7 +91,7 @@ def test_who_takes_the_name_of_a_deleted_directory_gets_no_connection() -> None:
     delete_directory(directory)
 
 
-def test_no_socket_is_made_in_a_directory_that_somebody_put_there() -> None:
+def test_no_socket_is_created_in_a_replaced_directory() -> None:
     directory = make_directory()
     directory.rename(directory.with_name("ours"))
     directory.mkdir()
@@ -100,7 +100,7 @@ def test_no_socket_is_made_in_a_directory_that_somebody_put_there() -> None:
 
 
 @pytest.mark.skipif(not shutil.which("systemd-tmpfiles"), reason="systemd-tmpfiles: install systemd")
-def test_systemd_leaves_the_directory_of_a_console_that_runs(place: Path, tmp_path: Path) -> None:
+def test_systemd_tmpfiles_keeps_the_directory_of_a_running_console(place: Path, tmp_path: Path) -> None:
     held, other = make_directory(), place / "other"
     other.mkdir()
     for each in (held, other):

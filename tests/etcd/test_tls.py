@@ -56,7 +56,7 @@ def test_unknown_ca(secure: EtcdCluster, good: ClientTls, connect: Connect, tmp_
             connect(secure.procs[0], tls).status(20)
 
 
-def test_no_verification(secure: EtcdCluster, good: ClientTls) -> None:
+def test_skipping_verification_works_and_leaks_no_threads(secure: EtcdCluster, good: ClientTls) -> None:
     """Requests succeed, and errors are as specific as with verification."""
     threads = threading.active_count()
     target = target_of(secure.procs[0], dataclasses.replace(good, ca=b"", verify=False))
@@ -116,7 +116,7 @@ def test_tls_to_a_plain_text_server(cluster: EtcdCluster, good: ClientTls, conne
         connect(cluster.procs[0], good).status(20)
 
 
-def test_half_a_pair_is_an_error_and_not_an_abort(
+def test_incomplete_key_pair_raises_instead_of_aborting(
     secure: EtcdCluster, good: ClientTls, connect: Connect
 ) -> None:
     for tls, words in (
@@ -130,12 +130,12 @@ def test_half_a_pair_is_an_error_and_not_an_abort(
             next(etcd.snapshot(20))
 
 
-def test_material_that_is_no_pem(secure: EtcdCluster, connect: Connect) -> None:
+def test_invalid_pem_data_is_reported(secure: EtcdCluster, connect: Connect) -> None:
     with pytest.raises(Unreachable, match=r"cannot be used \(check that all files are PEM"):
         connect(secure.procs[0], ClientTls(b"junk", b"junk", b"junk")).status(20)
 
 
-def test_nothing_secret_is_printed(good: ClientTls) -> None:
+def test_target_repr_hides_the_private_key(good: ClientTls) -> None:
     assert "PRIVATE" not in repr(Target("https://a:1", "a:1", good))
 
 

@@ -113,7 +113,9 @@ def _cluster_version(cluster: EtcdCluster) -> str:
         return str(json.load(answer)["etcdcluster"])
 
 
-def test_unknown_words_are_refused_before_anything_is_sent(cluster: EtcdCluster, connect: Connect) -> None:
+def test_invalid_downgrade_action_and_alarm_type_are_refused_locally(
+    cluster: EtcdCluster, connect: Connect
+) -> None:
     etcd = connect(cluster.procs[0])
     with pytest.raises(Refused, match="one of validate, enable, cancel"):
         etcd.downgrade("undo", "3.4.0", 10)
@@ -121,7 +123,7 @@ def test_unknown_words_are_refused_before_anything_is_sent(cluster: EtcdCluster,
         etcd.alarm_disarm(Alarm(1, "FIRE"), 10)
 
 
-def test_a_change_past_its_deadline_is_a_deadline(cluster: EtcdCluster, connect: Connect) -> None:
+def test_write_to_a_frozen_member_raises_deadline_exceeded(cluster: EtcdCluster, connect: Connect) -> None:
     etcd = connect(cluster.procs[2])
     etcd.status(5)
     cluster.procs[2].freeze()
@@ -218,7 +220,9 @@ def _until_removed(etcd: EtcdWriter, member_id: int) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_nospace_and_the_way_out(tmp_path: Path, version: str, connect: Connect) -> None:
+def test_nospace_is_raised_and_cleared_by_compact_defrag_and_disarm(
+    tmp_path: Path, version: str, connect: Connect
+) -> None:
     with running(tmp_path, 1, version, extra=["--quota-backend-bytes", "200000"]) as cluster:
         etcd = connect(cluster.procs[0])
         revision = 0

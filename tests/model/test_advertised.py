@@ -24,7 +24,7 @@ def local(number: int, machine: int) -> Member:
     return member(number, client_urls=(LOCAL,), peer_urls=(f"http://10.0.0.{machine}:{2380 + number}",))
 
 
-def test_members_that_nobody_could_ask_are_unknown() -> None:
+def test_members_with_unreachable_loopback_urls_are_unknown() -> None:
     members = [local(number, machine=number) for number in (1, 2, 3)]
     for readings in ({LOCAL: up(1)}, {"http://10.0.0.1:2379": up(1), LOCAL: down()}):
         shot = of(members, readings)
@@ -34,7 +34,7 @@ def test_members_that_nobody_could_ask_are_unknown() -> None:
         assert LOCAL in finding.message
 
 
-def test_on_one_machine_a_silent_member_is_down() -> None:
+def test_unresponsive_member_on_the_same_machine_is_down() -> None:
     other = "http://127.0.0.1:22379"
     members = [local(1, machine=1), member(2, client_urls=(other,), peer_urls=("http://10.0.0.1:2381",))]
     shot = of(members, {LOCAL: up(1), other: down(2)})
@@ -43,7 +43,7 @@ def test_on_one_machine_a_silent_member_is_down() -> None:
 
 
 @pytest.mark.parametrize("url", ["http://127.8.0.1:1", "https://[::1]:2379", "http://LOCALHOST:1"])
-def test_what_leads_to_the_same_machine(url: str) -> None:
+def test_loopback_urls_are_recognized(url: str) -> None:
     assert is_loopback(url)
     assert not is_loopback("http://10.0.0.1:2379")
     assert not is_loopback("http://localhost.example.net:2379")

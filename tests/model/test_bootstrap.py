@@ -39,7 +39,7 @@ def line(number: int, **changes: Any) -> HostsBootstrap:
     return replace(THREE, members=tuple(members))
 
 
-def test_a_plain_plan_has_nothing_against_it() -> None:
+def test_default_plans_have_no_problems() -> None:
     assert problems(THREE) == ()
     assert problems(KubeBootstrap()) == ()
 
@@ -142,7 +142,7 @@ def test_a_plain_plan_has_nothing_against_it() -> None:
         ),
     ],
 )
-def test_what_cannot_be_is_said_at_its_place(plan: Bootstrap, said: str) -> None:
+def test_invalid_plan_error_names_the_key(plan: Bootstrap, said: str) -> None:
     problem = first(problems(plan))
     assert problem is not None
     assert sentence(problem) == said
@@ -169,23 +169,23 @@ def test_what_cannot_be_is_said_at_its_place(plan: Bootstrap, said: str) -> None
         (line(1, peer_port=1000), "only root may listen on ports below 1024"),
     ],
 )
-def test_what_could_be_better_forbids_nothing(plan: Bootstrap, advice: str) -> None:
+def test_recommendations_do_not_block_the_bootstrap(plan: Bootstrap, advice: str) -> None:
     found = problems(plan)
     assert first(found) is None
     assert any(advice in problem.text for problem in found)
 
 
-def test_the_version_is_told_by_the_image() -> None:
+def test_version_is_taken_from_the_image_tag() -> None:
     assert planned_version(KubeBootstrap(image="reg:5000/etcd:v3.4.29")) == (3, 4, 29)
     assert planned_version(KubeBootstrap(image="reg:5000/etcd")) is None
 
 
-def test_hosts_as_they_are_written() -> None:
+def test_bare_host_strips_user_and_port() -> None:
     words = ("a", "u@a", "u@a:22", "10.0.0.1:22", "[::1]:22", "fe80::1")
     assert [bare_host(w) for w in words] == ["a", "a", "a", "10.0.0.1", "::1", "fe80::1"]
 
 
-def test_settings_of_a_founding_and_of_a_founded_member() -> None:
+def test_settings_before_and_after_bootstrap() -> None:
     member = THREE.members[0]
     new = etcd_config.host_settings(THREE, member, "prod", bootstrapped=False)
     whole = "m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380,m3=http://10.0.0.3:2380"
@@ -203,7 +203,7 @@ def test_settings_of_a_founding_and_of_a_founded_member() -> None:
     assert "discovery-srv" not in after
 
 
-def test_a_name_is_no_address_to_listen_on() -> None:
+def test_hostname_address_listens_on_all_interfaces() -> None:
     plan = line(0, address="etcd-1.example.net")
     found = etcd_config.host_settings(plan, plan.members[0], "prod", bootstrapped=False)
     assert found["listen-peer-urls"] == "http://0.0.0.0:2380"
@@ -213,7 +213,7 @@ def test_a_name_is_no_address_to_listen_on() -> None:
     assert found["listen-client-urls"] == "http://[fd00::1]:2379,http://127.0.0.1:2379"
 
 
-def test_another_table_has_another_token() -> None:
+def test_cluster_token_depends_on_the_member_table() -> None:
     tokens = {
         etcd_config.token_of(plan, "prod") for plan in (THREE, line(1, peer_port=3380), line(1, name="x"))
     }
@@ -221,7 +221,7 @@ def test_another_table_has_another_token() -> None:
     assert etcd_config.token_of(replace(THREE, token="t"), "prod") == "t"
 
 
-def test_flags_say_the_same_as_the_file() -> None:
+def test_flags_match_the_config_file_settings() -> None:
     plan = replace(THREE, tls=Tls.GENERATED, settings={"quota-backend-bytes": 8, "pre-vote": True})
     flags = etcd_config.as_flags(etcd_config.host_settings(plan, plan.members[0], "prod", bootstrapped=False))
     assert {
@@ -241,7 +241,7 @@ def test_flags_say_the_same_as_the_file() -> None:
     assert {"--discovery-endpoints=http://a:1,http://b:1", f"--discovery-token={token}"} <= set(flags)
 
 
-def test_the_records_of_dns_name_every_member_twice() -> None:
+def test_srv_records_include_two_per_member() -> None:
     plan = replace(
         line(0, address="e1.example.net"),
         tls=Tls.GENERATED,

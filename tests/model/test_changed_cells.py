@@ -22,19 +22,19 @@ def sheets(draw: st.DrawFn) -> tuple[Sheet, Sheet]:
     return sheet(), sheet()
 
 
-def test_only_what_changed_is_named() -> None:
+def test_only_changed_cells_are_returned() -> None:
     old = Sheet(("a", "b"), (("1", (Cell("x"), Cell("y"))), ("2", (Cell("x"), Cell("y")))))
     new = Sheet(("a", "b"), (("1", (Cell("x"), Cell("y"))), ("2", (Cell("x"), Cell("z")))))
     assert changed_cells(old, new) == (CellChange("2", "b", Cell("z")),)
     assert changed_cells(new, new) == ()
 
 
-def test_a_tone_alone_is_a_change() -> None:
+def test_tone_change_counts_as_a_change() -> None:
     old, new = (Sheet(("a",), (("1", (Cell("x", tone),)),)) for tone in ("ok", "bad"))
     assert changed_cells(old, new) == (CellChange("1", "a", Cell("x", "bad")),)
 
 
-def test_another_shape_is_no_delta() -> None:
+def test_different_rows_or_columns_give_no_delta() -> None:
     base = Sheet(("a",), (("1", (Cell("x"),)), ("2", (Cell("x"),))))
     assert changed_cells(base, Sheet(("b",), base.rows)) is None
     assert changed_cells(base, Sheet(("a",), base.rows[:1])) is None

@@ -10,7 +10,7 @@ def texts(old: object, new: object) -> list[str]:
     return [e.text for e in between(old, new)]  # type: ignore[arg-type]
 
 
-def test_nothing_happened() -> None:
+def test_unchanged_cluster_produces_no_events() -> None:
     old = snapshot([up(1), up(2), up(3)])
     assert between(old, snapshot([up(1), up(2), up(3)], seq=2)) == ()
 
@@ -33,7 +33,7 @@ def test_quorum_lost_and_back() -> None:
     assert any(t.startswith("no leader (last leader: n1, term 2)") for t in texts(two, one))
 
 
-def test_a_lost_way_is_told_once_and_takes_no_quorum() -> None:
+def test_lost_connection_is_reported_once_and_not_as_quorum_loss() -> None:
     well = snapshot([up(1), up(2), up(3)])
     gone = [replace(down(n, "API server: no answer in time"), outcome=State.UNKNOWN) for n in (1, 2, 3)]
     blind = snapshot(gone)
@@ -49,12 +49,12 @@ def test_a_lost_way_is_told_once_and_takes_no_quorum() -> None:
     assert "quorum lost: 0 of 3 voters healthy" in texts(blind, dead)
 
 
-def test_an_endpoint_that_was_never_read_does_not_come_back() -> None:
+def test_first_response_produces_no_up_event() -> None:
     unread = snapshot([Reading(), Reading(), Reading()])
     assert not [e for e in between(unread, snapshot([up(1), up(2), up(3)])) if e.kind == "up"]
 
 
-def test_back_after_a_while() -> None:
+def test_up_event_includes_the_downtime() -> None:
     old = snapshot([up(1), up(2), down(3, at=100)])
     new = snapshot([up(1), up(2), up(3, at=155)])
     assert "n3 is up after 1m05s: follower" in texts(old, new)
@@ -80,12 +80,12 @@ def test_alarms_and_nodes() -> None:
     assert texts(loud, quiet) == ["node n1 is running", "alarm NOSPACE on n2 disarmed"]
 
 
-def test_alarms_that_cannot_be_read_are_not_disarmed() -> None:
+def test_unreadable_alarms_are_not_reported_as_disarmed() -> None:
     loud = snapshot([up(1)], alarms=[Alarm(1, "NOSPACE")])
     assert texts(loud, replace(loud, alarms=None)) == []
 
 
-def test_opening_waits_for_the_first_readings() -> None:
+def test_initial_event_waits_for_the_first_polls() -> None:
     assert initial_event(snapshot([up(1), Reading(), up(3)])) is None
     early = replace(snapshot([up(1), up(2)]), members_known=False, members_error="no endpoint answers")
     assert initial_event(early) is None
@@ -102,7 +102,7 @@ def test_opening_waits_for_the_first_readings() -> None:
     assert refusing is not None and refusing.text.startswith("connected: no leader")
 
 
-def test_names_are_harmless() -> None:
+def test_control_characters_in_names_are_sanitized() -> None:
     members = [member(1, name="\x1b[31mred"), member(2), member(3)]
     old, new = snapshot([up(1), up(2), up(3)], members), snapshot([down(1), up(2), up(3)], members)
     assert "\x1b" not in texts(old, new)[0]

@@ -24,7 +24,7 @@ def test_child_of(key: bytes, prefix: bytes, child: bytes) -> None:
     assert child_of(key, prefix) == child
 
 
-def test_going_up_ends_at_all_keys() -> None:
+def test_parent_chain_ends_at_the_empty_prefix() -> None:
     way = [b"/registry/pods/default/"]
     while way[-1]:
         way.append(parent_of(way[-1]))
@@ -32,7 +32,7 @@ def test_going_up_ends_at_all_keys() -> None:
     assert parent_of(b"a/") == b""
 
 
-def test_a_prefix_that_has_nearly_all_of_another_stands_for_it() -> None:
+def test_dominant_child_prefix_replaces_its_parent_in_the_ranking() -> None:
     tree = UsageTree()
     for number in range(100):
         tree.add(b"/registry/pods/ns%d/%d" % (number % 2, number), 10)
@@ -63,7 +63,7 @@ def test_writes_are_counted_by_prefix_and_writer() -> None:
     assert second.prefix == b"/b/"
 
 
-def test_orders() -> None:
+def test_entries_can_be_sorted_by_name_keys_or_size() -> None:
     entries = [Entry(b"b/", 5, is_prefix=True), Entry(b"a", 1), Entry(b"c/", 9, is_prefix=True)]
     sizes = {b"a": Size(100), b"b/": Size(7), b"c/": Size(8)}
     assert [[e.key for e in ordered(entries, order, sizes)] for order in ("name", "keys", "size")] == [
