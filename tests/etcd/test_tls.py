@@ -1,4 +1,6 @@
-"""TLS against real members that require client certificates: working setups and the error for each failure."""
+"""TLS against real members that require client certificates: working setups and the error
+for each failure.
+"""
 
 from __future__ import annotations
 
