@@ -11,6 +11,7 @@ import signal
 import sys
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
@@ -48,17 +49,21 @@ def act(args: argparse.Namespace) -> int:
         return decide(args, session, plan)
 
 
-def decide(args: argparse.Namespace, session: Session, plan: Plan) -> int:
-    """Show, confirm or run a plan according to --dry-run and --yes, and return the exit code."""
+def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
+    """Show, confirm or run a plan according to --dry-run and --yes, and return the exit code.
+
+    Args:
+        details: additional fields for the JSON output.
+    """
     verdicts = session.verdicts(plan)
     if not all(verdict.ok for verdict in verdicts) and (reason := session.changes.already_done(plan)):
         raise AlreadyDone(reason)
     if args.dry_run:
-        return _dry_run(args, session, plan, verdicts)
+        return _dry_run(args, session, plan, verdicts, **details)
     if not args.yes:
         print("\n".join(review(plan, verdicts)), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled")
-    return _run_plan(args, session, plan)
+    return _run_plan(args, session, plan, **details)
 
 
 def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
@@ -97,7 +102,9 @@ def review(plan: Plan, verdicts: Sequence[Verdict]) -> list[str]:
     return lines
 
 
-def _dry_run(args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Verdict]) -> int:
+def _dry_run(
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Verdict], **details: Any
+) -> int:
     failed = [v for v in verdicts if not v.ok]
     refused = [v for v in failed if not (v.overridable and _overrides(args, plan))]
     if args.output == "json":
@@ -109,6 +116,7 @@ def _dry_run(args: argparse.Namespace, session: Session, plan: Plan, verdicts: S
             overridable=bool(failed) and all(verdict.overridable for verdict in failed),
             verdicts=[dataclasses.asdict(verdict) for verdict in verdicts],
             refused=bool(refused),
+            **details,
         )
     else:
         print("\n".join(review(plan, verdicts)))
@@ -119,7 +127,7 @@ def _overrides(args: argparse.Namespace, plan: Plan) -> bool:
     return bool(args.override) and args.override == plan.cluster_name
 
 
-def _run_plan(args: argparse.Namespace, session: Session, plan: Plan) -> int:
+def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
     stop = command_signals.OrderlyStop(plan)
     show = ProgressLines(stop, silent=args.output == "json")
     try:
@@ -137,6 +145,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan) -> int:
             snapshot=session.snapshot(),
             steps_done=result.steps_done,
             overridable=result.overridable,
+            **details,
         )
     elif result.outcome is Outcome.DONE:
         print(f"done: {sanitize(result.message)}")

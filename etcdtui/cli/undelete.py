@@ -1,22 +1,26 @@
-"""The commands `undelete` and `diff`: what was deleted or changed since a moment, and how to get it back."""
+"""The commands `undelete` and `diff`: list what was deleted or changed, and restore it."""
 
 from __future__ import annotations
 
 import argparse
 import contextlib
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.errors import EtcdError, UsageError
 from etcdtui.model.text import plural, sanitize, si_bytes
 
 if TYPE_CHECKING:
-    from etcdtui.ops.undelete.compare import Moment
-    from etcdtui.ops.undelete.selection import Wanted
-    from etcdtui.providers.snapshot_file import SnapshotFile
+    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+    from etcdtui.etcd.values import KeyValue
+    from etcdtui.ops.deleted_keys import DeletedKeysFile
+    from etcdtui.ops.undelete.compare import Moment, Source
+    from etcdtui.ops.undelete.deletions import Deletion
+    from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
     from etcdtui.runtime.session import Session
 
 
@@ -26,7 +30,12 @@ def add_commands(commands: Any) -> None:
 
     command = arguments.add_command(commands, "undelete", "bring back keys that were deleted")
     _arguments(command)
-    command.add_argument("--changed", action="store_true", help="also reset keys that were changed since")
+    command.add_argument(
+        "--changed", action="store_true", help="also reset keys that were changed or recreated since"
+    )
+    command.add_argument(
+        "--leased", action="store_true", help="also restore keys whose lease has expired, without a lease"
+    )
     command.add_argument(
         "--to-files",
         metavar="DIR",
@@ -41,12 +50,12 @@ def add_commands(commands: Any) -> None:
     command.add_argument(
         "--by",
         choices=("prefix", "kind", "namespace"),
-        help="only count them, by what they are in",
+        help="print only counts, grouped by this",
     )
     command.add_argument(
         "--bytes",
         action="store_true",
-        help="also list objects of Kubernetes that changed only in their status",
+        help="also list Kubernetes objects that changed only in their status",
     )
     arguments.add_output(command, "table", "json")
 
@@ -68,7 +77,7 @@ def _arguments(command: Any) -> None:
         "--from",
         dest="source",
         metavar="SNAPSHOT",
-        help="snapshot file, or data directory of a stopped member; with --at: as it was then",
+        help="snapshot, data directory of a stopped member, or file that `del` saved",
     )
     command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
     text = "keys that match PATTERN, or have it between slashes; may be repeated"
@@ -79,63 +88,96 @@ def _arguments(command: Any) -> None:
     command.add_argument(
         "--short-lived",
         action="store_true",
-        help="include pods, events, leases and endpoints of Kubernetes, which it makes anew",
+        help="include what Kubernetes recreates: pods with an owner, events, leases and endpoints",
     )
+    command.add_argument(
+        "--in-namespace",
+        action="append",
+        default=[],
+        metavar="NAME",
+        help="only this Kubernetes namespace and what it owned, without earlier deletions; may be repeated",
+    )
+    command.add_argument("--since", metavar="MOMENT", help="only deletions from this revision or time on")
+    command.add_argument("--until", metavar="MOMENT", help="only deletions up to this revision or time")
 
 
 def undelete(args: argparse.Namespace) -> int:
-    """Bring back what is gone since a moment, or write it to files."""
-    if args.to_files:
-        return _to_files(args)
-    with contextlib.ExitStack() as stack:
-        source = _source(stack, args.source, args.identity)
-        return _bring_back(args, _cluster(args, stack, read_only=False), source)
-
-
-def _bring_back(args: argparse.Namespace, session: Session, source: SnapshotFile | None) -> int:
+    """Restore deleted keys, or write them to files."""
     from etcdtui.cli.actions import decide
     from etcdtui.ops.undelete.plan import discard, prepare
-    from etcdtui.runtime.moments import ClusterMoment, LastValues
+    from etcdtui.runtime.moments import ClusterMoment
 
-    then, moment = _moment(args, source, lambda: session)
-    beyond = ""
-    if isinstance(then, LastValues):
-        beyond = f"history begins at revision {then.first}; --from SNAPSHOT knows what was before"
-    request, store = session.changes.request(), session.changes.store
-    plan = prepare(request, store, then, ClusterMoment(session), _wanted(args), moment, beyond)
-    try:
-        return decide(args, session, plan)
-    finally:
-        discard(plan.id, store)
+    if args.to_files:
+        return _to_files(args)
+    options = _filter(args)
+    with contextlib.ExitStack() as stack:
+        file = _open_file(stack, args.source, args.identity)
+        session = _cluster(args, stack, read_only=False)
+        now, changes = ClusterMoment(session), session.changes
+        source = _source(args, file, lambda: session, now)
+        plan, review = prepare(changes.request(), changes.store, source, now, _for_profile(options, session))
+        try:
+            if args.output == "json":
+                return decide(args, session, plan, **review.to_json())
+            if args.yes and not args.dry_run:
+                print(*review.warnings(), *review.deletions(with_keys=False), sep="\n", flush=True)
+            return decide(args, session, plan)
+        finally:
+            discard(plan.id, changes.store)
 
 
-def _wanted(args: argparse.Namespace) -> Wanted:
+def _filter(args: argparse.Namespace) -> UndeleteFilter:
     from etcdtui.ops.keys import to_bytes
-    from etcdtui.ops.undelete.selection import Wanted
+    from etcdtui.ops.undelete.scope import UndeleteFilter
 
-    return Wanted(
+    for name in args.in_namespace:
+        if not re.fullmatch(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?", name):
+            raise UsageError(f"--in-namespace: {sanitize(name, 80)!r} is not the name of a namespace")
+    # The revision at a time is the last one before it.
+    since = _revision(args, args.since)[0] + (not args.since.isdecimal()) if args.since is not None else 0
+    until = _revision(args, args.until)[0] if args.until is not None else 0
+    if 0 < until < since:
+        raise UsageError(f"--until (revision {until}) is before --since (revision {since})")
+    return UndeleteFilter(
         to_bytes(args.prefix),
-        tuple(args.only),
-        tuple(args.excluded),
-        getattr(args, "changed", True),
-        args.short_lived,
+        only=tuple(args.only),
+        excluded=tuple(args.excluded),
+        changed=getattr(args, "changed", False),
+        short_lived=args.short_lived,
+        namespaces=tuple(args.in_namespace),
+        since=since,
+        until=until,
+        leased=getattr(args, "leased", False),
     )
 
 
+def _for_profile(options: UndeleteFilter, session: Session | None) -> UndeleteFilter:
+    from dataclasses import replace
+
+    return options if session is None else replace(options, lock_key=session.changes.lock_key.encode())
+
+
 def _to_files(args: argparse.Namespace) -> int:
-    """Write all keys of a moment to files; those of a snapshot without any cluster."""
+    """Write the selected keys to files. With ``--from``, no cluster is needed."""
     from etcdtui.cli.results import print_outcome
     from etcdtui.ops.undelete.files import write_files
+    from etcdtui.ops.undelete.review import Review
+    from etcdtui.ops.undelete.scope import Scope
+    from etcdtui.ops.undelete.selection import Selection
+    from etcdtui.runtime.moments import ClusterMoment
 
     if args.yes or args.dry_run or args.changed:
         raise UsageError("--to-files changes no cluster", "leave out --yes, --dry-run and --changed")
-    wanted, directory = _wanted(args), Path(args.to_files).expanduser()
+    options, directory, selection = _filter(args), Path(args.to_files).expanduser(), Selection()
     with contextlib.ExitStack() as stack:
-        source = _source(stack, args.source, args.identity)
-        then, moment = _moment(args, source, cache(partial(_cluster, args, stack)))
-        found = (kv for kv in then.keys(wanted.prefix) if wanted.includes(kv.key))
-        count, warnings = write_files((kv for kv in found if not wanted.is_left_out(kv.key)), directory)
-    text = f"{plural(count, 'key')} as of {moment} written to {directory}"
+        file = _open_file(stack, args.source, args.identity)
+        session = _cluster(args, stack) if file is None else None
+        now = ClusterMoment(session) if session else None
+        source = _source(args, file, (lambda: session) if session else None, now)
+        scope = Scope(_for_profile(options, session), source, now)
+        count, warnings = write_files(_exported(scope, selection.left_out), directory)
+        warnings += Review(selection, scope.catalog).warnings()
+    text = f"{plural(count, 'key')} as of {source.name} written to {directory}"
     if args.output == "json":
         print_outcome("done", text, directory=str(directory), keys=count, warnings=warnings)
     else:
@@ -143,104 +185,162 @@ def _to_files(args: argparse.Namespace) -> int:
     return 0
 
 
+def _exported(scope: Scope, left_out: dict[bytes, tuple[str, Deletion]]) -> Iterator[KeyValue]:
+    """Yield the keys for ``--to-files``, and add the others to `left_out`."""
+    from etcdtui.ops.undelete.compare import TracksRecreation
+    from etcdtui.ops.undelete.deletions import before_terminating
+
+    then, now = scope.source.then, scope.catalog.now
+    for kv in then.keys(scope.options.prefix):
+        if not scope.includes(kv) or scope.is_short_lived(kv):
+            continue
+        if isinstance(then, TracksRecreation) and then.was_recreated(kv.key):
+            reason = "they exist again (--at REVISION writes their old version)"
+        else:
+            still_exists = then.is_whole and now is not None and now.get(kv.key) is not None
+            reason = "" if still_exists else scope.other_deletion(kv)
+        if reason:
+            left_out[kv.key] = reason, scope.deletions.of(kv.key)
+        else:
+            yield before_terminating(kv, then.get)[0] or kv
+
+
 def _cluster(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only: bool = True) -> Session:
     """Return a session for the selected cluster, open until the stack is closed. Raises NothingAnswers."""
     from etcdtui.cli.session import readable
 
     session = readable(args, stack, read_only=read_only)
-    stack.enter_context(_explained(session))
+    stack.enter_context(_explaining_compaction(session))
     return session
 
 
+class _Row(NamedTuple):
+    """One line of `diff`."""
+
+    change: str
+    key: bytes
+    size_before: int | None
+    size: int | None
+    deletion: Deletion
+
+
 def diff(args: argparse.Namespace) -> int:
-    """Print which keys two moments do not have in common."""
+    """Print the keys that differ between two points in time."""
     from etcdtui.cli.results import print_json
     from etcdtui.ops.keys import to_text
-    from etcdtui.ops.undelete.compare import differences
-    from etcdtui.runtime.moments import ClusterMoment, open_moment
+    from etcdtui.ops.undelete.deletions import deletion_json
+    from etcdtui.ops.undelete.scope import Scope
+    from etcdtui.runtime.moments import ClusterMoment, open_source
 
-    if args.source is None and _is_snapshot(args.prefix):
+    if args.source is None and _is_file(args.prefix):
         args.source, args.prefix = args.prefix, ""
-    wanted, rows, left_out = _wanted(args), list[tuple[str, str, int | None, int | None]](), Counter[str]()
-    later = args.to if args.to and _is_snapshot(args.to) else None
+    options, left_out = _filter(args), Counter[str]()
     with contextlib.ExitStack() as stack:
-        source, other = (_source(stack, each, args.identity) for each in (args.source, later))
-        cluster = cache(partial(_cluster, args, stack))
-        then, moment = _moment(args, source, cluster)
-        now: Moment
-        if other is not None:
-            now = other
-        else:
-            now = open_moment(cluster(), args.to)[0] if args.to else ClusterMoment(cluster())
-        for found in differences(then, now, wanted.prefix):
-            if not wanted.includes(found.key):
-                continue
-            if wanted.is_left_out(found.key):
-                left_out["short-lived objects of Kubernetes (--short-lived)"] += 1
-            elif not args.bytes and found.is_status_alone:
-                left_out["objects that changed only in their status (--bytes)"] += 1
-            else:
-                before, after = (None if kv is None else len(kv.value) for kv in (found.then, found.now))
-                rows.append((found.kind, to_text(found.key), before, after))
+        file = _open_file(stack, args.source, args.identity)
+        now: Moment | None = _open_file(stack, args.to, args.identity) if _is_file(args.to) else None
+        cluster = cache(partial(_cluster, args, stack)) if file is None or now is None else None
+        if now is None and cluster is not None:
+            now = (
+                open_source(cluster(), args.to, options.prefix).then if args.to else ClusterMoment(cluster())
+            )
+        assert now is not None  # noqa: S101  # from a file or from the cluster
+        source = _source(args, file, cluster, now)
+        scope = Scope(_for_profile(options, cluster() if cluster else None), source, now)
+        rows = list(_rows(scope, now, left_out, with_status=args.bytes))
     if args.by:
-        _print_counts(args, rows)
+        _print_counts(args, rows, scope)
     elif args.output == "json":
-        names = ("change", "key", "size_before", "size")
-        print_json([dict(zip(names, row, strict=True)) for row in rows])
-    else:
-        _print_differences(rows)
+        print_json([
+            {"change": change, "key": to_text(key), "size_before": size_before, "size": size}
+            | (deletion_json(deletion) if deletion.revision or change == "deleted" else {})
+            for change, key, size_before, size, deletion in rows
+        ])  # fmt: skip
+    elif rows:
+        _print_rows(rows, scope)
     if args.output != "json":
-        _print_summary(rows, moment, left_out)
+        counts = Counter(row.change for row in rows)
+        text = ", ".join(f"{counts[change]} {change}" for change in _changes(rows))
+        more = "".join(f"; left out: {count} {reason}" for reason, count in left_out.items())
+        print(f"compared with {source.name}: {text}{more}")
     return 0
 
 
-def _print_counts(args: argparse.Namespace, rows: Sequence[tuple[str, str, int | None, int | None]]) -> None:
+def _rows(scope: Scope, now: Moment, left_out: Counter[str], *, with_status: bool) -> Iterator[_Row]:
+    """Yield the differences in a scope, and count the others in `left_out`."""
+    from etcdtui.ops.undelete.compare import differences
+    from etcdtui.ops.undelete.deletions import Deletion
+
+    then = scope.source.then
+    for difference in differences(then, now, scope.options.prefix):
+        kv = difference.then or difference.now
+        if kv is None or not scope.includes(kv):
+            continue
+        was_deleted = difference.now is None or difference.is_recreated
+        if scope.is_short_lived(kv):
+            left_out["short-lived Kubernetes objects (--short-lived)"] += 1
+        elif was_deleted and (reason := scope.other_deletion(kv)):
+            left_out[reason] += 1
+        elif not with_status and difference.is_status_alone:
+            left_out["objects that changed only in their status (--bytes)"] += 1
+        else:
+            change = "recreated" if difference.is_recreated and not then.is_whole else difference.kind
+            before, after = (
+                None if kv is None else len(kv.value) for kv in (difference.then, difference.now)
+            )
+            yield _Row(
+                change, kv.key, before, after, scope.deletions.of(kv.key) if was_deleted else Deletion()
+            )
+
+
+def _changes(rows: Sequence[_Row]) -> list[str]:
+    return ["deleted", "changed", "created", *{"recreated"} & {row.change for row in rows}]
+
+
+def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
     from etcdtui.cli.printing import table
     from etcdtui.cli.results import print_json
-    from etcdtui.model.kubernetes_keys import group_of
-    from etcdtui.ops.keys import to_bytes, to_text
+    from etcdtui.model.kubernetes_keys import ROOTS, group_of
+    from etcdtui.ops.keys import to_text
 
     groups: dict[str, Counter[str]] = {}
-    for kind, key, *_ in rows:
-        groups.setdefault(to_text(group_of(to_bytes(key), args.by)), Counter())[kind] += 1
-    kinds, found = ("deleted", "changed", "created"), sorted(groups.items())
+    roots, changes = (*scope.catalog.roots, *ROOTS), _changes(rows)
+    for row in rows:
+        groups.setdefault(to_text(group_of(row.key, args.by, roots)), Counter())[row.change] += 1
+    counts = {name: {change: counter[change] for change in changes} for name, counter in groups.items()}
     if args.output == "json":
-        print_json(
-            [{args.by: name, **{kind: count[kind] for kind in kinds}} for name, count in groups.items()]
-        )
+        print_json([{args.by: name, **numbers} for name, numbers in counts.items()])
     else:
-        cells = ((sanitize(name), *(str(count[kind]) for kind in kinds)) for name, count in found)
-        print(table((args.by, *kinds), cells))
+        cells = ((sanitize(name), *map(str, counts[name].values())) for name in sorted(counts))
+        print(table((args.by, *changes), cells))
 
 
-def _print_differences(rows: Sequence[tuple[str, str, int | None, int | None]]) -> None:
+def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
+    """Print the differences; deleted keys are sorted by deletion, the oldest first."""
     from etcdtui.cli.printing import table
+    from etcdtui.ops.keys import to_text
+    from etcdtui.ops.undelete.deletions import format_time
 
-    if rows:
-        cells = (
-            (kind, sanitize(key), si_bytes(before), si_bytes(after)) for kind, key, before, after in rows
+    headings = ("change", "key", "size before", "size", "revision", "deleted at", "deleted with")
+    cells = [
+        (
+            change, sanitize(to_text(key)), si_bytes(size_before), si_bytes(size),
+            str(deletion.revision or ""), format_time(deletion.time), scope.catalog.describe(deletion.cause),
         )
-        print(table(("change", "key", "size before", "size"), cells))
+        for change, key, size_before, size, deletion in sorted(rows, key=lambda row: row.deletion.group)
+    ]  # fmt: skip
+    used = [column for column in range(len(headings)) if column < 4 or any(row[column] for row in cells)]
+    print(table([headings[column] for column in used], ([row[column] for column in used] for row in cells)))
 
 
-def _print_summary(
-    rows: Sequence[tuple[str, str, int | None, int | None]], moment: str, left_out: Counter[str]
-) -> None:
-    count = Counter(row[0] for row in rows)
-    text = ", ".join(f"{count[kind]} {kind}" for kind in ("deleted", "changed", "created"))
-    more = "".join(f"; left out: {number} {what}" for what, number in left_out.items())
-    print(f"compared with {moment}: {text}{more}")
-
-
-# -- moments -------------------------------------------------------------------------------------
+# -- sources -------------------------------------------------------------------------------------
 
 
 @contextlib.contextmanager
 def opened_file(path: str, identity: str | None = None) -> Iterator[SnapshotFile]:
-    """Yield the keys in a snapshot, wherever it is kept, or in a data directory.
+    """Yield the keys in a snapshot, local or in object storage, or in a data directory.
 
     Args:
-        identity: file with the secret key of an encrypted one.
+        identity: file with the secret key of an encrypted snapshot.
     """
     from etcdtui.ops.backups.files import readable as local
     from etcdtui.ops.maintenance.snapshots import check
@@ -249,47 +349,75 @@ def opened_file(path: str, identity: str | None = None) -> Iterator[SnapshotFile
     with local(path, Path(identity).expanduser() if identity else None) as file:
         if not file.is_dir():
             check(file)
-        with contextlib.closing(SnapshotFile(file)) as found:
-            yield found
+        with contextlib.closing(SnapshotFile(file)) as keys:
+            yield keys
 
 
-def _source(stack: contextlib.ExitStack, path: str | None, identity: str | None) -> SnapshotFile | None:
-    return stack.enter_context(opened_file(path, identity)) if path is not None else None
+def _open_file(
+    stack: contextlib.ExitStack, path: str | None, identity: str | None
+) -> SnapshotFile | DeletedKeysFile | None:
+    from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+
+    if path is None:
+        return None
+    if is_deleted_keys_file(Path(path).expanduser()):
+        return stack.enter_context(contextlib.closing(DeletedKeysFile(Path(path).expanduser())))
+    return stack.enter_context(opened_file(path, identity))
 
 
-def _is_snapshot(word: str) -> bool:
-    """Return whether a word names a snapshot or a data directory, and not a prefix or moment."""
+def _is_file(word: str | None) -> bool:
+    """Return whether an argument names a file or a data directory, and not a prefix or a point in time."""
     from etcdtui.ops.backups.address import is_address
 
-    path = Path(word).expanduser()
-    return is_address(word) or path.is_file() or (path / "member/snap/db").is_file()
+    if not word:
+        return False
+    with contextlib.suppress(OSError, RuntimeError):
+        path = Path(word).expanduser()
+        return is_address(word) or path.is_file() or (path / "member/snap/db").is_file()
+    return False
 
 
-def _moment(
-    args: argparse.Namespace, source: SnapshotFile | None, cluster: Callable[[], Session]
-) -> tuple[Moment, str]:
-    """Return the moment that was asked for, and its name.
+def _source(
+    args: argparse.Namespace,
+    file: SnapshotFile | DeletedKeysFile | None,
+    cluster: Callable[[], Session] | None,
+    now: Moment | None,
+) -> Source:
+    """Return the source that ``--from`` and ``--at`` select.
 
     Args:
-        cluster: opens it; not called for a file.
+        cluster: returns the open cluster; None if the command works on files only.
     """
-    from etcdtui.runtime.moments import BEFORE, LAST, open_moment
+    from etcdtui.ops.deleted_keys import DeletedKeysFile
+    from etcdtui.ops.keys import to_bytes
+    from etcdtui.ops.undelete.compare import Source
+    from etcdtui.runtime import moments
 
-    if source is None:
-        return open_moment(cluster(), args.at or LAST)
-    if args.at == LAST:
-        source.with_deleted = True
-        return source, f"{source.path.name}, {BEFORE}"
+    prefix = to_bytes(args.prefix)
+    if file is None:
+        assert cluster is not None  # noqa: S101  # there is no other source
+        return moments.open_source(cluster(), args.at or moments.LAST, prefix)
+    if isinstance(file, DeletedKeysFile):
+        if args.at not in (None, moments.LAST):
+            raise UsageError(f"{file.path} holds the keys of one deletion only", "leave out --at")
+        origin = file.origin
+        name = f"{file.path.name} (revision {origin.revision} of cluster {origin.cluster_id})"
+        return Source(file, name, moments.SavedDeletion(file), lambda _revision: origin.time)
+    if args.at == moments.LAST:
+        history = moments.SnapshotHistory(file, now)
+        source = Source(history, f"{file.path.name}, {moments.BEFORE}", history)
+        return source._replace(time_of=moments.RevisionClock(cluster().profile)) if cluster else source
     revision, when = _revision(args, args.at) if args.at else (0, "")
-    if revision and not source.compacted <= revision <= source.revision:
-        reach = f"from revision {source.compacted or 1} to {source.revision}"
-        raise UsageError(f"{source.path}: revision {revision} is not in it", f"it reaches {reach}")
-    source.at = revision or source.at
-    return source, f"{source.path.name} (revision {source.at}{when})"
+    if revision and not file.compacted <= revision <= file.revision:
+        hint = f"it has the revisions {file.compacted or 1} to {file.revision}"
+        raise UsageError(f"{file.path}: revision {revision} is not in it", hint)
+    file.at = revision or file.at
+    source = Source(file, f"{file.path.name} (revision {file.at}{when})")
+    return moments.dated_by_cluster(source, cluster(), prefix) if cluster else source
 
 
 def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
-    """Return the revision that somebody means, and its time in words if they named one."""
+    """Return the revision for a number or a time, and that time as text."""
     from etcdtui.cli.target import choose, read_config
     from etcdtui.runtime.moments import find_revision
 
@@ -297,8 +425,8 @@ def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
 
 
 @contextlib.contextmanager
-def _explained(session: Session) -> Iterator[None]:
-    """Say where else deleted keys may be, if the revision was compacted away."""
+def _explaining_compaction(session: Session) -> Iterator[None]:
+    """Turn the error about a compacted revision into one that suggests a snapshot."""
     from etcdtui.ops.maintenance.snapshots import directory_for, list_snapshots
     from etcdtui.runtime.keys import was_compacted
 
@@ -307,6 +435,6 @@ def _explained(session: Session) -> Iterator[None]:
     except EtcdError as error:
         if not was_compacted(error):
             raise
-        saved = [str(each.path) for each in list_snapshots(directory_for(session.profile))]
+        saved = [str(snapshot.path) for snapshot in list_snapshots(directory_for(session.profile))]
         hint = f"the newest snapshot here: --from {saved[-1]}" if saved else "use a snapshot: --from FILE"
         raise UsageError("the cluster has compacted its history of that moment", hint) from None

@@ -1,32 +1,41 @@
-"""Where the API server of Kubernetes stores an object in etcd, and what must exist before the object.
+"""Where the Kubernetes API server stores objects in etcd.
 
-Keys are ``/registry/RESOURCE/NAMESPACE/NAME``, without the namespace where a resource has none; those of
-custom resources have their group before the resource.
+A key is ``/registry/RESOURCE/NAMESPACE/NAME``. Cluster-scoped objects have no namespace, and custom resources
+have their API group before the resource. The flag ``--etcd-prefix`` replaces the root ``/registry/``.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 ROOTS = (b"/registry/", b"/kubernetes.io/")
-"""The second one is OpenShift's."""
+"""The default roots of Kubernetes and OpenShift."""
 DEFINITIONS = "apiextensions.k8s.io/customresourcedefinitions"
 NAMESPACES = "namespaces"
 VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
-SHORT_LIVED = frozenset({"pods", "events", "leases", "endpoints", "endpointslices", "masterleases"})
-"""Resources that Kubernetes makes anew by itself."""
-_TWO_PARTS = ("services", "apiextensions.k8s.io", "apiregistration.k8s.io")
-"""First parts of the resources that have two, other than custom ones."""
-_RESOURCES = {
+SERVICES, ENDPOINTS = "services/specs", "services/endpoints"
+_API_SERVICES = "apiregistration.k8s.io/apiservices"
+_TWO_PART_RESOURCES = (SERVICES, ENDPOINTS, DEFINITIONS, _API_SERVICES)
+_IRREGULAR_RESOURCES = {
     "Node": "minions",
-    "Service": "services/specs",
-    "Endpoints": "services/endpoints",
+    "Service": SERVICES,
+    "Endpoints": ENDPOINTS,
     "Ingress": "ingress",
     "ReplicationController": "controllers",
     "CustomResourceDefinition": DEFINITIONS,
-    "APIService": "apiregistration.k8s.io/apiservices",
+    "APIService": _API_SERVICES,
 }
-"""Those whose place in etcd is not the plural of their kind."""
+"""Built-in kinds that are not stored under their plural."""
+_BUILT_IN_GROUPS = frozenset(
+    f"{name}.k8s.io"
+    for name in (
+        "admissionregistration", "apiextensions", "apiregistration", "certificates", "coordination",
+        "discovery", "events", "flowcontrol.apiserver", "internal.apiserver", "networking", "node",
+        "rbac.authorization", "resource", "scheduling", "storage", "storagemigration",
+    )
+)  # fmt: skip
+"""Built-in API groups with a dot. Every group without a dot is built in."""
 
 
 class KubernetesKey(NamedTuple):
@@ -36,67 +45,78 @@ class KubernetesKey(NamedTuple):
     resource: str
     """As in the key, such as ``deployments``, ``services/specs`` or ``example.com/widgets``."""
     namespace: str
-    """Empty where there is none."""
+    """Empty for a cluster-scoped object."""
     name: str
 
     @property
     def is_custom(self) -> bool:
         """Return whether a CustomResourceDefinition defines the resource."""
-        group, _, resource = self.resource.partition("/")
-        return bool(resource) and group not in _TWO_PARTS
-
-    @property
-    def is_short_lived(self) -> bool:
-        """Return whether Kubernetes makes such an object anew by itself."""
-        return self.resource.rpartition("/")[2] in SHORT_LIVED and not self.is_custom
+        return "/" in self.resource and self.resource not in _TWO_PART_RESOURCES
 
     @property
     def definition(self) -> bytes:
         """Return the key of the CustomResourceDefinition of a custom resource."""
         group, _, resource = self.resource.partition("/")
-        return self.root + f"{DEFINITIONS}/{resource}.{group}".encode()
+        return self.key_of(DEFINITIONS, f"{resource}.{group}")
 
     @property
     def namespace_key(self) -> bytes:
-        """Return the key of the namespace that the object is in."""
-        return self.root + f"{NAMESPACES}/{self.namespace}".encode()
+        """Return the key of the object's namespace."""
+        return self.key_of(NAMESPACES, self.namespace)
+
+    @property
+    def containers(self) -> list[bytes]:
+        """Return the keys of the namespace and the CustomResourceDefinition that the object needs."""
+        return [self.namespace_key] * bool(self.namespace) + [self.definition] * self.is_custom
+
+    def key_of(self, *parts: str) -> bytes:
+        """Return the key of another object in the same cluster. Empty parts are skipped."""
+        return self.root + "/".join(filter(None, parts)).encode("utf-8", "replace")
 
 
-def parse_key(key: bytes) -> KubernetesKey | None:
-    """Return the parts of a key; None if it is not that of an object of Kubernetes."""
-    root = next((root for root in ROOTS if key.startswith(root)), None)
+def parse_key(key: bytes, roots: tuple[bytes, ...] = ROOTS) -> KubernetesKey | None:
+    """Return the parts of a key; None if it is not the key of a Kubernetes object below one of the roots."""
+    root = next((root for root in roots if key.startswith(root)), None)
     if root is None:
         return None
     parts = key[len(root) :].decode("utf-8", "surrogateescape").split("/")
-    # The name of a group has a dot; no built-in resource has one.
-    length = 2 if parts[0] in _TWO_PARTS or "." in parts[0] else 1
+    # The name of an API group has a dot, and no built-in resource has one.
+    length = 2 if parts[0] == "services" or "." in parts[0] else 1
     resource, place = "/".join(parts[:length]), parts[length:]
     if not all(parts) or not 1 <= len(place) <= 2:
         return None
     return KubernetesKey(root, resource, place[0] if len(place) == 2 else "", place[-1])
 
 
-def group_of(key: bytes, by: str) -> bytes:
-    """Return what a key is in: its ``prefix``, or the ``kind`` or ``namespace`` of an object of Kubernetes.
+def interpretations(key: bytes) -> Iterator[KubernetesKey]:
+    """Yield the parts of a key for every root that it could have, the shortest root first."""
+    segments = key.split(b"/")
+    for length in range(max(1, len(segments) - 4), len(segments) - 1):
+        if parts := parse_key(key, (b"/".join(segments[:length]) + b"/",)):
+            yield parts
 
-    Keys that are no such objects are known by their prefix.
+
+def group_of(key: bytes, by: str, roots: tuple[bytes, ...] = ROOTS) -> bytes:
+    """Return the ``prefix`` of a key, or the ``kind`` or ``namespace`` of a Kubernetes object.
+
+    Other keys are always grouped by prefix.
     """
-    parts = parse_key(key)
+    parts = parse_key(key, roots)
     if by == "prefix" or parts is None:
         return key[: key.rfind(b"/") + 1]
     return (parts.resource if by == "kind" else parts.namespace).encode("utf-8", "surrogateescape")
 
 
-def possible_keys(root: bytes, api_version: str, kind: str, namespace: str, name: str) -> tuple[bytes, ...]:
-    """Return where an object may be that another one in `namespace` names as its owner."""
+def is_built_in(group: str) -> bool:
+    """Return whether the API server serves an API group without a CustomResourceDefinition."""
+    return "." not in group or group in _BUILT_IN_GROUPS
+
+
+def resource_of(group: str, kind: str) -> str:
+    """Return the resource under which a kind is stored. For a custom kind the plural is a guess."""
     lower = kind.lower()
     if lower.endswith(("s", "x", "ch", "sh")):
         plural = f"{lower}es"
     else:
         plural = f"{lower[:-1]}ies" if lower.endswith("y") and lower[-2:-1] not in "aeiou" else f"{lower}s"
-    resource, group = _RESOURCES.get(kind, plural), api_version.rpartition("/")[0]
-    found = [f"{resource}/{place}" for place in (f"{namespace}/{name}", name)[not namespace :]]
-    if "." in group and kind not in _RESOURCES:
-        # Of a custom resource, or of a built-in one such as policy or networking.k8s.io.
-        found = [f"{group}/{each}" for each in found] + found
-    return tuple(root + each.encode() for each in found)
+    return _IRREGULAR_RESOURCES.get(kind, plural) if is_built_in(group) else f"{group}/{plural}"

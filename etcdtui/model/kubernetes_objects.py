@@ -1,8 +1,8 @@
-"""Decodes the objects that the API server of Kubernetes stores in etcd, and writes them as YAML.
+"""Decodes the objects that the Kubernetes API server stores in etcd, and shows them as YAML.
 
-An object of a built-in kind is a protobuf message in an envelope that begins with ``k8s`` and a zero byte;
-one of a custom resource is JSON. ``kubernetes_schema.txt`` has the names of the fields of every built-in kind
-(`tests/support/kubernetes_schema.py` writes it). A field that it lacks appears by its number.
+A built-in object is a protobuf message in an envelope that begins with ``k8s`` and a zero byte. A custom
+resource is JSON or CBOR. ``kubernetes_schema.txt`` has the field names of every built-in kind
+(`tests/support/kubernetes_schema.py` generates it). A field that is not in the schema appears by its number.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from __future__ import annotations
 import base64
 import json
 import re
+import struct
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -22,8 +23,10 @@ from etcdtui.model.untrusted import read_json
 
 ENVELOPE = b"k8s\0"
 ENCRYPTED = b"k8s:enc:"
+CBOR = b"\xd9\xd9\xf7"
+"""The tag "self-described CBOR"."""
 LARGEST = 4 << 20
-"""Bytes of an object that is decoded; etcd takes 1.5 MB unless it is told otherwise."""
+"""Larger values are not decoded. By default etcd accepts 1.5 MB."""
 
 
 class Write(NamedTuple):
@@ -31,32 +34,32 @@ class Write(NamedTuple):
 
     manager: str
     time: str
-    """RFC 3339; empty when it is not said."""
+    """RFC 3339; empty if it is not recorded."""
 
 
 @dataclass(frozen=True, slots=True)
 class KubernetesObject:
-    """One object; every text in it is as it was stored."""
+    """A decoded object. Its strings are untrusted and not sanitized."""
 
     api_version: str
     kind: str
     name: str
     namespace: str
     owners: tuple[str, ...]
-    """As ``ReplicaSet web-1``."""
+    """Such as ``ReplicaSet web-1``."""
     writes: tuple[Write, ...]
     """The latest first."""
     body: Mapping[str, Any]
-    """All of it, as `kubectl get -o yaml` has it, without ``managedFields``."""
+    """The whole object as `kubectl get -o yaml` shows it, without ``managedFields``."""
 
     @property
     def is_secret(self) -> bool:
-        """Return whether its values are to be hidden until somebody asks for them."""
+        """Return whether its values are hidden until the user reveals them."""
         return self.kind == "Secret"
 
 
 class Owner(NamedTuple):
-    """Whom an object belongs to: Kubernetes deletes it once its owners are gone."""
+    """An owner reference. Kubernetes deletes an object once all of its owners are gone."""
 
     api_version: str
     kind: str
@@ -65,7 +68,7 @@ class Owner(NamedTuple):
 
 
 class Identity(NamedTuple):
-    """What decides whether a stored object lasts."""
+    """The metadata that decides whether Kubernetes keeps an object."""
 
     uid: str
     owners: tuple[Owner, ...]
@@ -73,19 +76,43 @@ class Identity(NamedTuple):
     """Whether its deletion has begun (``deletionTimestamp``)."""
 
 
+def is_binary_object(value: bytes) -> bool:
+    """Return whether a value has a header that only the API server writes."""
+    return value.startswith((ENVELOPE, ENCRYPTED))
+
+
+def looks_like_object(value: bytes) -> bool:
+    """Return whether a value may be a Kubernetes object, without decoding it."""
+    return is_binary_object(value) or _is_document(value)
+
+
+def is_known_kind(api_version: str, kind: str) -> bool:
+    """Return whether the schema has a kind of a built-in API group."""
+    return _schema_of(api_version, kind) != "meta.PartialObject"
+
+
+def _is_document(value: bytes) -> bool:
+    return value.startswith(CBOR) or (value.lstrip()[:1] == b"{" and b'"apiVersion"' in value)
+
+
+def _document(value: bytes) -> Any:
+    """Return the content of a JSON or CBOR value. Raises ValueError."""
+    return _cbor(value, len(CBOR), 0)[0] if value.startswith(CBOR) else read_json(value)
+
+
 def identity(value: bytes) -> Identity | None:
-    """Return the identity of the object in a value, which is read no further than that; None if unknown."""
+    """Return the identity of the object in a value without decoding the rest; None if it cannot be read."""
     try:
         if value.startswith(ENVELOPE):
             raw = next(data for number, _, data in wire.fields(value[len(ENVELOPE) :]) if number == 2)
             number, _, metadata = next(wire.fields(raw))
             return _identity(metadata) if number == 1 else None
-        if value.lstrip()[:1] != b"{" or b'"apiVersion"' not in value:
+        if not _is_document(value):
             return None
-        metadata = read_json(value)["metadata"]
+        metadata = _document(value)["metadata"]
         owners = tuple(
-            Owner(*(str(each.get(name, "")) for name in ("apiVersion", "kind", "name", "uid")))
-            for each in metadata.get("ownerReferences") or ()
+            Owner(*(str(owner.get(name, "")) for name in ("apiVersion", "kind", "name", "uid")))
+            for owner in metadata.get("ownerReferences") or ()
         )
         return Identity(str(metadata.get("uid", "")), owners, bool(metadata.get("deletionTimestamp")))
     except (ValueError, TypeError, AttributeError, KeyError, StopIteration):
@@ -106,23 +133,23 @@ def _identity(metadata: bytes) -> Identity:
     return Identity(uid, tuple(owners), is_deleted)
 
 
-_COUNTED = ("selfLink", "resourceVersion", "generation", "managedFields")
-"""What the API server keeps in ``metadata`` about an object's changes."""
+_BOOKKEEPING = ("selfLink", "resourceVersion", "generation", "managedFields")
+"""Fields of ``metadata`` that the API server updates with every change."""
 _REVISION = "deployment.kubernetes.io/revision"
-"""An annotation that a controller sets."""
+"""The Deployment controller sets this annotation."""
 
 
 def differ_in_status_alone(one: bytes, other: bytes) -> bool:
-    """Return whether two values are the same object but for its status, which moves on by itself."""
+    """Return whether two values are the same object, apart from the status that controllers update."""
     try:
-        wanted = _without_status(one)
-        return wanted is not None and wanted == _without_status(other)
+        declared = _without_status(one)
+        return declared is not None and declared == _without_status(other)
     except (ValueError, TypeError, AttributeError, KeyError):
         return False
 
 
 def _without_status(value: bytes) -> Any:
-    """Return what an object was told to be, read no further than needed; None if there is none."""
+    """Return a comparable form of an object without its status; None if the value is not an object."""
     if value.startswith(ENVELOPE):
         kind, raw = _envelope(value)
         names, metadata = _fields_of(_schema_of(*kind)), _fields_of("meta.ObjectMeta")
@@ -132,14 +159,15 @@ def _without_status(value: bytes) -> Any:
         first = [
             (number, data)
             for number, _, data in wire.fields(kept[0][1])
-            if _name(metadata, number) not in _COUNTED and not (number == 12 and _REVISION.encode() in data)
+            if _name(metadata, number) not in _BOOKKEEPING
+            and not (number == 12 and _REVISION.encode() in data)
         ]
         return kind, first, kept[1:]
-    if value.lstrip()[:1] != b"{" or b'"apiVersion"' not in value:
+    if not _is_document(value):
         return None
-    body = read_json(value)
-    told = {name: each for name, each in body["metadata"].items() if name not in _COUNTED}
-    return {**body, "metadata": told, "status": None}
+    body = _document(value)
+    declared = {name: part for name, part in body["metadata"].items() if name not in _BOOKKEEPING}
+    return {**body, "metadata": declared, "status": None}
 
 
 def _name(fields: Mapping[int, tuple[str, str, str]], number: int) -> str:
@@ -159,8 +187,8 @@ def decode(value: bytes) -> KubernetesObject | None:
     try:
         if value.startswith(ENVELOPE):
             return _object(_unwrapped(value))
-        if value.lstrip()[:1] == b"{" and b'"apiVersion"' in value and b'"kind"' in value:
-            return _object(read_json(value))
+        if _is_document(value) and (value.startswith(CBOR) or b'"kind"' in value):
+            return _object(_document(value))
     except (ValueError, TypeError, AttributeError, RecursionError):
         pass
     return None
@@ -168,20 +196,20 @@ def decode(value: bytes) -> KubernetesObject | None:
 
 def last_write(value: bytes) -> Write | None:
     """Return who wrote the object in a value last; None if that is not known."""
-    found = decode(value)
-    return found.writes[0] if found is not None and found.writes else None
+    decoded = decode(value)
+    return decoded.writes[0] if decoded is not None and decoded.writes else None
 
 
 def _object(body: dict[str, Any]) -> KubernetesObject:
     metadata = body.get("metadata") or {}
     writes = [
-        Write(str(each.get("manager", "")), str(each.get("time") or ""))
-        for each in metadata.get("managedFields") or ()
+        Write(str(entry.get("manager", "")), str(entry.get("time") or ""))
+        for entry in metadata.get("managedFields") or ()
     ]
     owners = tuple(
         f"{owner.get('kind', '')} {owner.get('name', '')}" for owner in metadata.get("ownerReferences") or ()
     )
-    # In protobuf a name that is not there is an empty one.
+    # Protobuf stores a missing field as an empty one.
     shown = {key: value for key, value in metadata.items() if value and key != "managedFields"}
     return KubernetesObject(
         api_version=str(body.get("apiVersion", "")),
@@ -194,15 +222,51 @@ def _object(body: dict[str, Any]) -> KubernetesObject:
     )
 
 
+# -- CBOR ----------------------------------------------------------------------------------------
+
+_CBOR_MAX_DEPTH = 100
+_CBOR_CONSTANTS = {20: False, 21: True, 22: None}
+_CBOR_FLOATS = {25: ">e", 26: ">f", 27: ">d"}
+
+
+def _cbor(data: bytes, at: int, depth: int) -> tuple[Any, int]:
+    """Return the item at an offset, and the offset after it. Raises ValueError.
+
+    Reads the part of RFC 8949 that the API server writes: definite lengths, and strings of either type.
+    """
+    if at >= len(data) or depth > _CBOR_MAX_DEPTH or data[at] & 31 > 27:
+        raise ValueError("unsupported or truncated CBOR")
+    major, info = divmod(data[at], 32)
+    end = at + 1 + (0 if info < 24 else 1 << (info - 24))
+    number = info if info < 24 else int.from_bytes(data[at + 1 : end])
+    if end + (number if 2 <= major <= 5 else 0) > len(data):
+        raise ValueError("truncated CBOR")
+    if major <= 1:
+        return -1 - number if major else number, end
+    if major <= 3:
+        return data[end : end + number].decode("utf-8", "replace"), end + number
+    if major <= 5:
+        items = []
+        for _ in range(number if major == 4 else 2 * number):
+            item, end = _cbor(data, end, depth + 1)
+            items.append(item)
+        return items if major == 4 else dict(zip(map(str, items[::2]), items[1::2], strict=True)), end
+    if major == 7 and info in _CBOR_FLOATS:
+        return struct.unpack(_CBOR_FLOATS[info], data[at + 1 : end])[0], end
+    if major == 7 and info in _CBOR_CONSTANTS:
+        return _CBOR_CONSTANTS[info], end
+    raise ValueError("unsupported CBOR")
+
+
 # -- protobuf ------------------------------------------------------------------------------------
 
 _INLINE = frozenset({
     "deviceConfiguration", "ephemeralContainerCommon", "handler", "ingressRuleValue", "localObjectReference",
     "persistentVolumeSource", "rule", "ruleWithOperations", "volumeSource",
 })  # fmt: skip
-"""Messages whose fields belong to the one around them in JSON (``json:",inline"`` in k8s.io/api)."""
+"""Messages whose fields JSON merges into the enclosing object (``json:",inline"`` in k8s.io/api)."""
 _SPELLED = {"aPIGroup": "apiGroup", "Expression": "expression", "Name": "name"}
-"""The names in JSON of the only fields whose names in protobuf are others."""
+"""The JSON names of the fields that protobuf spells differently."""
 _LIST, _MAP = "*", "%"
 """Marks of repeated fields and of maps in the schema."""
 
@@ -235,8 +299,8 @@ def _message(data: bytes, name: str, budget: wire.Budget, depth: int) -> dict[st
     for number, kind, value in wire.fields(data):
         budget.spend()
         if number not in known:
-            found = wire.guess(value, budget, depth + 1) if kind == wire.BYTES else wire.scalar(kind, value)
-            wire.add(message, str(number), found)
+            guess = wire.guess(value, budget, depth + 1) if kind == wire.BYTES else wire.scalar(kind, value)
+            wire.add(message, str(number), guess)
             continue
         field, mark, type_name = known[number]
         if mark == _MAP:
@@ -246,10 +310,10 @@ def _message(data: bytes, name: str, budget: wire.Budget, depth: int) -> dict[st
             message.setdefault(field, {})[key] = _value(*part, type_name, budget, depth)
         elif mark == _LIST:
             message.setdefault(field, []).append(_value(kind, value, type_name, budget, depth))
-        elif isinstance(found := _value(kind, value, type_name, budget, depth), dict) and field in _INLINE:
-            message.update(found)
+        elif isinstance(child := _value(kind, value, type_name, budget, depth), dict) and field in _INLINE:
+            message.update(child)
         else:
-            message[field] = found
+            message[field] = child
     return message
 
 
@@ -286,7 +350,7 @@ def _json(raw: bytes) -> Any:
 
 @cache
 def _schema() -> Mapping[str, str]:
-    """Return the line of each message."""
+    """Return the schema line of each message."""
     text = (get_data("etcdtui.model", "kubernetes_schema.txt") or b"").decode()
     lines = dict(line.split(": ", 1) for line in text.splitlines())
     return {**lines, "meta.PartialObject": "metadata 1 meta.ObjectMeta"}
@@ -294,13 +358,13 @@ def _schema() -> Mapping[str, str]:
 
 @cache
 def _fields_of(name: str) -> Mapping[int, tuple[str, str, str]]:
-    """Return name, mark and type of a message's fields by their number; none of an unknown message."""
-    found = {}
+    """Return name, mark and type of a message's fields by number; empty for an unknown message."""
+    fields = {}
     for field in filter(None, _schema().get(name, "").split(", ")):
         field_name, number, kind = field.split()
         mark = kind[0] if kind[0] in (_LIST, _MAP) else ""
-        found[int(number)] = (_SPELLED.get(field_name, field_name), mark, kind.lstrip(_LIST + _MAP))
-    return found
+        fields[int(number)] = (_SPELLED.get(field_name, field_name), mark, kind.lstrip(_LIST + _MAP))
+    return fields
 
 
 _EPOCH = datetime(1970, 1, 1)
@@ -323,11 +387,11 @@ _AMBIGUOUS = re.compile(r"(?i)y|n|yes|no|on|off|true|false|null|~|[\d.][\d._]*(e
 
 
 def yaml_lines(value: Any, indent: str = "") -> list[str]:
-    """Return a value as lines of YAML; PyYAML takes a hundred times longer for a large object."""
+    """Return a value as YAML for the screen. PyYAML takes a hundred times longer for a large object."""
     if isinstance(value, Mapping) and value:
-        return [line for key, each in value.items() for line in _entry(f"{_scalar(str(key))}:", each, indent)]
+        return [line for key, item in value.items() for line in _entry(f"{_scalar(str(key))}:", item, indent)]
     if isinstance(value, list) and value:
-        return [line for each in value for line in _item(each, indent)]
+        return [line for item in value for line in _item(item, indent)]
     return [indent + _scalar(value)]
 
 
@@ -349,7 +413,7 @@ def _item(value: Any, indent: str) -> list[str]:
 
 
 def _fits_block(text: str) -> bool:
-    """Return whether a text can be written line by line."""
+    """Return whether a text can be written as a block scalar."""
     return (
         text[0] not in " \n" and not text.endswith("\n\n") and all(c.isprintable() or c == "\n" for c in text)
     )
@@ -364,8 +428,8 @@ def _scalar(value: Any) -> str:
     return value if plain else f'"{_SPECIAL.sub(_escaped, value)}"'
 
 
-def _escaped(found: re.Match[str]) -> str:
-    character = found[0]
+def _escaped(match: re.Match[str]) -> str:
+    character = match[0]
     if character in '"\\':
         return f"\\{character}"
     return character if character.isprintable() else f"\\U{ord(character):08x}"

@@ -60,6 +60,7 @@ class Changes:
     ) -> None:
         self._session = session
         self._lock = lock
+        self.lock_key = lock.key if lock else ""
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
         self._lock_verdict = guards.Verdict(Check("change-lock"), True, "")

@@ -1,62 +1,79 @@
-"""An open cluster's keys at one revision, and the revision that it had at a time."""
+"""Reads keys as they were earlier: from a cluster's history or from a file. Maps times to revisions."""
 
 from __future__ import annotations
 
+import math
 import re
 import sqlite3
+import threading
 import time
+from bisect import bisect_left
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
-from etcdtui.errors import DeadlineExceeded, EtcdError, Refused, Unreachable, UsageError
-from etcdtui.etcd.values import KeyValue, Watch, prefix_range
-from etcdtui.model.cluster import State
+from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
+from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
+from etcdtui.model.cluster import ClusterSnapshot, State
 from etcdtui.model.text import sanitize
+from etcdtui.ops.undelete.compare import Moment, Source
+from etcdtui.ops.undelete.deletions import format_time
 from etcdtui.runtime.history import History, history_file
-from etcdtui.runtime.keys import KeyReader, reports, was_compacted
+from etcdtui.runtime.keys import KeyReader, was_compacted
 
 if TYPE_CHECKING:
+    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+    from etcdtui.ops.deleted_keys import DeletedKeysFile
     from etcdtui.runtime.session import Session
 
 _HISTORY_TIMEOUT = 120.0
-"""Seconds that reading it may take."""
-_GAP = 60.0
-"""Seconds without a record after which the revision of a time is only a guess."""
+"""Seconds that a watch of all keys may be idle."""
+_FIRST_EVENT_TIMEOUT, _NEXT_EVENT_TIMEOUT = 2.0, 10.0
+"""Seconds that a watch of a prefix may be idle. etcd sends nothing if the prefix has no more changes."""
+_WATCH_BATCH = 1000
+"""Revisions in a watch response when etcd has more history to send (``watchBatchMaxRevs``, 3.4 to 3.7)."""
+_MAX_RECORD_GAP = 60.0
+"""Seconds without a record after which the revision at a time counts as unknown."""
+_SEARCHED_SECONDS = 7 * 86_400
 _AGO = re.compile(r"(\d+)(s|m|h|d)")
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _SUGGESTED = ("1m", "5m", "15m", "1h", "6h", "1d")
 LAST = "last"
-"""The moment just before each deletion."""
+"""Selects the value of each key just before its deletion."""
 BEFORE = "the moment before their deletion"
-"""That moment in words."""
+"""`LAST` in messages."""
 MOMENT = "revision, time such as 14:05 or '2026-12-24 14:05', how long ago, such as 10m, or 'last'"
-"""What can be typed for a moment."""
+"""The accepted forms of a point in time."""
 
 
 class NothingAnswers(Unreachable):
-    """No endpoint of the cluster answers, so nobody knows what is missing."""
+    """No endpoint answers, so it is not known which keys are missing."""
 
     exit_code = exit_codes.NO_QUORUM
 
 
+def _revision_of(state: ClusterSnapshot | None) -> int:
+    """Return the highest revision that a member reported; 0 if none did."""
+    return max((status.revision for status in state.answers), default=0) if state else 0
+
+
 class ClusterMoment:
-    """All keys of a cluster as they were at a revision.
+    """All keys of a cluster at a revision.
 
     Args:
-        revision: 0 for that of now. Members that are behind it are not asked.
+        revision: 0 for the current one. Members that have not reached it are not asked.
     """
 
     is_whole = True
 
     def __init__(self, session: Session, revision: int = 0) -> None:
         self._session, self._reader = session, KeyReader(session)
-        now = max((status.revision for status in session.snapshot().answers), default=0)
-        self._reader.revision = revision or now
+        self._leases: dict[int, bool] = {}
+        self._reader.revision = revision or _revision_of(session.snapshot())
         if not self._reader.revision:
-            # This user may read keys, but no status.
+            # This user may read keys, but not the status.
             self._reader.read(b"\0", count_only=True)
         self.revision = self._reader.revision
 
@@ -64,27 +81,9 @@ class ClusterMoment:
         for page in self._reader.pages(prefix):
             yield from page.keys
 
-    def first_revision(self) -> int:
-        """Return the first revision that can still be read."""
-        first, last = 1, self.revision
-        while first < last:
-            middle = (first + last) // 2
-            try:
-                self._reader.read(b"\0", revision=middle, count_only=True)
-                last = middle
-            except EtcdError as error:
-                if not was_compacted(error):
-                    raise
-                first = middle + 1
-        return first
-
-    def watch(self, revision: int) -> Watch:
-        """Watch all keys from a revision on, with their values before each change; close it."""
-        rows = self._session.snapshot().rows
-        url = next(r.endpoint for r in rows if r.reading.answered or r.state is State.NOT_PERMITTED)
-        return self._session.reader(url).watch(
-            *prefix_range(b""), _HISTORY_TIMEOUT, revision=revision, previous=True
-        )
+    def search(self, prefix: bytes, text: bytes) -> Iterator[bytes]:
+        for progress in self._reader.search(prefix, text):
+            yield from (entry.key for entry in progress.entries)
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
         try:
@@ -94,66 +93,255 @@ class ClusterMoment:
                 return None
             raise
 
+    def is_lease_alive(self, lease: int) -> bool:
+        if lease not in self._leases:
+            self._leases[lease] = self._session.reader(self._endpoint()).lease_ttl(lease, 10) > 0
+        return self._leases[lease]
 
-class LastValues:
-    """The keys that were deleted since the last compaction, each as it was before.
+    def first_revision(self, key: bytes) -> int:
+        """Return the oldest revision that has not been compacted.
 
+        Args:
+            key: any key that the user may read.
+        """
+        first, last = 1, self.revision
+        while first < last:
+            middle = (first + last) // 2
+            try:
+                self._reader.read(key or b"\0", revision=middle, count_only=True)
+                last = middle
+            except EtcdError as error:
+                if not was_compacted(error):
+                    raise
+                first = middle + 1
+        return first
+
+    def watch(self, prefix: bytes, revision: int) -> Watch:
+        """Watch a prefix from a revision on, with the previous values. The caller closes the watch."""
+        reader = self._session.reader(self._endpoint())
+        return reader.watch(*prefix_range(prefix), _HISTORY_TIMEOUT, revision=revision, previous=True)
+
+    def _endpoint(self) -> str:
+        for row in self._session.snapshot().rows:
+            if row.reading.answered or row.state is State.NOT_PERMITTED:
+                return row.endpoint
+        raise NothingAnswers("no endpoint answers", "check `etcdtui status`")
+
+
+class ClusterHistory:
+    """The keys that were deleted since the last compaction, each with its last value.
+
+    Only the history of `prefix` is read, and that of other prefixes once a key below them is asked for.
     Raises the EtcdError family.
+
+    Args:
+        is_optional: the history only dates deletions, so a prefix without a response counts as unchanged.
     """
 
     is_whole = False
 
-    def __init__(self, session: Session) -> None:
-        self._cluster = ClusterMoment(session)
+    def __init__(self, session: Session, prefix: bytes, *, is_optional: bool = False) -> None:
+        self._cluster, self._prefix, self._is_optional = ClusterMoment(session), prefix, is_optional
+        self._lock = threading.Lock()
+        self._loaded: tuple[bytes, ...] = ()
         self._deleted: dict[bytes, int] = {}
-        """The revision that deleted each."""
-        # On the disk if they are many; the file has no name and ends with this process.
+        """The revision of each key's last deletion."""
+        self._recreated = set[bytes]()
+        # A temporary database, which moves to disk when it grows.
         self._values = sqlite3.connect("", check_same_thread=False, isolation_level=None)
         self._values.execute("CREATE TABLE last (key BLOB PRIMARY KEY, a BLOB, b INT, c INT, d INT, e INT)")
-        self.first = self._cluster.first_revision()
-        """The one at which the history begins."""
-        try:
-            self._follow()
-        except Refused as error:
-            if not was_compacted(error):
-                raise
-            # In this very moment; the next time is minutes away.
-            self.first = self._cluster.first_revision()
-            self._follow()
-
-    def _follow(self) -> None:
-        """Read all changes until now."""
-        if self.first >= self._cluster.revision:
-            return
-        # Of all keys: the last change says that there are no more.
-        with closing(reports(self._cluster.watch(self.first + 1), _HISTORY_TIMEOUT)) as found:
-            for report in found:
-                for event in report.events:
-                    if event.deleted:
-                        self._deleted[event.key.key] = event.key.mod_revision
-                        if event.previous is not None:
-                            self._values.execute(
-                                "REPLACE INTO last VALUES (?, ?, ?, ?, ?, ?)", event.previous
-                            )
-                    else:
-                        self._deleted.pop(event.key.key, None)
-                reached = report.events and report.events[-1].key.mod_revision >= self._cluster.revision
-                if reached and not report.more:
-                    return
-        raise DeadlineExceeded(f"the changes of the cluster could not be read within {_HISTORY_TIMEOUT:g} s")
+        self.first = self._cluster.first_revision(prefix)
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
-        names = sorted(key for key in self._deleted if key.startswith(prefix))
-        yield from (kv for kv in map(self.get, names) if kv is not None)
+        self._load(prefix)
+        with self._lock:
+            names = sorted(key for key in self._deleted if key.startswith(prefix))
+        yield from filter(None, map(self.get, names))
+
+    def deleted_at(self, key: bytes) -> int:
+        if not key.startswith(self._loaded):
+            self._load(self._prefix if key.startswith(self._prefix) else key[: key.rfind(b"/") + 1])
+        return self._deleted.get(key, 0)
+
+    def was_recreated(self, key: bytes) -> bool:
+        return key in self._recreated
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
-        """Return a key as it was before its deletion, or at a revision; None if that is not known."""
-        if not revision and key in self._deleted:
+        if revision:
+            return self._cluster.get(key, revision) if revision <= self._cluster.revision else None
+        if not (deleted_at := self.deleted_at(key)):
+            return None
+        with self._lock:
             row = self._values.execute("SELECT * FROM last WHERE key = ?", (key,)).fetchone()
-            if row is not None:
-                return KeyValue(*row)
-        at = revision or self._deleted.get(key, 0) - 1
-        return self._cluster.get(key, at) if at > 0 else None
+        return KeyValue(*row) if row else self._cluster.get(key, deleted_at - 1)
+
+    def _load(self, prefix: bytes) -> None:
+        with self._lock:
+            if prefix.startswith(self._loaded):
+                return
+            try:
+                self._read_history(prefix)
+            except EtcdError as error:
+                if not was_compacted(error):
+                    raise
+                # A compaction has just run, so the next one is minutes away.
+                self.first = self._cluster.first_revision(self._prefix)
+                self._read_history(prefix)
+
+    def _read_history(self, prefix: bytes) -> None:
+        if self.first < self._cluster.revision and not self._replay(prefix):
+            # An idle watch proves nothing. A watch of all keys always ends with the current revision.
+            if not prefix or not self._replay(b""):
+                raise DeadlineExceeded(
+                    f"etcd sent no history for {_HISTORY_TIMEOUT:g} s", "use --from SNAPSHOT"
+                )
+            prefix = b""
+        self._loaded += (prefix,)
+
+    def _replay(self, prefix: bytes) -> bool:
+        """Read the changes below a prefix. Return False if the watch went idle before it had caught up."""
+        revisions, has_events = set[int](), False
+        with closing(self._cluster.watch(prefix, self.first + 1)) as watch:
+            responses = iter(watch)
+            while True:
+                timeout = _NEXT_EVENT_TIMEOUT if has_events else _FIRST_EVENT_TIMEOUT
+                timer = threading.Timer(timeout if prefix else _HISTORY_TIMEOUT, watch.close)
+                timer.daemon = True
+                timer.start()
+                try:
+                    response = next(responses, None)
+                finally:
+                    timer.cancel()
+                if response is None:
+                    return self._is_optional and not has_events
+                for event in response.events:
+                    self._record(event)
+                    revisions.add(event.key.mod_revision)
+                if response.events and not response.more:
+                    is_last_batch = bool(prefix) and len(revisions) < _WATCH_BATCH
+                    if (response.revision if is_last_batch else max(revisions)) >= self._cluster.revision:
+                        return True
+                    revisions.clear()
+                has_events = has_events or bool(response.events)
+
+    def _record(self, event: KeyEvent) -> None:
+        key = event.key.key
+        if event.deleted:
+            self._deleted[key] = event.key.mod_revision
+            self._recreated.discard(key)
+            if event.previous is not None:
+                self._values.execute("REPLACE INTO last VALUES (?, ?, ?, ?, ?, ?)", event.previous)
+        elif key in self._deleted:
+            self._recreated.add(key)
+
+
+class SnapshotHistory:
+    """The keys of a snapshot, including those that were deleted before it was saved.
+
+    Args:
+        now: the cluster. If it has a key that was recreated before the snapshot, the old value is offered.
+    """
+
+    is_whole, first = True, 0
+
+    def __init__(self, file: SnapshotFile, now: Moment | None) -> None:
+        file.with_deleted = True
+        self._file, self._now = file, now
+        self._last_deletion = 1
+
+    def keys(self, prefix: bytes) -> Iterator[KeyValue]:
+        return map(self._deleted_version, self._file.keys(prefix))
+
+    def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
+        kv = self._file.get(key, revision)
+        return kv if revision or kv is None else self._deleted_version(kv)
+
+    def _deleted_version(self, kv: KeyValue) -> KeyValue:
+        earlier = self._file.get(kv.key, kv.create_revision - 1) if kv.create_revision > 1 else None
+        current = self._now.get(kv.key) if earlier and self._now else None
+        return earlier if earlier and current and current.create_revision == kv.create_revision else kv
+
+    def deleted_at(self, key: bytes) -> int:
+        if (kv := self.get(key)) is None:
+            return 0
+
+        def is_gone(revision: int) -> bool:
+            page = self._file.page(key, b"", 1, revision)
+            return not page.keys or page.keys[0].create_revision != kv.create_revision
+
+        # Neighboring keys were often deleted in the same revision.
+        guess = self._last_deletion
+        if guess <= kv.mod_revision or not is_gone(guess) or is_gone(guess - 1):
+            guess = bisect_left(range(self._file.revision + 1), True, kv.mod_revision, key=is_gone)
+        if guess > self._file.revision:
+            return 0
+        self._last_deletion = guess
+        return guess
+
+
+class SavedDeletion:
+    """The deletion log for a file that ``etcdtui del`` saved."""
+
+    first = 0
+
+    def __init__(self, file: DeletedKeysFile) -> None:
+        self._revision, self.get = file.origin.revision + 1, file.get
+
+    def deleted_at(self, key: bytes) -> int:
+        return self._revision if self.get(key) else 0
+
+
+class RevisionClock:
+    """Finds the time of a revision in the history that consoles and ``etcdtui record`` keep."""
+
+    def __init__(self, profile: str) -> None:
+        self._file = history_file(profile)
+        self._spans: list[tuple[int, float, float | None]] = []
+        """The revisions of two consecutive records, and the time of the revisions between them."""
+
+    def __call__(self, revision: int) -> float | None:
+        """Return when a revision was first recorded, in Unix seconds; None if nothing was recording then."""
+        for before, after, at in self._spans:
+            if before < revision <= after:
+                return at
+        span: tuple[int, float, float | None] = (0, math.inf, None)
+        if self._file.exists():
+            with suppress(OSError, ProviderError), closing(History(self._file, lambda _why: None)) as history:
+                span = self._find_span(history, revision)
+        self._spans.append(span)
+        return span[2]
+
+    def _find_span(self, history: History, revision: int) -> tuple[int, float, float | None]:
+        end = int(time.time()) + 2
+        seconds = range(end - _SEARCHED_SECONDS, end)
+        at = seconds.start + bisect_left(seconds, revision, key=lambda at: _revision_of(history.moment(at)))
+        before, after = history.moment(at - 1), history.moment(at)
+        if after is None or _revision_of(after) < revision:
+            return revision - 1, math.inf, None
+        is_known = before and _revision_of(before) and after.wall_time - before.wall_time <= _MAX_RECORD_GAP
+        return _revision_of(before), _revision_of(after), after.wall_time if is_known else None
+
+
+def open_source(session: Session, word: str, prefix: bytes) -> Source:
+    """Return the keys of a cluster at the point in time that the operator typed. Raises UsageError."""
+    if word not in ("", LAST):
+        return dated_by_cluster(Source(*open_revision(session, word)), session, prefix)
+    history = ClusterHistory(session, prefix)
+    hint = f"history begins at revision {history.first}; use --from SNAPSHOT for earlier deletions"
+    return Source(history, BEFORE, history, RevisionClock(session.profile), hint)
+
+
+def dated_by_cluster(source: Source, session: Session, prefix: bytes) -> Source:
+    """Return a source that takes the revisions and times of deletions from the cluster's history."""
+    history = ClusterHistory(session, prefix, is_optional=True)
+    return source._replace(log=history, time_of=RevisionClock(session.profile))
+
+
+def open_revision(session: Session, word: str) -> tuple[ClusterMoment, str]:
+    """Return the keys of a cluster at a revision or time, and its name. Raises UsageError."""
+    # A user who may not read the status does not know the current revision.
+    revision, when = find_revision(session.profile, word, _revision_of(session.snapshot()))
+    return ClusterMoment(session, revision), f"revision {revision}{when}"
 
 
 def revision_at(
@@ -161,52 +349,33 @@ def revision_at(
     at: float,
     hint: str = "name a revision, or a snapshot with --from; `etcdtui record` keeps the history",
 ) -> tuple[int, float]:
-    """Return the revision that a cluster had at a time, and when exactly that was read.
+    """Return the revision that a cluster had at a time, and the time of that record.
 
     Args:
         hint: what to do if nothing was recorded then.
 
     Raises UsageError: nothing was recorded then.
     """
-    file = history_file(profile)
+    file, state = history_file(profile), None
     if at > time.time():
-        raise UsageError(f"{_clock(at)} is yet to come")
-    found = None
+        raise UsageError(f"{format_time(at)} is in the future")
     if file.exists():
-        history = History(file, lambda _why: None)
-        try:
-            found = history.moment(at)
-        finally:
-            history.close()
-    revision = max((status.revision for status in found.answers), default=0) if found is not None else 0
-    if found is None or not revision or at - found.wall_time > _GAP:
-        raise UsageError(f"no record of the revision at {_clock(at)}", hint)
-    return revision, found.wall_time
-
-
-def _clock(at: float) -> str:
-    return datetime.fromtimestamp(at).astimezone().strftime("%Y-%m-%d %H:%M:%S")
-
-
-def open_moment(session: Session, word: str) -> tuple[ClusterMoment | LastValues, str]:
-    """Return the moment of a cluster that somebody means, and its name. Raises UsageError."""
-    if word in ("", LAST):
-        return LastValues(session), BEFORE
-    # Who may not read a status does not know the current revision.
-    now = max((status.revision for status in session.snapshot().answers), default=0)
-    revision, when = find_revision(session.profile, word, now)
-    return ClusterMoment(session, revision), f"revision {revision}{when}"
+        with closing(History(file, lambda _why: None)) as history:
+            state = history.moment(at)
+    if state is None or not _revision_of(state) or at - state.wall_time > _MAX_RECORD_GAP:
+        raise UsageError(f"no record of the revision at {format_time(at)}", hint)
+    return _revision_of(state), state.wall_time
 
 
 def find_revision(profile: str, word: str, now: int = 0) -> tuple[int, str]:
-    """Return the revision that somebody means, and its time in words if they named one. Raises UsageError.
+    """Return the revision for a number or a time, and that time as text. Raises UsageError.
 
     Args:
-        now: the latest one; 0 if it is unknown.
+        now: the current revision; 0 if it is unknown.
     """
     if not word.isdecimal():
         revision, at = revision_at(profile, parse_time(word, time.time()))
-        return revision, f", {_clock(at)}"
+        return revision, f", {format_time(at)}"
     if not 0 < int(word) <= (now or int(word)):
         raise UsageError(f"revision {word} does not exist", f"the current one is {now}" if now else MOMENT)
     return int(word), ""
@@ -216,7 +385,7 @@ def suggestions(profile: str, first: int) -> Iterator[tuple[str, int]]:
     """Yield how long ago a recorded revision was, such as ``5m``, and that revision.
 
     Args:
-        first: the earliest that can still be read.
+        first: the oldest revision that has not been compacted.
     """
     before = 0
     for word in _SUGGESTED:
@@ -242,8 +411,10 @@ def parse_time(word: str, now: float) -> float:
     try:
         if re.fullmatch(r"\d{1,2}:\d{2}(:\d{2})?", word):
             clock = datetime.strptime(word, "%H:%M:%S" if word.count(":") == 2 else "%H:%M").time()
-            found = datetime.combine(here.date(), clock).astimezone()
-            return (found if found <= here else found - timedelta(days=1)).timestamp()
+            today = datetime.combine(here.date(), clock).astimezone()
+            return (today if today <= here else today - timedelta(days=1)).timestamp()
         return datetime.fromisoformat(word).timestamp()
     except (ValueError, OverflowError):
-        raise UsageError(f"{sanitize(word, 40)!r} is no moment", f"expected a {MOMENT}") from None
+        raise UsageError(
+            f"{sanitize(word, 40)!r} is not a revision or a time", f"expected a {MOMENT}"
+        ) from None

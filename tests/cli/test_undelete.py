@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import re
 import time
+from collections import Counter
 from collections.abc import Iterator
-from contextlib import ExitStack
-from dataclasses import dataclass
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -18,13 +21,16 @@ from etcdtui.cli.arguments import Parser
 from etcdtui.errors import AlreadyDone, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import client, dial
-from etcdtui.etcd.values import KeyValue
+from etcdtui.etcd.values import KeyEvent, KeyValue
 from etcdtui.ops.undelete.chosen import ChosenKey
 from etcdtui.ops.undelete.writer import Writer
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import target
+from etcdtui.runtime import moments
 from etcdtui.runtime.history import History, history_file
-from etcdtui.runtime.moments import NothingAnswers, parse_time
+from etcdtui.runtime.moments import ClusterHistory, NothingAnswers, parse_time
+from tests.ops.rolling.test_checks import says
+from tests.ops.worlds import simple
 from tests.support.etcd import EtcdCluster, free_ports, running
 
 
@@ -83,7 +89,9 @@ def store(cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
 
 
 @pytest.mark.parametrize("source", ["history", "snapshot"])
-def test_only_what_is_gone_comes_back(store: Store, source: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_only_missing_keys_are_restored(
+    store: Store, source: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     moment = ("--at", str(store.revision)) if source == "history" else ("--from", str(store.snapshot))
     store.api.put(b"/app/7", b"newer", 20)
     before = store.all()
@@ -92,15 +100,16 @@ def test_only_what_is_gone_comes_back(store: Store, source: str, capsys: pytest.
     assert "bring back 300 keys as of" in shown
     assert "\n  /app/0\n" in shown
     assert "\n  and 250 more\n" in shown
-    assert "1 key lived by a lease" in shown
-    assert "2 keys changed since and not reset" in shown
+    assert "(--changed replaces them): /app/7" in shown
+    assert "1 key changed since and not reset" in shown
+    assert f"revision {store.revision + 1}: 300 keys" in shown
     assert store.all() == before
     assert store.run("undelete", "/", *moment, "--yes", "--except", "/app/9") == 0
     assert "299 keys written back" in capsys.readouterr().out
     after = store.all()
     assert {key: kv for key, kv in after.items() if key in before} == before
     assert after[b"/app/\x80\xff"].value == b"\0binary"
-    assert after[b"/app/0"].lease == 0
+    assert store.api.lease_ttl(after[b"/app/0"].lease, 20) > 0
     assert {kv.value for kv in after.values() if kv.key not in before} == {
         b"\0binary", *(b"value %d" % n for n in range(300) if n not in (7, 9)),
     }  # fmt: skip
@@ -141,14 +150,14 @@ def test_files_and_differences_need_no_cluster(
     later.write_bytes(b"".join(store.api.snapshot(30)))
     for words in (("--to", str(later)), ("--endpoints", store.cluster.urls[0])):
         assert run("diff", "/", "--from", str(store.snapshot), *words, "-o", "json") == 0
-        found = json.loads(capsys.readouterr().out)
-        assert len(found) == 302
-        assert found[-1] == {"change": "changed", "key": "/other", "size_before": 1, "size": 1}
+        result = json.loads(capsys.readouterr().out)
+        assert len(result) == 302
+        assert result[-1] == {"change": "changed", "key": "/other", "size_before": 1, "size": 1}
     assert store.run("diff", "/o", "--at", str(store.revision)) == 0
     assert "0 deleted, 1 changed, 0 created" in capsys.readouterr().out
 
 
-def test_differences_counted_by_what_they_are_in(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
+def test_diff_counts_by_kind_and_namespace(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
     for key in b"pods/shop/a", b"secrets/shop/b", b"secrets/shop/c", b"namespaces/shop":
         store.api.put(b"/registry/" + key, b"1", 20)
     expected = {
@@ -156,19 +165,19 @@ def test_differences_counted_by_what_they_are_in(store: Store, capsys: pytest.Ca
         "namespace": {"": 1, "/": 0, "/app/": 0, "shop": 3},
     }
     for by, counts in expected.items():
-        # The file alone, in place of a prefix, means all of it.
+        # A file in place of the prefix selects all of its keys.
         assert store.run("diff", str(store.snapshot), "--short-lived", "--by", by, "-o", "json") == 0
-        found = json.loads(capsys.readouterr().out)
-        assert {each[by]: each["created"] for each in found} == counts
-        assert {each[by]: each["deleted"] for each in found}["/app/"] == 301
+        result = json.loads(capsys.readouterr().out)
+        assert {row[by]: row["created"] for row in result} == counts
+        assert {row[by]: row["deleted"] for row in result}["/app/"] == 301
 
 
-def test_moments_that_are_not_there(store: Store) -> None:
+def test_unavailable_points_in_time_are_usage_errors(store: Store) -> None:
     with pytest.raises(UsageError, match="revision 99999999 does not exist"):
         store.run("undelete", "/", "--at", "99999999")
     with pytest.raises(UsageError, match="no record of the revision at"):
         store.run("undelete", "/", "--at", "10m")
-    with pytest.raises(UsageError, match="'noon' is no moment"):
+    with pytest.raises(UsageError, match="'noon' is not a revision or a time"):
         store.run("undelete", "/", "--at", "noon")
     with pytest.raises(UsageError, match="is not in it"):
         store.run("undelete", "/", "--from", str(store.snapshot), "--at", "99999999")
@@ -177,7 +186,7 @@ def test_moments_that_are_not_there(store: Store) -> None:
         store.run("undelete", "/", "--at", str(store.revision))
 
 
-def test_interrupted_in_the_middle_it_is_resumed_from_there(
+def test_interrupted_plan_resumes_with_the_remaining_keys(
     store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     write, calls = Writer.write, list[int]()
@@ -190,7 +199,7 @@ def test_interrupted_in_the_middle_it_is_resumed_from_there(
 
     monkeypatch.setattr(Writer, "write", once)
     assert store.run("undelete", "/app/", "--at", str(store.revision), "--yes") == 1
-    # Its values are needed although etcd may have compacted them, and what came back may have changed.
+    # By the time of the resume, etcd may have compacted the values, and restored keys may have changed.
     store.api.compact(store.api.status(20).revision, 5)
     store.api.put(b"/app/0", b"newer", 20)
     (file,) = (state_dir() / "plans").glob("*.json")
@@ -205,7 +214,7 @@ def test_interrupted_in_the_middle_it_is_resumed_from_there(
 def test_large_values_after_many_small_ones(
     store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """An answer with as many of them as of the small ones would be too large for gRPC."""
+    """A page of large values, sized for the small ones, would exceed gRPC's message limit."""
     options = tuple((name, 2 << 20 if "max_receive" in name else value) for name, value in client._OPTIONS)
     monkeypatch.setattr(client, "_OPTIONS", options)
     for number in range(12):
@@ -217,7 +226,7 @@ def test_large_values_after_many_small_ones(
     assert store.api.get(b"/z/3", 20) is not None
 
 
-def test_without_a_moment_everything_that_was_deleted_lately(
+def test_default_source_is_the_history_since_the_last_compaction(
     store: Store, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     store.api.compact(store.revision - 5, 5, physical=True)
@@ -230,7 +239,7 @@ def test_without_a_moment_everything_that_was_deleted_lately(
     assert run("undelete", "/", "--from", str(file), "--at", "last", "--to-files", str(tmp_path / "all")) == 0
     assert "303 keys as of saved-after-it.db, the moment before their deletion" in capsys.readouterr().out
     assert store.run("diff", "/") == 0
-    assert "301 deleted, 0 changed, 0 created" in capsys.readouterr().out
+    assert "301 deleted, 0 changed, 0 created, 1 recreated" in capsys.readouterr().out
     assert store.run("undelete", "/", "--yes") == 0
     assert "301 keys written back" in capsys.readouterr().out
     after = store.all()
@@ -246,7 +255,7 @@ def test_without_a_moment_everything_that_was_deleted_lately(
 
 
 def test_many_keys_that_one_call_deleted(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
-    """etcd reports them in several parts."""
+    """etcd splits the watch response into fragments."""
     for number in range(8):
         store.api.put(b"/big/%d" % number, bytes(600_000), 5)
     store.api.delete(b"/big/", 5, end=b"/big0")
@@ -254,12 +263,77 @@ def test_many_keys_that_one_call_deleted(store: Store, capsys: pytest.CaptureFix
     assert "8 keys written back" in capsys.readouterr().out
 
 
-def test_what_takes_the_space(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
+def test_deletions_are_chosen_by_revision(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
+    store.api.compact(store.revision, 20, physical=True)
+    store.api.delete(b"/other", 20)
+    first, second = store.revision + 1, store.revision + 3
+    later = store.snapshot.with_name("later.db")
+    later.write_bytes(b"".join(store.api.snapshot(30)))
+    for source in ((), ("--from", str(store.snapshot)), ("--from", str(later), "--at", "last")):
+        assert store.run("undelete", "/", *source, "--since", str(second), "--dry-run", "-o", "json") == 0
+        selection = json.loads(capsys.readouterr().out)["selection"]
+        assert Counter((row["restore"], row["deleted_revision"]) for row in selection) == {
+            (False, first): 301,
+            (True, second): 1,
+        }
+    assert store.run("diff", "/other") == 0
+    assert re.search(rf"/other .* {second} ", capsys.readouterr().out)
+    assert store.run("undelete", "/", "--yes") == 0
+    assert "2 separate deletions" in capsys.readouterr().out
+
+
+def test_keys_that_del_saved_are_restored_after_a_compaction(
+    store: Store, capsys: pytest.CaptureFixture[str]
+) -> None:
+    for name in b"abc":
+        store.api.put(b"/saved/%c" % name, b"old", 20)
+    assert main(["del", "--prefix", "/saved/", "--endpoints", store.cluster.urls[0]]) == 0
+    (file,) = re.findall(r"--from (\S+\.keys)", capsys.readouterr().err)
+    store.api.compact(store.api.put(b"/saved/c", b"new", 20), 20)
+    assert store.run("diff", file) == 0
+    assert "2 deleted, 0 changed, 0 created, 1 recreated" in capsys.readouterr().out
+    assert store.run("undelete", "/saved/", "--from", file, "--yes") == 0
+    assert [kv.value for key, kv in store.all().items() if b"saved" in key] == [b"old", b"old", b"new"]
+
+
+@pytest.mark.parametrize("revisions", [2, 1002])
+def test_history_of_other_prefixes_is_not_read(
+    store: Store, revisions: int, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """etcd sends history in batches of 1000 revisions, and the deletion is in the last batch."""
+    store.api.compact(store.revision, 20)
+    with ThreadPoolExecutor(16) as pool:
+        list(pool.map(lambda _: store.api.put(b"/mine/a", b"1", 20), range(revisions - 1)))
+    store.api.delete(b"/mine/a", 20)
+    store.api.delete(b"/other", 20)
+    record, seen = ClusterHistory._record, set()
+
+    def spy(history: ClusterHistory, event: KeyEvent) -> None:
+        seen.add(event.key.key)
+        record(history, event)
+
+    monkeypatch.setattr(ClusterHistory, "_record", spy)
+    monkeypatch.setattr(moments, "_FIRST_EVENT_TIMEOUT", 60)
+    assert store.run("diff", "/mine/") == 0
+    assert "1 deleted" in capsys.readouterr().out
+    assert seen == {b"/mine/a"}
+
+
+def test_slow_watch_does_not_hide_deletions(
+    store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    store.api.compact(store.revision, 20)
+    monkeypatch.setattr(moments, "_FIRST_EVENT_TIMEOUT", 0)
+    assert store.run("diff", "/app/") == 0
+    assert "301 deleted" in capsys.readouterr().out
+
+
+def test_space_lists_the_largest_prefixes(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
     for number in range(5):
         store.api.put(b"/big/%d" % number, bytes(1000), 5)
     assert main(["space", "/", "--endpoints", store.cluster.urls[0], "-o", "json"]) == 0
-    found = json.loads(capsys.readouterr().out)
-    assert found == {
+    result = json.loads(capsys.readouterr().out)
+    assert result == {
         "prefix": "/", "keys": 6, "bytes": 5 * 1006 + 7,
         "prefixes": [{"prefix": "/big/", "keys": 5, "bytes": 5 * 1006}],
     }  # fmt: skip
@@ -268,11 +342,11 @@ def test_what_takes_the_space(store: Store, capsys: pytest.CaptureFixture[str]) 
 
 
 @pytest.mark.parametrize("words", [("undelete", "/"), ("undelete", "/", "--at", "5"), ("diff", "/")])
-def test_nothing_is_said_of_a_cluster_that_does_not_answer(words: tuple[str, ...]) -> None:
+def test_unreachable_cluster_exits_with_5(words: tuple[str, ...]) -> None:
     (port,) = free_ports(1)
-    with pytest.raises(NothingAnswers, match="no endpoint answers") as found:
+    with pytest.raises(NothingAnswers, match="no endpoint answers") as result:
         run(*words, "--endpoints", f"127.0.0.1:{port}", "--timeout", "200ms")
-    assert found.value.exit_code == 5
+    assert result.value.exit_code == 5
 
 
 def test_time_is_found_in_the_recorded_history(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
@@ -290,7 +364,19 @@ def test_time_is_found_in_the_recorded_history(store: Store, capsys: pytest.Capt
     assert store.all()[b"/other"].value == b"2"
 
 
-def test_times_as_people_write_them() -> None:
+def test_time_of_a_revision_is_that_of_the_first_record_that_has_it() -> None:
+    start = int(time.time()) - 1000
+    with closing(History(history_file("clock"), print)) as history:
+        for seconds, revision in ((0, 10), (10, 10), (20, 15), (500, 30)):
+            history.record(replace(says(simple(3), revision=revision), wall_time=start + seconds))
+        while history.moment(start + 500) is None or history.moment(start + 500).wall_time < start + 500:
+            time.sleep(0.01)
+    clock = moments.RevisionClock("clock")
+    # Nothing was recording at the revisions 5, 20 and 40.
+    assert [clock(revision) for revision in (5, 11, 15, 20, 40)] == [None, start + 20, start + 20, None, None]
+
+
+def test_time_formats() -> None:
     now = datetime(2026, 12, 24, 5, 30).astimezone()
     for word, expected in {
         "10m": datetime(2026, 12, 24, 5, 20),

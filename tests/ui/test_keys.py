@@ -260,7 +260,12 @@ async def test_undelete_restores_only_the_marked_keys(
             app, pilot, "Deleted keys", "/app/config", "/app/sub/a", "3 deleted", "before their deletion"
         )
         # Leaving the review with Esc changes nothing and leaves no values on disk.
-        await pilot.press("space", "enter")
+        await pilot.press("slash", *"sub/a", "enter", "a")
+        await shows(app, pilot, "1 shown", "1 marked", f" {before + 1} ")
+        assert "/app/config" not in screen_text(app)
+        await pilot.press("escape", "g", "d")
+        await shows(app, pilot, "/app/config", "3 marked")
+        await pilot.press("d", "space", "enter")
         await shows(app, pilot, "bring back 1 key", "Run (y)")
         await pilot.press("escape")
         values = state_dir() / "undelete"

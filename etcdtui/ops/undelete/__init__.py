@@ -1,4 +1,4 @@
-"""Brings back deleted keys: compares a moment with now, and writes back what is chosen."""
+"""Restores deleted keys: compares an earlier state with the cluster, and writes the selected keys back."""
 
 from etcdtui.ops.undelete import plan
 

@@ -124,16 +124,12 @@ class ChosenKeys:
         except (OSError, sqlite3.Error) as error:
             raise StoreError(f"{self.path}: cannot store the values: {error}") from None
 
-    def add(self, key: ChosenKey, *, needed: bool = False) -> None:
-        """Add a key, unless it was added before."""
-        rank, unit, depth = key.position
-        row = (key.key, rank, key.value, key.revision, needed, unit or key.key, depth, key.lease)
+    def add(self, chosen: ChosenKey) -> None:
+        """Add a key."""
+        key, value, revision, (rank, unit, depth), requires, lease = chosen
+        row = (key, rank, value, revision, unit or key, depth, lease, _encode(requires))
         with self._writing():
-            self._db.execute(
-                "INSERT INTO keys VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"
-                " ON CONFLICT DO UPDATE SET needed = min(needed, ?)",
-                (*row, _encode(key.requires), needed),
-            )
+            self._db.execute("INSERT INTO keys VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?)", row)
 
     def save(self) -> None:
         """Commit the added keys to disk."""
@@ -146,13 +142,6 @@ class ChosenKeys:
             "SELECT count(*), coalesce(sum(length(key) + length(value)), 0) FROM keys"
         ).fetchone()
         return count, size
-
-    def names(self, limit: int, *, needed: bool = False) -> tuple[list[bytes], int]:
-        """Return the first keys in write order, and the number of the others."""
-        query = "SELECT key FROM keys WHERE needed = ? ORDER BY rank, key LIMIT ?"
-        keys = [key for (key,) in self._db.execute(query, (needed, limit))]
-        (count,) = self._db.execute("SELECT count(*) FROM keys WHERE needed = ?", (needed,)).fetchone()
-        return keys, count - len(keys)
 
     def next_batch(self) -> list[ChosenKey]:
         """Return the keys of the next transaction; an empty list when all are done."""

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from etcdtui.model.kubernetes_keys import CLAIMS, VOLUMES
-from etcdtui.model.kubernetes_objects import decode
+from etcdtui.model.kubernetes_keys import CLAIMS, VOLUMES, KubernetesKey, parse_key
+from etcdtui.model.kubernetes_objects import decode, identity
+from etcdtui.model.text import sanitize
+
+_MAX_NAME = 400
+"""Characters of a key in a message."""
 
 
 def field(tree: Any, *path: str) -> Any:
@@ -62,3 +66,49 @@ def read_volume(value: bytes) -> Volume | None:
     )
     is_retained = field(body, "spec", "persistentVolumeReclaimPolicy") == "Retain"
     return Volume(namespace, name, uid, is_retained, field(body, "status", "phase") in ("Released", "Failed"))
+
+
+def uid_of(value: bytes) -> str:
+    """Return the UID of the object in a value; empty if it cannot be read."""
+    stored = identity(value)
+    return "" if stored is None else stored.uid
+
+
+def is_terminating(value: bytes) -> bool:
+    """Return whether the object in a value has a deletionTimestamp."""
+    stored = identity(value)
+    return stored is not None and stored.is_deleted
+
+
+def items(tree: Any, *path: str) -> list[Any]:
+    """Return a nested list; empty if it is missing or not a list."""
+    value = field(tree, *path)
+    return value if isinstance(value, list) else []
+
+
+def true_conditions(body: Any) -> list[Any]:
+    """Return the status conditions of an object that currently hold."""
+    conditions = items(body, "status", "conditions")
+    return [condition for condition in conditions if field(condition, "status") == "True"]
+
+
+def service_addresses(value: bytes) -> list[str]:
+    """Return the addresses that no two Services may share, such as ``node port 30080``."""
+    spec = field(body_of(value), "spec")
+    ips = [field(spec, "clusterIP"), *items(spec, "clusterIPs")]
+    ports = [field(spec, "healthCheckNodePort"), *(field(port, "nodePort") for port in items(spec, "ports"))]
+    addresses = [f"ClusterIP {ip}" for ip in ips if ip and ip != "None"]
+    return list(dict.fromkeys(addresses + [f"node port {port}" for port in ports if port]))
+
+
+def describe(key: bytes, parts: KubernetesKey | None = None) -> str:
+    """Return a key for messages: ``deployments shop/web`` for a Kubernetes object."""
+    parts = parts or parse_key(key)
+    if parts is None:
+        return sanitize(key.decode(errors="replace"), _MAX_NAME)
+    return sanitize(f"{kind_of(parts)} {'/'.join(filter(None, (parts.namespace, parts.name)))}", _MAX_NAME)
+
+
+def kind_of(parts: KubernetesKey) -> str:
+    """Return the resource of a key as kubectl names it."""
+    return parts.resource.removeprefix("apiextensions.k8s.io/").removesuffix("/specs")

@@ -1,4 +1,4 @@
-"""Writes deleted keys back, each only if nobody has written it since it was compared."""
+"""The plan that writes deleted keys back, its guard and its executor."""
 
 from __future__ import annotations
 
@@ -17,50 +17,43 @@ from etcdtui.ops.keys import to_text
 from etcdtui.ops.maintenance.checks import FULL
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
-from etcdtui.ops.undelete.compare import Moment
-from etcdtui.ops.undelete.selection import Selection, Selector, Wanted, describe
+from etcdtui.ops.undelete.compare import LiveCluster, Source
+from etcdtui.ops.undelete.objects import describe
+from etcdtui.ops.undelete.review import Review, join_names
+from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.undelete.selection import Selector
 from etcdtui.ops.undelete.writer import Writer
 
 VERB = "keys.undelete"
-LISTED = 50
-"""Keys that a review names."""
 
 
 def prepare(
-    request: Request,
-    store: PlanStore,
-    then: Moment,
-    now: Moment,
-    wanted: Wanted,
-    moment: str,
-    beyond: str = "",
-) -> Plan:
-    """Choose what comes back, and return the plan that writes it; call `discard` with its ID afterwards.
+    request: Request, store: PlanStore, source: Source, now: LiveCluster, options: UndeleteFilter
+) -> tuple[Plan, Review]:
+    """Select keys and return the plan that restores them. Call `discard` with its ID afterwards.
 
     Args:
-        store: has the interrupted plans, whose values are kept.
-        moment: `then` in words.
-        beyond: what to say about earlier moments if nothing is found.
+        store: has the interrupted plans, whose values must be kept.
 
     Raises:
-        AlreadyDone: nothing is missing.
-        GuardRefused: nothing of it can come back.
+        AlreadyDone: no selected key is missing.
+        GuardRefused: none of the missing keys can be restored.
     """
-    delete_abandoned(
-        [step.args["chosen"] for each in store.entries() for step in each.plan.steps if step.verb == VERB]
-    )
-    chosen = ChosenKeys(request.plan_id, new=True)
+    steps = (step for entry in store.entries() for step in entry.plan.steps)
+    delete_abandoned([step.args["chosen"] for step in steps if step.verb == VERB])
+    chosen, scope = ChosenKeys(request.plan_id, new=True), Scope(options, source, now)
     try:
-        found = Selector(then, now, chosen).select(wanted)
+        selection = Selector(scope, now, chosen).select()
         chosen.save()
-        if chosen.total()[0]:
-            return plan_undelete(request, chosen, found, moment)
-        reasons = explain(found)
-        if found.left_out:
-            raise GuardRefused("; ".join(reasons))
-        prefix = sanitize(to_text(wanted.prefix))
-        text = f"nothing to bring back below {prefix} as of {moment}"
-        raise AlreadyDone(text, "; ".join(filter(None, (*reasons, beyond))))
+        review = Review(selection, scope.catalog)
+        if selection.restored:
+            return _plan(request, source, review, *chosen.total()), review
+        if selection.is_blocked:
+            raise GuardRefused("; ".join(review.warnings()))
+        text = f"nothing to bring back below {sanitize(to_text(options.prefix))} as of {source.name}"
+        if selection.left_out:
+            raise AlreadyDone("no key is restored with these options", "; ".join(review.warnings()))
+        raise AlreadyDone(text, "; ".join(filter(None, (*review.warnings(), source.hint))))
     except BaseException:
         chosen.delete()
         raise
@@ -69,19 +62,12 @@ def prepare(
 
 
 def discard(plan_id: str, store: PlanStore) -> None:
-    """Delete the values of a plan that was not run, unless it was interrupted and can be resumed."""
+    """Delete the values of a plan, unless it was interrupted and can be resumed."""
     if store.get(plan_id) is None:
         delete_values(plan_id)
 
 
-def plan_undelete(request: Request, chosen: ChosenKeys, found: Selection, moment: str) -> Plan:
-    """Return a plan that writes the chosen keys.
-
-    Args:
-        chosen: at least one, in the file named after the plan.
-        moment: when they had these values, in words.
-    """
-    count, size = chosen.total()
+def _plan(request: Request, source: Source, review: Review, count: int, size: int) -> Plan:
     step = Step(
         verb=VERB,
         args={"chosen": request.plan_id, "keys": count, "bytes": size},
@@ -89,35 +75,13 @@ def plan_undelete(request: Request, chosen: ChosenKeys, found: Selection, moment
         call="Txn(if the mod revision of each key is the one compared: Put the same bytes)",
         guards=(Check("writes-accepted", {"grows": True}), Check("undelete-fits", {"bytes": size})),
     )
-    title = f"bring back {plural(count, 'key')} as of {moment}"
-    return make_plan(request, "undelete", title, (step,), tuple(_consequences(chosen, found, size)), ())
-
-
-def _consequences(chosen: ChosenKeys, found: Selection, size: int) -> list[str]:
-    lines = [f"{si_bytes(size)} are written; all other keys stay as they are"]
-    asked, more = chosen.names(LISTED)
-    lines += [*map(describe, asked), *([f"and {more} more"] if more else [])]
-    needed, more = chosen.names(LISTED, needed=True)
-    if needed:
-        names = ", ".join(map(describe, needed)) + (f" and {more} more" if more else "")
-        lines.append(f"also, because they need it: {names}")
-    if found.leased:
-        lines.append(f"{plural(found.leased, 'key')} lived by a lease: without it they stay until deleted")
-    return lines + explain(found)
-
-
-def explain(found: Selection) -> list[str]:
-    """Return what does not come back or may not last, and why."""
-    lines = [f"not certain to last: {plural(count, 'key')}: {why}" for why, count in found.doubtful.items()]
-    lines += [f"left out: {plural(count, 'key')}: {why}" for why, count in found.left_out.items()]
-    if found.short_lived:
-        what = "pods, events, leases and endpoints, which Kubernetes makes anew"
-        lines.append(f"left out: {found.short_lived} {what} (--short-lived includes them)")
-    if found.status_alone:
-        lines.append(f"left out: {plural(found.status_alone, 'object')} that changed only in their status")
-    if found.changed:
-        lines.append(f"{plural(found.changed, 'key')} changed since and not reset (--changed includes them)")
-    return lines
+    consequences = (
+        *review.warnings(),
+        f"{si_bytes(size)} are written; all other keys stay as they are",
+        *review.deletions(with_keys=True),
+    )
+    title = f"bring back {plural(count, 'key')} as of {source.name}"
+    return make_plan(request, "undelete", title, (step,), consequences, ())
 
 
 @guard("undelete-fits")
@@ -145,7 +109,7 @@ def _write_back(args: Args, context: Context) -> str:
             chosen.remove(batch)
             report_progress(f"{writer.written} of {args['keys']} keys written")
         skipped = [
-            f"{plural(len(keys), 'key')} {reason}: {', '.join(map(describe, keys[:LISTED]))}"
+            f"{plural(len(keys), 'key')} {reason}: {join_names([describe(key) for key in keys])}"
             for reason, keys in chosen.skipped().items()
         ]
     chosen.delete()

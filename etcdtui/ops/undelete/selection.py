@@ -1,253 +1,398 @@
-"""Chooses what comes back, with what it needs: Kubernetes deletes an object again whose owner is gone."""
+"""Selects the keys to restore, adds the objects that they need, and puts them in a safe order.
+
+Kubernetes controllers act on every transaction. They delete an object whose owner is missing, erase a volume
+whose claim is missing, and create the claims and Secrets that a workload lacks. So an object is written with
+or after everything that it needs, and workloads are written last.
+"""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
-from typing import NamedTuple
+from functools import cache
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import CLAIMS, VOLUMES, KubernetesKey, parse_key, possible_keys
-from etcdtui.model.kubernetes_objects import Owner, identity
+from etcdtui.model.kubernetes_keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes_objects import Owner, identity, is_binary_object
 from etcdtui.model.text import sanitize
-from etcdtui.ops.keys import to_text
+from etcdtui.ops.undelete import objects, risks
 from etcdtui.ops.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
-from etcdtui.ops.undelete.compare import Difference, Moment, differences
-from etcdtui.ops.undelete.objects import read_volume
+from etcdtui.ops.undelete.compare import Difference, LiveCluster, differences
+from etcdtui.ops.undelete.deletions import Deletion, before_terminating
+from etcdtui.ops.undelete.objects import body_of, claims_prefix, read_volume, uid_of
+from etcdtui.ops.undelete.scope import Scope
 
-
-@dataclass(frozen=True, slots=True)
-class Wanted:
-    """What the operator asks for."""
-
-    prefix: bytes
-    only: tuple[str, ...] = ()
-    """Patterns of which a key must match one; see `matches`."""
-    excluded: tuple[str, ...] = ()
-    changed: bool = False
-    """Whether keys that still exist get their old value, too."""
-    short_lived: bool = False
-    """Whether to include pods, events, leases and endpoints of Kubernetes."""
-    marked: Mapping[bytes, int] | None = None
-    """These keys alone, each with the revision that was shown (0 if it was gone); None for all."""
-
-    def includes(self, key: bytes) -> bool:
-        """Return whether the patterns let a key through."""
-        name = to_text(key)
-        return (not self.only or any(matches(name, each) for each in self.only)) and not any(
-            matches(name, each) for each in self.excluded
-        )
-
-    def is_left_out(self, key: bytes) -> bool:
-        """Return whether Kubernetes makes an object anew by itself, and nobody asks for it by name."""
-        parts = parse_key(key)
-        if self.short_lived or parts is None or not parts.is_short_lived:
-            return False
-        resource = parts.resource.rpartition("/")[2]
-        named = f"/{resource}/" in f"{to_text(self.prefix)}/"
-        return not named and all(resource not in each.split("/") for each in self.only)
-
-
-def matches(key: str, pattern: str) -> bool:
-    """Return whether a pattern with ``*`` and ``?`` matches a key, or whole parts of it between slashes."""
-    return fnmatchcase(key, pattern) or fnmatchcase(f"/{key}/", f"*/{pattern.strip('/')}/*")
+_WORKLOADS = (
+    "controllers", "cronjobs", "daemonsets", "deployments", "jobs", "pods", "replicasets", "statefulsets",
+)  # fmt: skip
+_FIRST_WORKLOAD_RANK = 1000
+_CREATED_WITH_NAMESPACE = (("serviceaccounts", "default"), ("configmaps", "kube-root-ca.crt"))
+"""Controllers create these within milliseconds, so they share a transaction with their namespace."""
+RECREATED = "recreated since (--changed replaces them)"
+EXPIRED = "their lease has expired (--leased restores them without a lease)"
 
 
 @dataclass(slots=True)
 class Selection:
-    """What was found below a prefix."""
+    """The result of a `Selector`."""
 
+    restored: dict[bytes, Deletion] = field(default_factory=dict)
+    needed: set[bytes] = field(default_factory=set)
+    """Restored keys that the filter does not select, but that belong to selected ones."""
+    left_out: dict[bytes, tuple[str, Deletion]] = field(default_factory=dict)
+    """The reason for each key."""
+    is_blocked: bool = False
+    """Whether a key was left out because it cannot be restored, and not because of an option."""
+    risks: dict[str, dict[bytes, str]] = field(default_factory=dict)
+    """For each risk, the keys that have it, with a detail that may be empty."""
     changed: int = 0
     """Keys that have another value now, and keep it."""
     status_alone: int = 0
-    """Objects of Kubernetes with another status now, which is not reset."""
+    """Objects with another status now, which is not reset."""
     short_lived: int = 0
-    """Deleted objects that Kubernetes makes anew by itself, left out."""
-    leased: int = 0
-    """Chosen keys that lived by a lease."""
-    left_out: Counter[str] = field(default_factory=Counter)
-    """Number of keys by the reason why they cannot come back."""
-    doubtful: Counter[str] = field(default_factory=Counter)
-    """Number of keys that come back and may not last, by the reason."""
+    """Deleted objects that are left out because Kubernetes recreates them."""
 
 
-class _Candidate(NamedTuple):
-    """A key that can come back."""
+class _BlockedError(Exception):
+    """A key cannot be restored safely. The message says why."""
 
-    key: ChosenKey
-    rank: int
-    """Above those of all that it needs."""
-    needs: tuple[bytes, ...]
-    leased: bool
+
+@dataclass(slots=True)
+class _Candidate:
+    """A key that can be restored."""
+
+    kv: KeyValue
+    now: KeyValue | None
+    parts: KubernetesKey | None
+    position: Position = Position()  # noqa: RUF009  # immutable
+    needs: list[_Candidate] = field(default_factory=list)
+    requires: list[Requirement] = field(default_factory=list)
+    risks: list[tuple[str, str]] = field(default_factory=list)
+    may_be_collected: bool = False
+    """Whether its owner, or an owner further up, was not found."""
 
 
 class Selector:
-    """Puts the keys that are wanted into `chosen`, and what they need before them."""
+    """Adds the keys of a scope to `chosen`, with the objects that they need."""
 
-    def __init__(self, then: Moment, now: Moment, chosen: ChosenKeys) -> None:
-        self._then, self._now, self._chosen = then, now, chosen
-        self._ranks: dict[bytes, int | str] = {}
-        """Rank of each key that others need, or why it is missing."""
-        self._waiting: dict[bytes, _Candidate] = {}
-        """Those that come back once something is chosen that needs them."""
-        self._owners: dict[str, bytes | str | None] = {}
-        """Result of `_find_owner` by UID."""
-        self.found = Selection()
+    def __init__(self, scope: Scope, now: LiveCluster, chosen: ChosenKeys) -> None:
+        self._scope, self._options, self._catalog = scope, scope.options, scope.catalog
+        self._then, self._now, self._chosen = scope.source.then, now, chosen
+        self._candidates: dict[bytes, _Candidate | str | None] = {}
+        """A string is the reason why the key is blocked. None means that it is being resolved."""
+        self._claims: list[tuple[bytes, str, bytes]] = []
+        """Key, UID and volume key of each restored claim."""
+        self._undecoded_volumes: dict[bytes, _Candidate] = {}
+        self._addresses = cache(self._read_addresses)
+        self._claim_owners = cache(self._read_claim_owners)
+        self._terminating: dict[bytes, str] = {}
+        self._result = Selection()
 
-    def select(self, wanted: Wanted) -> Selection:
-        """Choose all that is wanted."""
-        found = self.found
-        for difference in self._differences(wanted):
-            _, then, now = difference
-            if then is None or not wanted.includes(then.key):
-                continue
-            if wanted.is_left_out(then.key):
-                found.short_lived += now is None
-            elif now is not None and not wanted.changed:
-                found.changed += 1
-            elif wanted.marked is None and difference.is_status_alone:
-                found.status_alone += 1
-            elif isinstance(candidate := self._candidate(then, now), str):
-                found.left_out[candidate] += 1
-            else:
-                self._choose(candidate, needed=False)
-        return found
+    def select(self) -> Selection:
+        """Select all keys. Call it once."""
+        for difference in self._differences():
+            if difference.then is not None and self._scope.includes(difference.then):
+                self._consider(difference.then, difference)
+        self._choose_undecoded_volumes()
+        for key, uid, volume in self._claims:
+            is_restored = volume in self._result.restored
+            if not is_restored and (problem := risks.volume_problem(self._catalog.current(volume), uid)):
+                self._add_risk(risks.NO_VOLUME, key, f"{self._catalog.describe(volume)} {problem}")
+        for name in self._scope.undated_namespaces:
+            self._add_risk(risks.UNDATED, name.encode())
+        return self._result
 
-    def _differences(self, wanted: Wanted) -> Iterator[Difference]:
-        if wanted.marked is None:
-            yield from differences(self._then, self._now, wanted.prefix)
+    def _differences(self) -> Iterator[Difference]:
+        if self._options.marked is None:
+            yield from differences(self._then, self._now, self._options.prefix)
             return
-        for key, revision in sorted(wanted.marked.items()):
-            then, now = self._then.get(key), self._now.get(key)
-            if (0 if now is None else now.mod_revision) != revision:
-                self.found.left_out["written or deleted by somebody else since it was listed"] += 1
+        for key, revision in sorted(self._options.marked.items()):
+            now = self._now.get(key)
+            if (0 if now is None else now.mod_revision) == revision:
+                yield Difference(key, self._then.get(key), now)
             else:
-                yield Difference(key, then, now)
+                self._leave_out(key, "written or deleted by somebody else since they were listed")
 
-    def _choose(self, candidate: _Candidate, *, needed: bool) -> None:
-        for key in candidate.needs:
-            if (waiting := self._waiting.pop(key, None)) is not None:
-                self._choose(waiting, needed=True)
-        self.found.leased += candidate.leased
-        self._chosen.add(candidate.key, needed=needed)
+    def _consider(self, kv: KeyValue, difference: Difference) -> None:
+        result, now = self._result, difference.now
+        was_deleted = now is None or difference.is_recreated
+        if kv.key in result.restored:
+            result.needed.discard(kv.key)
+        elif self._scope.is_short_lived(kv):
+            result.short_lived += now is None
+        elif was_deleted and (reason := self._scope.other_deletion(kv)):
+            self._leave_out(kv.key, reason, is_blocked=False)
+        elif now is not None and not self._options.changed:
+            result.changed += not was_deleted
+            if was_deleted:
+                self._leave_out(kv.key, RECREATED, is_blocked=False)
+                self._add_risk(risks.RECREATED, kv.key)
+        elif not was_deleted and self._options.marked is None and difference.is_status_alone:
+            result.status_alone += 1
+        else:
+            self._try_to_choose(kv, now, is_needed=False)
 
-    def _candidate(self, kv: KeyValue, now: KeyValue | None) -> _Candidate | str:
-        """Return a key with all that it needs, or why it cannot come back."""
-        parts, needs, requires, lowest = parse_key(kv.key), list[bytes](), list[Requirement](), 0
+    def _leave_out(self, key: bytes, reason: str, *, is_blocked: bool = True) -> None:
+        self._result.left_out[key] = reason, self._scope.deletions.of(key)
+        self._result.is_blocked |= is_blocked
+
+    def _add_risk(self, risk: str, key: bytes, detail: str = "") -> None:
+        self._result.risks.setdefault(risk, {})[key] = detail
+
+    # -- choosing --------------------------------------------------------------------------
+
+    def _try_to_choose(self, kv: KeyValue, now: KeyValue | None, *, is_needed: bool) -> None:
+        try:
+            candidate = self._resolve(kv, now)
+        except _BlockedError as error:
+            self._leave_out(kv.key, str(error), is_blocked=str(error) != EXPIRED)
+            return
+        if candidate is not None and candidate.position.rank == LAST_RANK:
+            self._undecoded_volumes[kv.key] = candidate
+        elif candidate is not None:
+            self._choose(candidate, is_needed=is_needed)
+
+    def _choose(self, candidate: _Candidate, *, is_needed: bool) -> None:
+        kv, now, result = candidate.kv, candidate.now, self._result
+        if kv.key in result.restored:
+            return
+        was_deleted = now is None or Difference(kv.key, kv, now).is_recreated
+        result.restored[kv.key] = self._scope.deletions.of(kv.key) if was_deleted else Deletion()
+        result.left_out.pop(kv.key, None)
+        if is_needed:
+            result.needed.add(kv.key)
+        for needed in candidate.needs:
+            self._choose(needed, is_needed=True)
+        revision, requires = 0 if now is None else now.mod_revision, tuple(candidate.requires)
+        self._chosen.add(ChosenKey(kv.key, kv.value, revision, candidate.position, requires, kv.lease))
+        for risk, detail in candidate.risks:
+            self._add_risk(risk, kv.key, detail)
+        for key in self._companions(candidate):
+            is_missing = key not in result.restored and self._catalog.current(key) is None
+            if is_missing and not self._options.excludes(key) and (companion := self._then.get(key)):
+                self._try_to_choose(companion, None, is_needed=True)
+        # All values together may not fit into memory.
+        candidate.kv, candidate.now = kv._replace(value=b""), None
+
+    def _companions(self, candidate: _Candidate) -> Iterator[bytes]:
+        """Yield the keys that come back with an object although they are written after it."""
+        kv, parts = candidate.kv, candidate.parts
+        if parts is not None and parts.resource == NAMESPACES:
+            yield from (parts.key_of(kind, parts.name, name) for kind, name in _CREATED_WITH_NAMESPACE)
+        is_claim = parts is not None and parts.resource == CLAIMS
+        if parts and is_claim and (name := objects.field(body_of(kv.value), "spec", "volumeName")):
+            key = parts.key_of(VOLUMES, str(name))
+            self._claims.append((kv.key, uid_of(kv.value), key))
+            yield key
+
+    def _choose_undecoded_volumes(self) -> None:
+        """Choose the volumes whose claim cannot be read, if no claim at all stays missing."""
+        missing_claim = cache(self._find_missing_claim)
+        for key, candidate in list(self._undecoded_volumes.items()):
+            if claim := missing_claim(claims_prefix(key)):
+                reason = f"they cannot be decoded and may belong to {claim}, which is not restored"
+                self._leave_out(key, f"{reason}; Kubernetes could erase their disks")
+            else:
+                self._choose(candidate, is_needed=not self._options.matches(key))
+
+    def _find_missing_claim(self, prefix: bytes) -> str:
+        for claim in differences(self._then, self._now, prefix):
+            if (claim.now is None or claim.is_recreated) and claim.key not in self._result.restored:
+                return self._catalog.describe(claim.key)
+        return ""
+
+    # -- resolving dependencies ------------------------------------------------------------
+
+    def _resolve(self, kv: KeyValue, now: KeyValue | None) -> _Candidate | None:
+        """Return a key with everything it needs; None within a cycle of owners. Raises _BlockedError."""
+        if kv.key not in self._candidates:
+            self._candidates[kv.key] = None
+            try:
+                self._candidates[kv.key] = self._make_candidate(kv, now)
+            except _BlockedError as error:
+                self._candidates[kv.key] = str(error)
+        candidate = self._candidates[kv.key]
+        if isinstance(candidate, str):
+            raise _BlockedError(candidate)
+        return candidate
+
+    def _make_candidate(self, kv: KeyValue, now: KeyValue | None) -> _Candidate:
+        parts = self._catalog.parse(kv)
+        candidate = _Candidate(kv if parts is None else self._before_deletion(kv), now, parts)
+        if candidate.kv.lease and not self._now.is_lease_alive(candidate.kv.lease):
+            if not self._options.leased:
+                raise _BlockedError(EXPIRED)
+            candidate.kv = candidate.kv._replace(lease=0)
+            candidate.risks.append((risks.NO_LEASE, ""))
+        if Difference(kv.key, kv, now).is_recreated:
+            self._check_replacement(candidate)
         if parts is not None:
-            lasting = self._lasting(kv)
-            if lasting is None:
-                return "its deletion had already begun at that moment, and no earlier version is kept"
-            kv, owners = lasting, self._find_owners(lasting, parts)
-            if isinstance(owners, str):
-                return owners
-            needs = (
-                [parts.definition] * parts.is_custom + [parts.namespace_key] * bool(parts.namespace) + owners
-            )
-            if parts.resource == CLAIMS and now is not None and _uid(now) != _uid(kv):
-                return "the claim was recreated; replacing it would release its new volume"
-            if parts.resource == VOLUMES:
-                claim = self._claim_of(kv)
-                if isinstance(claim, str):
-                    return claim
-                requires, lowest = claim, LAST_RANK
-                needs += [required.key for required in claim if required.uid]
-        ranks = [self._rank(key) for key in needs]
-        if missing := next((rank for rank in ranks if isinstance(rank, str)), ""):
-            return missing
-        revision = 0 if now is None else now.mod_revision
-        rank = max([lowest, *(rank + 1 for rank in ranks if isinstance(rank, int))])
-        chosen = ChosenKey(kv.key, kv.value, revision, Position(rank), tuple(requires))
-        return _Candidate(chosen, rank, tuple(needs), bool(kv.lease))
+            self._resolve_object(candidate, parts)
+        elif is_binary_object(kv.value):
+            candidate.risks.append((risks.UNKNOWN_LAYOUT, ""))
+        return candidate
 
-    def _claim_of(self, kv: KeyValue) -> list[Requirement] | str:
-        """Return what keeps Kubernetes from erasing the disk of a volume, or why nothing does."""
-        volume = read_volume(kv.value)
+    def _before_deletion(self, kv: KeyValue) -> KeyValue:
+        """Return the last version of an object before its deletion began."""
+        version, _ = before_terminating(kv, self._then.get)
+        if identity(kv.value) is None:
+            # A deletionTimestamp cannot be seen, so any write since the deletion began may have set one.
+            began = self._scope.deletions.of(kv.key).group
+            for revision in sorted(filter(None, (began, self._options.since))):
+                if kv.create_revision < revision <= kv.mod_revision:
+                    version = self._then.get(kv.key, revision - 1)
+                    break
+        if version is None:
+            raise _BlockedError(
+                "their deletion had already begun, and no earlier version is kept (use --from)"
+            )
+        return version
+
+    def _check_replacement(self, candidate: _Candidate) -> None:
+        """Refuse to replace a recreated object if that would release a volume."""
+        parts, now = candidate.parts, candidate.now
+        if parts is not None and now is not None:
+            if parts.resource == CLAIMS:
+                raise _BlockedError("the claim was recreated, and replacing it would release its new volume")
+            if uid_of(now.value) in self._claim_owners(parts.key_of(CLAIMS) + b"/"):
+                raise _BlockedError("it was recreated and owns claims, which Kubernetes would delete with it")
+        candidate.risks.append((risks.REPLACED, ""))
+
+    def _read_claim_owners(self, prefix: bytes) -> set[str]:
+        """Return the UIDs of the objects that own current claims, directly or through other objects."""
+        uids, waiting = set[str](), list(self._now.keys(prefix))
+        while waiting:
+            kv = waiting.pop()
+            stored, parts = identity(kv.value), self._catalog.parse(kv)
+            for owner in stored.owners if stored else ():
+                if parts is not None and owner.uid not in uids:
+                    uids.add(owner.uid)
+                    key = self._catalog.find_owner(owner, parts)
+                    waiting += filter(None, [self._catalog.current(key) if key else None])
+        return uids
+
+    def _resolve_object(self, candidate: _Candidate, parts: KubernetesKey) -> None:
+        kv, stored = candidate.kv, identity(candidate.kv.value)
+        for key in parts.containers:
+            self._require(candidate, key)
+        partners = self._require_owners(candidate, parts, stored.owners if stored else ())
+        if (parts.resource, parts.name) in _CREATED_WITH_NAMESPACE:
+            partners.append(parts.namespace_key)
+        rank = 0
+        if stored is None or parts.is_custom or parts.resource in _WORKLOADS:
+            # In the order of creation an owner precedes its dependents, even if they cannot be decoded.
+            rank = _FIRST_WORKLOAD_RANK + 10 * kv.create_revision + (stored is None)
+        if parts.resource == VOLUMES:
+            partners += self._require_claim(candidate)
+            rank = LAST_RANK if read_volume(kv.value) is None else rank
+        elif parts.resource == SERVICES:
+            self._reserve_addresses(kv, parts)
+        candidate.position = Position(rank, kv.key)
+        if last := max(candidate.needs, key=lambda needed: needed.position, default=None):
+            if last.kv.key in partners:
+                candidate.position = last.position._replace(depth=last.position.depth + 1)
+            else:
+                candidate.position = Position(max(rank, last.position.rank + 1), kv.key)
+        candidate.risks += risks.side_effects(kv, parts)
+        if stored is None:
+            candidate.risks.append((risks.UNDECODED, ""))
+
+    def _require(self, dependent: _Candidate, key: bytes, uid: str = "") -> None:
+        """Make sure that an object exists when `dependent` is written. Raises _BlockedError."""
+        now, name = self._catalog.current(key), self._catalog.describe(key)
+        if now is not None and objects.is_terminating(now.value):
+            if key not in self._terminating:
+                self._terminating[key] = risks.explain_terminating(now, self._catalog.parse(now), self._now)
+            raise _BlockedError(self._terminating[key])
+        if now is None or (uid and not self._has_uid(now, uid, dependent.kv)):
+            if now is not None and not (self._options.changed and self._options.matches(key)):
+                raise _BlockedError(f"{name} was recreated with another UID")
+            then = self._then.get(key)
+            if then is None or (uid and uid_of(then.value) not in ("", uid)):
+                raise _BlockedError(f"{name} is gone, and is not in {self._scope.source.name} either")
+            try:
+                if reason := self._scope.other_deletion(then):
+                    raise _BlockedError(reason)
+                needed = self._resolve(then, now)
+            except _BlockedError as error:
+                raise _BlockedError(f"they need {name}, which is left out: {error}") from None
+            if needed is None:
+                return
+            dependent.needs.append(needed)
+            dependent.may_be_collected |= needed.may_be_collected
+        dependent.requires.append(Requirement(key, uid))
+
+    def _has_uid(self, now: KeyValue, uid: str, dependent: KeyValue) -> bool:
+        """Return whether a current object is the one that `dependent` refers to."""
+        if current_uid := uid_of(now.value):
+            return current_uid == uid
+        if not self._then.is_whole and now.create_revision <= dependent.mod_revision:
+            return True
+        then = self._then.get(now.key)
+        return then is not None and (then.value == now.value or then.create_revision == now.create_revision)
+
+    def _require_owners(
+        self, candidate: _Candidate, parts: KubernetesKey, owners: tuple[Owner, ...]
+    ) -> list[bytes]:
+        """Require the owners of an object, and return their keys. One is enough to keep it alive."""
+        keys, problems, unknown = list[bytes](), list[str](), list[str]()
+        for owner in owners:
+            name = sanitize(f"{owner.kind} {owner.name}")
+            if key := self._catalog.find_owner(owner, parts):
+                try:
+                    self._require(candidate, key, owner.uid)
+                    keys.append(key)
+                except _BlockedError as error:
+                    problems.append(f"Kubernetes would delete them without their owner: {error}")
+            elif self._catalog.is_stored_here(owner, parts.root):
+                problems.append(f"Kubernetes would delete them, because their owner {name} is gone")
+            else:
+                unknown.append(name)
+        if not keys and unknown:
+            candidate.may_be_collected = True
+            candidate.risks.append((risks.NO_OWNER, unknown[0]))
+        elif not keys and problems:
+            raise _BlockedError(problems[0])
+        # The transaction of a namespace is reserved for the objects that controllers would create in it.
+        return [key for key in keys if not key.startswith(parts.key_of(NAMESPACES) + b"/")]
+
+    def _require_claim(self, candidate: _Candidate) -> list[bytes]:
+        """Keep Kubernetes from erasing the disk of a volume; return the key of its claim, if it has one."""
+        kv, volume = candidate.kv, read_volume(candidate.kv.value)
         if volume is None:
-            return "the volume cannot be decoded, so its claim cannot be checked"
-        if volume.is_being_erased:
-            return "Kubernetes had already released the volume to erase its disk"
-        if not volume.needs_claim:
+            candidate.requires.append(Requirement(claims_prefix(kv.key)))
+            return []
+        last = self._scope.deletions.last_value(kv.key)
+        final = read_volume(last.value) if last and uid_of(last.value) == uid_of(kv.value) else None
+        if volume.is_being_erased or (final is not None and final.is_being_erased):
+            raise _BlockedError("Kubernetes had released these volumes to erase their disks (policy Delete)")
+        if not volume.claim_uid:
             return []
         key = volume.claim_key(kv.key)
-        claim = self._now.get(key) or self._then.get(key)
-        if claim is None or _uid(claim) != volume.claim_uid:
-            return f"{describe(key)} is missing or has another UID, so Kubernetes would erase the disk"
-        return [Requirement(key, volume.claim_uid)]
+        try:
+            if self._options.excludes(key) and self._catalog.current(key) is None:
+                raise _BlockedError("the claim is excluded")
+            self._require(candidate, key, volume.claim_uid)
+            if candidate.may_be_collected:
+                raise _BlockedError("the owner of the claim was not found")
+        except _BlockedError as error:
+            if volume.needs_claim:
+                raise _BlockedError(f"without its claim Kubernetes would erase the disk: {error}") from None
+        if volume.is_retained:
+            candidate.requires = [required for required in candidate.requires if required.key != key]
+        return [key]
 
-    def _lasting(self, kv: KeyValue) -> KeyValue | None:
-        """Return the last version of an object before its deletion began; None if that is not kept."""
-        found: KeyValue | None = kv
-        while found is not None and (who := identity(found.value)) is not None and who.is_deleted:
-            found = self._then.get(found.key, found.mod_revision - 1) if found.version > 1 else None
-        return found
+    def _reserve_addresses(self, kv: KeyValue, parts: KubernetesKey) -> None:
+        """Refuse a Service whose ClusterIP or node port is taken: only the API server checks that."""
+        holders = self._addresses(parts.key_of(SERVICES) + b"/")
+        addresses = objects.service_addresses(kv.value)
+        for address in addresses:
+            if holders.get(address, kv.key) != kv.key:
+                detail = f"{sanitize(address)} belongs to {self._catalog.describe(holders[address])}"
+                self._add_risk(risks.ADDRESS_TAKEN, kv.key, detail)
+                raise _BlockedError("another Service has their address (use --to-files and remove it)")
+        holders.update(dict.fromkeys(addresses, kv.key))
 
-    def _rank(self, key: bytes) -> int | str:
-        """Return the rank of a key that others need, 0 where it exists, or why it cannot be had."""
-        if key not in self._ranks:
-            # Ends a circle of owners.
-            self._ranks[key] = 0
-            self._ranks[key] = self._find(key)
-        return self._ranks[key]
-
-    def _find(self, key: bytes) -> int | str:
-        now, name = self._now.get(key), describe(key)
-        if now is not None:
-            who = identity(now.value)
-            return f"{name} is still being deleted: wait until it is gone" if who and who.is_deleted else 0
-        if (then := self._then.get(key)) is None:
-            return f"{name} is gone, and did not exist at that moment either"
-        found = self._candidate(then, None)
-        if isinstance(found, str):
-            return f"{name} cannot come back: {found}"
-        self._waiting[key] = found
-        return found.rank
-
-    def _find_owners(self, kv: KeyValue, parts: KubernetesKey) -> list[bytes] | str:
-        """Return the keys of an object's owners, or why Kubernetes would delete it again."""
-        who, found = identity(kv.value), list[bytes | str | None]()
-        for owner in who.owners if who is not None else ():
-            if owner.uid not in self._owners:
-                self._owners[owner.uid] = self._find_owner(owner, parts)
-            found.append(self._owners[owner.uid])
-            if found[-1] is None:
-                name = f"{owner.kind} {sanitize(owner.name)}"
-                self.found.doubtful[f"{name}, the owner, was not found: Kubernetes may delete it again"] += 1
-        # One owner is enough.
-        reasons = [each for each in found if isinstance(each, str)]
-        return (
-            reasons[0]
-            if reasons and len(reasons) == len(found)
-            else [e for e in found if isinstance(e, bytes)]
-        )
-
-    def _find_owner(self, owner: Owner, parts: KubernetesKey) -> bytes | str | None:
-        """Return the key of an owner, why it is none any more, or None if it was not found."""
-        places = possible_keys(parts.root, owner.api_version, owner.kind, parts.namespace, owner.name)
-        for key in places:
-            now, then = self._now.get(key), self._then.get(key)
-            found = now or then
-            if found is None:
-                continue
-            if (who := identity(found.value)) is None or who.uid == owner.uid:
-                rank = self._rank(key)
-                return rank if isinstance(rank, str) else key
-            if now is not None:
-                return f"its owner, {owner.kind} {sanitize(owner.name)}, was created anew since"
-        return None
-
-
-def _uid(kv: KeyValue) -> str | None:
-    stored = identity(kv.value)
-    return None if stored is None else stored.uid
-
-
-def describe(key: bytes) -> str:
-    """Return a key as a person names it: ``deployments shop/web`` for an object of Kubernetes."""
-    parts = parse_key(key)
-    if parts is None:
-        return sanitize(to_text(key))
-    resource = parts.resource.removeprefix("apiextensions.k8s.io/").removesuffix("/specs")
-    return sanitize(f"{resource} {'/'.join(filter(None, (parts.namespace, parts.name)))}")
+    def _read_addresses(self, prefix: bytes) -> dict[str, bytes]:
+        services = self._now.keys(prefix)
+        return {address: kv.key for kv in services for address in objects.service_addresses(kv.value)}

@@ -11,14 +11,17 @@ from itertools import groupby
 
 from etcdtui.errors import EtcdError, Refused
 from etcdtui.etcd.api import EtcdWriter, Verbatim
-from etcdtui.etcd.values import KeyValue
+from etcdtui.etcd.values import KeyValue, prefix_range
+from etcdtui.model.kubernetes_keys import SERVICES
 from etcdtui.model.kubernetes_objects import identity
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Requirement
+from etcdtui.ops.undelete.objects import service_addresses
 
 CONFLICT = "written by somebody else since, and left alone"
 UNMET = "left out, because a claim, owner or namespace that they need is missing or was recreated"
 LEASE_EXPIRED = "left out, because their lease has expired since the review"
+ADDRESS_TAKEN = "left out, because another Service has taken their ClusterIP or node port"
 _CREATE, _MOD = 1, 2
 """``Compare.CREATE`` and ``Compare.MOD`` of etcd's API."""
 
@@ -28,11 +31,14 @@ class Writer:
 
     def __init__(self, api: EtcdWriter, chosen: ChosenKeys) -> None:
         self._api, self._chosen = api, chosen
+        self._addresses: dict[bytes, dict[str, bytes]] = {}
+        """For each prefix of Services, the key that holds each ClusterIP and node port."""
         self.written = 0
 
     def write(self, batch: Sequence[ChosenKey]) -> None:
         """Write keys in one transaction. If that fails, write each unit on its own, and then each key."""
-        required = self._read_required(batch)
+        is_free = not any(map(self._is_address_taken, batch))
+        required = self._read_required(batch) if is_free else None
         if required is not None and self._commit(batch, required):
             self.written += len(batch)
         elif len(batch) > 1:
@@ -43,6 +49,16 @@ class Writer:
             self.written += 1
         else:
             self._chosen.skip(batch[0].key, self._explain(batch[0]))
+
+    def _is_address_taken(self, chosen: ChosenKey) -> bool:
+        """Return whether a key is a Service whose ClusterIP or node port another Service has."""
+        root, resource, _ = chosen.key.partition(f"/{SERVICES}/".encode())
+        if not resource or not (addresses := service_addresses(chosen.value)):
+            return False
+        if root not in self._addresses:
+            services = self._api.read_range(*prefix_range(root + resource), CALL_TIMEOUT).keys
+            self._addresses[root] = {name: kv.key for kv in services for name in service_addresses(kv.value)}
+        return any(self._addresses[root].get(address, chosen.key) != chosen.key for address in addresses)
 
     def _read_required(self, batch: Sequence[ChosenKey]) -> list[KeyValue] | None:
         """Return the objects outside of a batch that it requires; None if a requirement is not met."""
@@ -112,4 +128,4 @@ class Writer:
             return CONFLICT
         if chosen.lease and self._api.lease_ttl(chosen.lease, CALL_TIMEOUT) <= 0:
             return LEASE_EXPIRED
-        return UNMET
+        return ADDRESS_TAKEN if self._is_address_taken(chosen) else UNMET

@@ -1,8 +1,7 @@
-"""What is written back, in which calls, and what a review says of it."""
+"""The executor's calls and its guard. The fake store does not prove how etcd compares revisions."""
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any, cast
@@ -16,7 +15,6 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.undelete import plan
 from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Position
-from etcdtui.ops.undelete.selection import Selection
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import simple
 
@@ -37,12 +35,12 @@ class Store:
         return True
 
     def get(self, key: bytes, _timeout: float) -> KeyValue | None:
-        found = self.keys.get(key)
-        return KeyValue(key, found[0], 1, found[1], 1, 0) if found else None
+        entry = self.keys.get(key)
+        return KeyValue(key, entry[0], 1, entry[1], 1, 0) if entry else None
 
 
 class Transactions(Store):
-    """It writes several keys at once."""
+    """A store with transactions."""
 
     ask = follow = keep_alive = Store.get
 
@@ -50,7 +48,7 @@ class Transactions(Store):
         self.calls.append(f"{call} {len(compare)}")
         if self.refuses:
             raise Refused("no", details="" if self.refuses == "-" else self.refuses)
-        if any(self.keys.get(each["key"], (b"", 0))[1] != each["mod_revision"] for each in compare):
+        if any(self.keys.get(test["key"], (b"", 0))[1] != test["mod_revision"] for test in compare):
             return SimpleNamespace(succeeded=False)
         self.keys |= {put["request_put"]["key"]: (put["request_put"]["value"], 99) for put in success}
         return SimpleNamespace(succeeded=True)
@@ -60,7 +58,7 @@ class Transactions(Store):
 def chosen() -> Iterator[ChosenKeys]:
     keys = ChosenKeys("p1", new=True)
     for number, name in enumerate((b"a", b"b", b"c")):
-        keys.add(ChosenKey(name, b"old", 0, Position(number)), needed=name == b"a")
+        keys.add(ChosenKey(name, b"old", 0, Position(number)))
     keys.save()
     yield keys
     keys.delete()
@@ -88,21 +86,21 @@ def test_keys_are_written_at_once_or_one_by_one(
     assert write_back(store, monkeypatch) == "3 keys written back"
     assert store.calls == (calls or ["Txn 3", "put a", "put b", "put c"])
     assert {key: value for key, (value, _) in store.keys.items()} == dict.fromkeys((b"a", b"b", b"c"), b"old")
-    # What has been written is kept nowhere else.
+    # The values are deleted once they are written.
     with pytest.raises(StoreError, match="no longer there"):
         ChosenKeys("p1")
 
 
-def test_what_others_have_written_since_is_left_alone(
+def test_key_that_was_written_since_is_left_alone(
     chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     store = Transactions(a=(b"new", 50), b=(b"old", 60))
-    found = write_back(store, monkeypatch)
-    assert found == "2 keys written back; 1 key written by somebody else since, and left alone: a"
+    result = write_back(store, monkeypatch)
+    assert result == "2 keys written back; 1 key written by somebody else since, and left alone: a"
     assert store.keys[b"a"] == (b"new", 50)
 
 
-def test_nothing_written_is_no_success(chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_plan_that_writes_nothing_is_stale(chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch) -> None:
     store = Transactions(a=(b"new", 50), b=(b"new", 60), c=(b"new", 70))
     with pytest.raises(PlanStale, match="3 keys written by somebody else since, and left alone: a, b, c"):
         write_back(store, monkeypatch)
@@ -131,42 +129,15 @@ QUOTA = {"db_size": 900, "db_size_in_use": 500, "db_size_quota": 1000}
     [
         (QUOTA, 449, True),
         (QUOTA, 450, False),
-        # It is full, and writes into what is free.
+        # The file is nearly at its quota, but has enough free pages.
         ({**QUOTA, "db_size": 960}, 400, True),
         ({**QUOTA, "db_size_in_use": None}, 40, True),
         ({**QUOTA, "db_size_in_use": None}, 50, False),
         ({**QUOTA, "db_size_quota": None}, 10**9, True),
     ],
 )
-def test_keys_that_would_fill_the_database_need_the_clusters_name(
+def test_keys_that_would_fill_the_database_need_an_override(
     status: dict[str, int | None], size: int, fits: bool
 ) -> None:
     verdict = evaluate(Check("undelete-fits", {"bytes": size}), says(simple(3), **status))
     assert (verdict.ok, verdict.overridable) == (fits, not fits)
-
-
-def test_a_review_says_what_comes_and_what_does_not(
-    chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    assert plan._consequences(chosen, Selection(), 12) == [
-        "12 B are written; all other keys stay as they are",
-        "b",
-        "c",
-        "also, because they need it: a",
-    ]
-    monkeypatch.setattr(plan, "LISTED", 1)
-    chosen.add(ChosenKey(b"d", b"", 0), needed=True)
-    found = Selection(
-        leased=1, changed=2, short_lived=3, left_out=Counter({"gone": 4}), doubtful=Counter({"odd": 5})
-    )
-    assert plan._consequences(chosen, found, 12)[1:] == [
-        "b",
-        "and 1 more",
-        "also, because they need it: a and 1 more",
-        "1 key lived by a lease: without it they stay until deleted",
-        "not certain to last: 5 keys: odd",
-        "left out: 4 keys: gone",
-        "left out: 3 pods, events, leases and endpoints, which Kubernetes makes anew "
-        "(--short-lived includes them)",
-        "2 keys changed since and not reset (--changed includes them)",
-    ]

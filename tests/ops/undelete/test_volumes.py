@@ -1,6 +1,5 @@
-"""A volume with reclaim policy Delete is never in etcd without its claim. Runs on a real etcd."""
+"""On a real etcd: a volume is never written without its claim, nor a Service with a taken address."""
 
-import json
 import sqlite3
 
 import pytest
@@ -11,23 +10,10 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.undelete import plan
 from etcdtui.providers.endpoints import target
 from tests.cli.test_undelete import run
+from tests.ops.undelete.store import claim, stored, volume
 from tests.support.etcd import running
 
 CLAIM, VOLUME = b"/registry/persistentvolumeclaims/shop/data", b"/registry/persistentvolumes/pv"
-
-
-def stored(kind, uid, **fields):
-    return json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"uid": uid}, **fields}).encode()
-
-
-def claim(uid="c1"):
-    return stored("PersistentVolumeClaim", uid, spec={"volumeName": "pv"})
-
-
-def volume(phase="Bound"):
-    reference = {"namespace": "shop", "name": "data", "uid": "c1"}
-    spec = {"claimRef": reference, "persistentVolumeReclaimPolicy": "Delete"}
-    return stored("PersistentVolume", "v1", spec=spec, status={"phase": phase})
 
 
 @pytest.fixture(scope="module")
@@ -73,8 +59,17 @@ def test_volume_is_left_out_if_its_claim_was_recreated(api, when, monkeypatch, c
     assert "left out" in "".join(capsys.readouterr())
 
 
+def test_service_is_left_out_if_its_address_is_taken_during_the_review(api, monkeypatch, capsys):
+    key, service = b"/registry/services/specs/shop/web", stored("Service", spec={"clusterIP": "10.0.0.7"})
+    lose(api, {key: service, CLAIM: claim()})
+    monkeypatch.setattr("etcdtui.cli.actions.confirm", lambda *_: api.put(key + b"-2", service, 20))
+    assert undelete(api, "/registry/") == 0
+    assert api.get(key, 20) is None
+    assert "has taken their ClusterIP or node port: services shop/web" in capsys.readouterr().out
+
+
 def test_released_volume_is_left_out(api):
-    lose(api, {CLAIM: claim(), VOLUME: volume("Released")})
+    lose(api, {CLAIM: claim(), VOLUME: volume(phase="Released")})
     assert undelete(api, "/registry/", "--yes") == 0
     assert api.get(VOLUME, 20) is None
 

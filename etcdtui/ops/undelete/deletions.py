@@ -1,0 +1,180 @@
+"""Works out when keys were deleted, and which of them belong to the same deletion.
+
+Kubernetes deletes a namespace in thousands of revisions. Everything that it removed because of the namespace,
+a CustomResourceDefinition or an owner counts as one deletion.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from datetime import datetime
+from typing import NamedTuple
+
+from etcdtui.etcd.values import KeyValue
+from etcdtui.model.kubernetes_keys import NAMESPACES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes_objects import identity
+from etcdtui.ops.undelete.catalog import Catalog
+from etcdtui.ops.undelete.compare import Source
+from etcdtui.ops.undelete.objects import body_of, field, is_terminating, read_volume
+
+_NOT_YET = 1 << 62
+"""Stands for the revision that will remove a terminating object."""
+
+
+class Deletion(NamedTuple):
+    """How a key was deleted. The revisions are 0 if they are not known."""
+
+    revision: int = 0
+    """The revision that removed the key."""
+    began: int = 0
+    """The revision that made the object terminating; otherwise the same as `revision`."""
+    group: int = 0
+    """`began` of the cause, or of the key itself. Keys with the same number belong to one deletion."""
+    cause: bytes = b""
+    """The namespace, definition or owner whose deletion led to this one."""
+    time: float | None = None
+    """In Unix seconds."""
+
+
+class Group(NamedTuple):
+    """The keys of one deletion."""
+
+    first: int
+    last: int
+    cause: bytes
+    time: float | None
+    keys: list[bytes]
+
+
+def group_deletions(deleted: Iterable[tuple[bytes, Deletion]]) -> list[Group]:
+    """Return keys grouped by deletion, the newest first. Keys with an unknown revision are the last group."""
+    members: dict[int, list[tuple[bytes, Deletion]]] = {}
+    for key, deletion in deleted:
+        members.setdefault(deletion.group, []).append((key, deletion))
+    return [
+        Group(
+            first,
+            max(deletion.revision for _, deletion in pairs),
+            max(deletion.cause for _, deletion in pairs),
+            min((deletion.time for _, deletion in pairs if deletion.time), default=None),
+            sorted(key for key, _ in pairs),
+        )
+        for first, pairs in sorted(members.items(), reverse=True)
+    ]
+
+
+def format_time(at: float | None, pattern: str = "%Y-%m-%d %H:%M:%S") -> str:
+    """Return a time in the local time zone; empty for None."""
+    return "" if at is None else datetime.fromtimestamp(at).astimezone().strftime(pattern)
+
+
+def deletion_json(deletion: Deletion) -> dict[str, object]:
+    """Return the JSON fields that describe how a key was deleted."""
+    at = deletion.time and datetime.fromtimestamp(deletion.time).astimezone().isoformat(timespec="seconds")
+    return {
+        "deleted_revision": deletion.revision or None,
+        "deleted_at": at,
+        "deletion": deletion.group or None,
+    }
+
+
+def before_terminating(
+    kv: KeyValue, get: Callable[[bytes, int], KeyValue | None]
+) -> tuple[KeyValue | None, int]:
+    """Return the last version of an object without a deletionTimestamp, and the revision that set it.
+
+    The version is None if it was compacted. The revision is 0 if the object is not terminating.
+    """
+    version: KeyValue | None = kv
+    began = 0
+    while version is not None and is_terminating(version.value):
+        began = version.mod_revision
+        version = get(kv.key, began - 1) if version.version > 1 else None
+    return version, began
+
+
+class Deletions:
+    """Describes the deletions in the log of a source."""
+
+    def __init__(self, source: Source, catalog: Catalog) -> None:
+        self._log, self._time_of, self._catalog = source.log, source.time_of, catalog
+        self._known: dict[bytes, Deletion] = {}
+
+    def of(self, key: bytes) -> Deletion:
+        """Return the last deletion of a key."""
+        if key not in self._known:
+            # This entry ends the recursion if owners form a cycle.
+            self._known[key] = Deletion()
+            self._known[key] = self._read(key)
+        return self._known[key]
+
+    def of_container(self, key: bytes) -> Deletion:
+        """Return the last deletion of a namespace or definition, even if it has not finished yet."""
+        current, now = self._catalog.current(key), self._catalog.now
+        if current is None or now is None or not is_terminating(current.value):
+            return self.of(key)
+        if key not in self._known or self._known[key].revision != _NOT_YET:
+            _, began = before_terminating(current, now.get)
+            self._known[key] = Deletion(_NOT_YET, began, began, b"", _deletion_time(current))
+        return self._known[key]
+
+    def last_value(self, key: bytes) -> KeyValue | None:
+        """Return a key as it was just before it was removed; None if that is not known."""
+        return self._log.get(key) if self._log and self._log.deleted_at(key) else None
+
+    def _read(self, key: bytes) -> Deletion:
+        if self._log is None or not (revision := self._log.deleted_at(key)):
+            return Deletion()
+        last = self._log.get(key)
+        if last is None or (parts := self._catalog.parse(last)) is None:
+            return Deletion(revision, revision, revision, b"", self._time_of(revision))
+        began = before_terminating(last, self._log.get)[1] or self._guess_began(last, parts) or revision
+        time = self._time_of(began) or _deletion_time(last)
+        for parent, deletion in self._parents(last, parts, began):
+            if 0 < deletion.began <= began:
+                return Deletion(
+                    revision, began, deletion.group, deletion.cause or parent, time or deletion.time
+                )
+        return Deletion(revision, began, began, b"", time)
+
+    def _guess_began(self, last: KeyValue, parts: KubernetesKey) -> int:
+        """Return when an encrypted namespace became terminating; 0 for other objects.
+
+        The namespace controller deletes the default ServiceAccount before it first updates the namespace.
+        So the version of the namespace at that revision is the one that began the deletion.
+        """
+        if self._log is None or parts.resource != NAMESPACES or identity(last.value) is not None:
+            return 0
+        removed = self._log.deleted_at(parts.key_of("serviceaccounts", parts.name, "default"))
+        is_same_deletion = last.create_revision < removed < self._log.deleted_at(last.key)
+        version = self._log.get(last.key, removed) if is_same_deletion else None
+        return version.mod_revision if version is not None and version.version > 1 else 0
+
+    def _parents(self, last: KeyValue, parts: KubernetesKey, began: int) -> Iterator[tuple[bytes, Deletion]]:
+        """Yield the deletions that may have caused the deletion of an object."""
+        for key in parts.containers:
+            if not self._has_survived(key, began) and began <= (deletion := self.of_container(key)).revision:
+                yield key, deletion
+        stored = identity(last.value)
+        keys = [self._catalog.find_owner(owner, parts) for owner in (stored.owners if stored else ())]
+        if parts.resource == VOLUMES and (volume := read_volume(last.value)) and volume.is_released:
+            keys.append(volume.claim_key(last.key))
+        yield from ((key, self.of(key)) for key in keys if key and not self._has_survived(key, began))
+
+    def _has_survived(self, key: bytes, revision: int) -> bool:
+        """Return whether an object has existed since before a revision. Then its history need not be read."""
+        current = self._catalog.current(key)
+        return (
+            current is not None and current.create_revision < revision and not is_terminating(current.value)
+        )
+
+
+def _deletion_time(kv: KeyValue) -> float | None:
+    """Return when the API server was asked to delete a terminating object."""
+    metadata = field(body_of(kv.value), "metadata") if is_terminating(kv.value) else None
+    with suppress(TypeError, ValueError, OverflowError):
+        deadline = datetime.fromisoformat(field(metadata, "deletionTimestamp")).timestamp()
+        at = deadline - int(field(metadata, "deletionGracePeriodSeconds") or 0)
+        return at if 0 < at < 1 << 33 else None
+    return None
