@@ -1,4 +1,4 @@
-"""What etcd will refuse, case by case; tests/runtime/test_membership.py asks a real one the same."""
+"""Tests the predicted refusals of etcd. tests/runtime/test_membership.py checks them against a real etcd."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def seen(
     leader: int = 1,
     version: str = "3.5.1",
 ) -> ClusterSnapshot:
-    """Members 1, 2, ...; then the unstarted voters, then a learner that ``answers`` or is ``silent``."""
+    """Return a cluster with voters 1, 2, ..., then unstarted voters, then an optional learner."""
     seats = [Seat(n, n) for n in range(1, voters + 1)]
     for n in down:
         seats[n - 1].up, seats[n - 1].seen, seats[n - 1].run = False, "silent", RunState.STOPPED
@@ -40,7 +40,7 @@ def seen(
 
 
 def since(snapshot: ClusterSnapshot, ages: dict[int, float]) -> ClusterSnapshot:
-    """The members by ID have answered for so many seconds."""
+    """Return the state in which these members, by ID, have been responding for this many seconds."""
     rows = tuple(
         replace(row, reading=replace(row.reading, answering_since=snapshot.taken_at - ages[row.member_id]))
         if row.member_id in ages
@@ -147,15 +147,15 @@ def test_newer_releases_add_members_while_one_is_down(version: str, refused: boo
     [({2: 5.0, 3: 60.0}, 0.0), ({2: 4.5, 3: 60.0}, 0.5), ({2: 1.0, 3: 3.0}, 4.0), ({1: 0.0}, 0.0)],
 )
 def test_etcd_counts_a_member_as_connected_after_five_seconds(ages: dict[int, float], wait: float) -> None:
-    """The leader, which is asked, is connected to itself at any time."""
+    """The leader handles the request and always counts as connected to itself."""
     found = add(since(seen(3), ages))
     assert found.refused is (wait > 0) and found.wait == pytest.approx(wait)
-    # Of five, four are enough to let one go: the slowest does not matter.
+    # With five voters, four connected voters are enough for a removal, so the slowest does not matter.
     assert remove(5)(since(seen(5), {2: 0.0})).wait == 0.0
 
 
 def at(snapshot: ClusterSnapshot, indexes: dict[int, int]) -> ClusterSnapshot:
-    """The members by ID are at these raft indexes."""
+    """Return the state with these raft indexes, by member ID."""
     rows = []
     for row in snapshot.rows:
         status = row.reading.status
@@ -191,7 +191,7 @@ def test_changes_go_to_the_leaders_version() -> None:
     assert membership.leader_version(replace(mixed, rows=tuple(nobody))) == "3.4.9"
 
 
-# -- what a loss would mean --------------------------------------------------------------------
+# -- effect of a member failure ----------------------------------------------------------------
 
 
 UP, DOWN = build.up, build.down
@@ -234,13 +234,13 @@ def test_who_leads_next_is_healthy_and_close_behind() -> None:
     shot = at(seen(4, down=(2,)), {1: 100, 3: 80, 4: 90})
     assert getattr(transferee(shot), "name", "") == "n4"
     assert getattr(transferee(shot, prefer=(3,)), "name", "") == "n3"
-    # One that is ahead of the leader's last answer is no better than one that has all.
+    # A member ahead of the leader's last polled index ranks no higher than a member that is level with it.
     assert getattr(transferee(at(shot, {3: 100, 4: 105})), "name", "") == "n3"
     assert transferee(seen(2, down=(2,), leader=1)) is None
 
 
 def test_ids_are_those_that_etcd_derives() -> None:
-    """From its log, where n1 had two peer URLs and n2 one."""
+    """The IDs are from the log of a cluster in which n1 had two peer URLs and n2 had one."""
     n1 = membership.member_id(["http://127.0.0.1:2390", "http://127.0.0.1:2380"], "lab")
     n2 = membership.member_id(["http://127.0.0.1:2381"], "lab")
     assert (n1, n2) == (0x454D2D00DDA8999C, 0x8DE7689C441306FB)

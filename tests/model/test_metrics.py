@@ -1,4 +1,4 @@
-"""Metrics as real members publish them, and what is made of two readings."""
+"""Tests parsing the metrics of real members, and the values derived from two scrapes."""
 
 from __future__ import annotations
 
@@ -108,7 +108,7 @@ def test_what_was_sent_to_a_member_that_was_down_is_not_the_networks_fault(
 
 
 def performing(*measures: Measures, **node: object) -> list[str]:
-    """What is found where the members of a healthy cluster do so."""
+    """Return the performance findings for a healthy cluster with these measurements."""
     shot = healthy()
     rows = tuple(replace(row, node=replace(row.node, **node)) for row in shot.rows if row.node)  # type: ignore[arg-type]
     measured = {

@@ -1,4 +1,4 @@
-"""The quorum arithmetic, and which rows have a vote."""
+"""Tests the quorum arithmetic and which rows count as voters."""
 
 from __future__ import annotations
 
@@ -184,10 +184,10 @@ def test_a_lost_way_is_no_lost_quorum() -> None:
     blind = quorum_status(build.snapshot([way_lost, way_lost, way_lost]))
     assert (blind.has_quorum, blind.is_uncertain) == (False, True)
     assert blind.sentence() == "0 of 3 voters healthy, quorum 2, status of 3 unknown"
-    # Two are proven down: whatever the third is, there is no quorum.
+    # Two members are known to be down, so there is no quorum regardless of the third.
     lost = quorum_status(build.snapshot([way_lost, build.down(2), build.down(3)]))
     assert (lost.is_uncertain, lost.sentence()) == (False, "0 of 3 voters healthy, quorum 2: quorum lost")
-    # A member that never started has no vote to give.
+    # A member that never started cannot vote.
     assert not quorum_status(build.snapshot([build.up(1, 0)], [build.member(1), Member(2)])).is_uncertain
 
 
@@ -202,12 +202,12 @@ def test_those_that_do_not_follow_the_leader_are_told() -> None:
     assert views(shot) == "n1, n2 follow n1; n3 knows no leader"
     assert not is_settled(shot)
     assert is_settled(snapshot(members(2), {url(n): answer(n) for n in (1, 2)}))
-    # Too few for a quorum: that is how it stays. What the second said last counts for nothing.
+    # Too few members respond for a quorum, so the state is settled. n2's last status is ignored.
     few = {url(1): answer(1, 0, 8), url(2): down(answer(2)), url(3): answer(3, 0, 9)}
     alone = snapshot(members(5), few)
     assert (cut_off(alone), is_settled(alone)) == ((), True)
     assert views(alone) == "n1, n3 know no leader"
-    # They are just enough, and elect one in a moment.
+    # Just enough members respond for a quorum, so they will elect a leader shortly.
     assert not is_settled(snapshot(members(3), few))
 
 
@@ -225,7 +225,7 @@ def test_what_brings_the_quorum_back_is_told() -> None:
 
 
 def test_a_started_member_waits_for_its_peers() -> None:
-    """Etcd answers nobody after a start before a quorum has elected a leader."""
+    """After a start, etcd responds to no client until a quorum has elected a leader."""
     states = (RunState.RUNNING, RunState.STOPPED, RunState.STOPPED)
     few = build.snapshot([build.down()] * 3, nodes=[build.node(n, s) for n, s in enumerate(states, 1)])
     assert [waits_for_peers(few, row) for row in few.rows] == [True, False, False]

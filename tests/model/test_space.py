@@ -30,7 +30,7 @@ def test_the_leader_is_defragmented_last_and_a_done_voter_takes_over() -> None:
 
 
 def test_a_member_that_lags_is_not_chosen_to_lead() -> None:
-    """Also where it is the only one that is defragmented already."""
+    """This holds even if it is the only member that is already defragmented."""
     far = {"raft_index": 10_000}
     taker = transferee(snapshot([up(1, 2, **far), up(2, 2, **far), up(3, 2, raft_index=0)]), prefer=(3,))
     assert taker is not None

@@ -1,4 +1,4 @@
-"""Values as they are stored, written out by hand: Kubernetes objects, JSON, text, bytes, hostile ones."""
+"""Tests displaying manually encoded values: Kubernetes objects, JSON, text, bytes and hostile input."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.etcd.test_newer_fields import number, text
 
 
 def stored(api_version: bytes, kind: bytes, message: bytes) -> bytes:
-    """An object as the API server stores it."""
+    """Return an object encoded as the API server stores it."""
     return b"k8s\0" + text(1, text(1, api_version) + text(2, kind)) + text(2, message)
 
 

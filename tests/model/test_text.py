@@ -5,7 +5,7 @@ from etcdtui.model.text import coarse_rtt, duration, plural, rtt_step, sanitize,
 
 @pytest.mark.parametrize(
     ("size", "shown"),
-    # What go-humanize's Bytes gives, etcdctl's function.
+    # The output of go-humanize's Bytes, which etcdctl uses.
     [
         (0, "0 B"),
         (9, "9 B"),

@@ -1,4 +1,4 @@
-"""Joining members, nodes and readings."""
+"""Tests joining members, nodes and endpoint statuses into rows."""
 
 from etcdtui.model.cluster import RunState, State
 from etcdtui.model.topology import join_rows
@@ -73,11 +73,11 @@ def test_unsettled() -> None:
 
 
 def test_a_node_of_another_cluster_is_not_taken_by_its_name() -> None:
-    """As that of Kubernetes' events on the same host."""
+    """For example, Kubernetes' events cluster on the same host."""
     ours = member(1, peer_urls=("http://a:2380",), client_urls=("http://a:2379",))
     events = node(1, peer_urls=("http://a:2383",), client_urls=("http://a:2382",))
     moved = node(1, peer_urls=("http://b:2380",), client_urls=("http://b:2379",))
     assert [row.node for row in join_rows([ours], [events], {})] == [None, events]
     assert [row.node for row in join_rows([ours], [moved], {})] == [moved]
-    # It answers as a member of another cluster: only the name is the same.
+    # The node responds as a member of another cluster and only has the same name.
     assert join_rows([ours], [moved], {"http://b:2379": up(7)})[0].node is None

@@ -1,4 +1,4 @@
-"""Hostile JSON and YAML end in a ValueError, whatever they hold."""
+"""Tests that hostile JSON and YAML always raise ValueError."""
 
 from __future__ import annotations
 
@@ -26,7 +26,6 @@ def test_what_is_too_deep_or_grows_by_itself_is_refused() -> None:
 
 
 def test_a_line_of_a_log_ends_nothing() -> None:
-    """One with thousands of brackets is text like any other."""
     line = '{"msg":' + DEEP
     assert read_line(line).text == line
     assert exit_reason([line, '{"level":"fatal","msg":"disk full"}']) == "disk full"

@@ -1,4 +1,4 @@
-"""What other releases refuse and ignore: the table, and the real programs on its side."""
+"""Tests the table of settings that etcd versions refuse or ignore, also against the real binaries."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def _said(program: Path, *args: str) -> str:
 
 
 def test_the_table_says_what_every_release_says() -> None:
-    """Compare it with ``--help``; where that differs, with whether the program takes the flag."""
+    """Compare with ``--help``. If that differs, check whether the binary accepts the flag."""
     programs = binaries()
     if len(programs) < 2:
         missing("a second etcd", "make tools says why")
@@ -94,7 +94,7 @@ def test_the_table_says_what_every_release_says() -> None:
             listed = name in helps[version]
             told = not refused([Setting(name, "1", "", is_flag=True)], release)
             if told is not listed:
-                # Some are missing in its help, others are still there after they have gone.
+                # Some accepted flags are missing from the help, and some removed flags are still listed.
                 listed = "flag provided but not defined" not in _said(program, f"--{name}=1", "--version")
             if told is not listed:
                 wrong.append(f"etcd {version} {'knows' if listed else 'does not know'} --{name}")

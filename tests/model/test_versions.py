@@ -1,4 +1,4 @@
-"""Version strings: read, and put in order."""
+"""Tests parsing and ordering version strings."""
 
 from __future__ import annotations
 

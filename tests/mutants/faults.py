@@ -1,4 +1,4 @@
-"""Small faults in a module's source, one by one: a check gone, a bound off by one, a reversed condition."""
+"""Generates single mutations of a module: a removed check, an off-by-one bound, a negated condition."""
 
 from __future__ import annotations
 
@@ -17,32 +17,32 @@ _ARITHMETIC: dict[type[ast.operator], type[ast.operator]] = {
 }  # fmt: skip
 _NAMES = {"min": "max", "max": "min", "any": "all", "all": "any"}
 _TEXT = ("sanitize", "plural", "_and")
-"""Functions whose arguments are only read by people."""
+"""Functions that only format messages, so their arguments are not mutated."""
 AROUND = 50
-"""Characters that are shown before and behind a change."""
+"""The number of context characters shown before and after a change."""
 
 
 @dataclass(frozen=True)
 class Fault:
-    """One fault."""
+    """One mutation."""
 
     file: str
     lines: range
-    """Those of the statement, without what stands in it."""
+    """The lines of the statement, excluding its body."""
     function: str
-    """Name of the outermost function or method, empty for a constant of the module."""
+    """The name of the outermost function or method; empty for a module constant."""
     before: str
     after: str
-    """Both are the changed line of the statement, as Python would write it."""
+    """`before` and `after` are the changed line of the statement, as unparsed by Python."""
     top: ast.stmt
-    """The statement of the module with the fault in it."""
+    """The top-level statement that contains the mutation."""
 
     def __str__(self) -> str:
         return f"{self.function or 'module'}: {self.before}  ->  {self.after}"
 
 
 def faults(file: str, source: str) -> Iterator[Fault]:
-    """Return the faults of a module, in the order of its lines; sentences and annotations have none."""
+    """Yield a module's mutations in line order. Messages and annotations are not mutated."""
     tree = ast.parse(source)
     for top in tree.body:
         if isinstance(top, ast.FunctionDef):
@@ -71,7 +71,7 @@ def _of(file: str, top: ast.stmt, root: ast.stmt, function: str) -> Iterator[Fau
 
 
 def _short(before: str, after: str) -> tuple[str, str]:
-    """Return two lines without most of what they begin and end with alike."""
+    """Shorten the common prefix and suffix of two lines."""
     start = _alike(before, after)
     end = _alike(before[start:][::-1], after[start:][::-1])
 
@@ -104,9 +104,9 @@ def _put(parent: ast.AST, name: str, place: int | None, node: ast.AST) -> None:
 def _nodes(
     root: ast.AST, statement: ast.stmt
 ) -> Iterator[tuple[ast.AST, str, int | None, ast.stmt | ast.expr, ast.stmt]]:
-    """Return each statement and expression with its place in its parent, and the statement it stands in.
+    """Yield each statement and expression with its position in its parent and its enclosing statement.
 
-    What is only text is left out.
+    Nodes that only produce text are skipped.
     """
     for name, value in ast.iter_fields(root):
         if name in ("annotation", "returns", "decorator_list", "args") and not isinstance(root, ast.Call):
@@ -121,7 +121,7 @@ def _nodes(
 
 
 def _is_text(node: ast.AST) -> bool:
-    """Return whether nothing but a sentence would change."""
+    """Return whether mutating the node would change only a message."""
     if isinstance(node, ast.Expr):
         return isinstance(node.value, ast.Constant)
     if isinstance(node, ast.IfExp):
@@ -136,7 +136,7 @@ def _is_text(node: ast.AST) -> bool:
 
 
 def _is_timeout(node: ast.AST) -> bool:
-    """Return whether it says how long to wait at most: a second more is no fault."""
+    """Return whether the node is a timeout, where one more second is not a bug."""
     if isinstance(node, ast.keyword):
         return (node.arg or "").endswith("timeout") and isinstance(node.value, ast.Constant)
     name = node.targets[0] if isinstance(node, ast.Assign) else getattr(node, "target", None)
@@ -144,7 +144,7 @@ def _is_timeout(node: ast.AST) -> bool:
 
 
 def _is_for_types(node: ast.expr) -> bool:
-    """Return whether it is a look for None or a type, or `or ""`: where one is missing, mypy says so."""
+    """Return whether the node is a None check, a type check or `or ""`. mypy catches their removal."""
     if isinstance(node, ast.Constant):
         return node.value == ""
     if isinstance(node, ast.Call):

@@ -1,1 +1,1 @@
-"""What releases offered, and the tests that it goes on working."""
+"""The recorded interfaces of past releases, and the tests that they keep working."""

@@ -1,6 +1,6 @@
-"""Writes what a release offered to ``tests/released/COMMIT``: ``python -m tests.released CHECKOUT``.
+"""Records a release's interfaces in ``tests/released/COMMIT``: ``python -m tests.released CHECKOUT``.
 
-It asks the release itself: its parser, its commands on a demo cluster, and the files that these leave behind.
+It runs the release itself and records its parser, its output on a demo cluster, and the files that it writes.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ def walk(name, parser):
 
 print(json.dumps(dict(walk("", build_parser()))))
 """
-"""Prints the commands, their arguments and flags; choices after an equals sign."""
+"""A script that prints the commands with their arguments and flags. Choices follow an equals sign."""
 KEYMAP = r"""
 import json
 from etcdtui.ops.registry import ACTIONS
@@ -77,7 +77,7 @@ for draft in (hosts, kube):
     text = with_profile(file, draft.name, draft.mapping()).after
 print(text, end="")
 """
-"""Prints what the wizard saves."""
+"""A script that prints the configuration that the wizard saves."""
 WORDS = r"""
 import enum, importlib, json, pkgutil
 import etcdtui
@@ -90,24 +90,24 @@ for each in pkgutil.walk_packages(etcdtui.__path__, "etcdtui."):
                 found[name] = sorted(value)
 print(json.dumps(found))
 """
-"""Prints the words that stand for a state, a severity or an outcome in JSON."""
+"""A script that prints the JSON values of states, severities and outcomes."""
 OUTPUTS = {
     "status": ["status"], "members": ["members"], "health": ["health"], "plans": ["plans"],
     "dry run": ["stop", "n1", "--dry-run"], "action": ["restart", "n2", "--yes"],
 }  # fmt: skip
-"""Commands whose JSON scripts read."""
+"""The commands whose JSON output scripts depend on."""
 PLANS = {"stop": ["stop", "n2"], "scale": ["scale", "5"], "compact": ["compact", "--keep", "2"]}
-"""Plans to save."""
+"""The plans to save."""
 CODES = {
     "config check /nowhere.yaml": 2, "status nowhere": 2, "launch": 2, "status --no-such-flag": 2,
     "status --endpoints 127.0.0.1:1 --timeout 100ms": 5, "health --endpoints 127.0.0.1:1 --timeout 100ms": 5,
     "themes": 0, "config path": 0, "audit": 0,
 }  # fmt: skip
-"""Commands that need no cluster."""
+"""Commands that need no cluster, for recording their exit codes."""
 
 
 class Release:
-    """A checkout, run with a home of its own."""
+    """Runs a checkout with its own home directory."""
 
     def __init__(self, checkout: Path, home: Path) -> None:
         self.home = home
@@ -126,13 +126,13 @@ class Release:
         return subprocess.Popen(argv, env=self._environment, cwd=self.home, text=True, **kwargs)
 
     def run(self, *words: str) -> tuple[int, str]:
-        """Run a command; return its exit code and what it prints."""
+        """Run a command and return its exit code and output."""
         with self.start(*words, stdin=-3, stdout=-1, stderr=-2 if words[0] != "-c" else None) as process:
             text, _ = process.communicate(timeout=300)
         return process.returncode, text
 
     def ask(self, program: str) -> str:
-        """Return what a program prints that imports the release."""
+        """Run a script that imports the release and return its output."""
         code, text = self.run("-c", program)
         if code:
             raise SystemExit(f"the release does not answer:\n{program}")
@@ -156,7 +156,7 @@ class Release:
         os.close(slave)
 
     def interrupt(self) -> None:
-        """Kill a console that has just added a member."""
+        """Kill a console right after it has added a member."""
         argv = ("scale", "5", "--yes", "--local", "--dir", str(self.data))
         with self.start(*argv, stdout=subprocess.DEVNULL) as console:
             while console.poll() is None:
@@ -189,7 +189,7 @@ KINDS = {
 
 
 def fields(value: Any, path: str = "") -> dict[str, str]:
-    """Return the kind of each value in a JSON value by its path; empty for `null` alone."""
+    """Return the type of each value in a JSON document by path; empty if it is always `null`."""
     found = {path: KINDS.get(type(value).__name__, "")} if path else {}
     inner = [(f"{path}[]", item) for item in value] if isinstance(value, list) else []
     if isinstance(value, dict) and not path.endswith(".args"):
@@ -201,11 +201,11 @@ def fields(value: Any, path: str = "") -> dict[str, str]:
 
 
 def record(checkout: Path, folder: Path, home: Path) -> None:
-    """Write everything that a checkout offers."""
+    """Record all interfaces of a checkout."""
     release = Release(checkout, home)
 
     def neutral(text: str) -> str:
-        """Return a text without the names of this machine."""
+        """Replace this machine's paths and host name in a text."""
         caches = str(cache_dir().parent)
         for old, new in (
             (str(home), "/home/ops"),

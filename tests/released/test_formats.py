@@ -1,4 +1,4 @@
-"""Small records without a format number are read; the same ones with a newer number are not."""
+"""Tests that small records are read without a format number, and ignored or refused with a newer one."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ __all__ = ["release", "stage"]
 
 
 def number(file: Path, value: int) -> None:
-    """Give a record that format number."""
+    """Set the format number of a record."""
     file.write_text(json.dumps({**json.loads(file.read_text()), "format": value}))
 
 

@@ -1,4 +1,4 @@
-"""What releases offered goes on working: `python -m tests.released CHECKOUT` has recorded it."""
+"""Tests that past releases' interfaces keep working. `python -m tests.released CHECKOUT` records them."""
 
 from __future__ import annotations
 
@@ -48,26 +48,25 @@ def _date(folder: Path) -> str:
 RELEASES = sorted((file.parent for file in Path(__file__).parent.glob("*/released.txt")), key=_date)
 """Oldest first."""
 VALUES = ("3", "5s", "a:1", "x", "bash")
-"""One of these is right for every argument."""
+"""Every argument accepts at least one of these values."""
 LINES = {"ctl": "ctl endpoint status"}
-"""What to type for a command that is none without another one."""
+"""The full command line for commands that require a subcommand."""
 
 
 @pytest.fixture(params=RELEASES, ids=lambda path: path.name)
 def release(request: pytest.FixtureRequest) -> Path:
-    """The folder of a release."""
+    """Return the folder with a release's recordings."""
     found: Path = request.param
     return found
 
 
 def read(file: Path) -> Any:
-    """Return what was recorded."""
     return json.loads(file.read_text())
 
 
 @pytest.fixture(scope="module")
 def parser() -> Parser:
-    """Today's parser of the whole command line."""
+    """Return the current parser for the whole command line."""
     return build_parser()
 
 
@@ -101,13 +100,13 @@ def test_commands_and_flags(release: Path, parser: Parser) -> None:
 
 
 def test_exit_codes(capsys: pytest.CaptureFixture[str]) -> None:
-    """Where releases disagree, the last one counts."""
+    """If releases disagree, the latest one applies."""
     codes = {line: code for each in RELEASES for line, code in read(each / "exit_codes.json").items()}
     assert {line: main(line.split()) for line in codes} == codes
 
 
 def test_keys_as_own_bindings(release: Path, tmp_path: Path) -> None:
-    """Whoever has written down all keys of a release keeps them, whatever is new since."""
+    """A keymap that lists all keys of a release stays valid, regardless of keys added since."""
     keymap = {name: keys.split(",") for name, keys in read(release / "keymap.json").items() if keys}
     file = tmp_path / "config.yaml"
     file.write_text(json.dumps({"ui": {"keymap": keymap}}))
@@ -124,7 +123,6 @@ def test_configurations(release: Path, name: str) -> None:
 
 
 def test_json(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Every value is there, and of the kind that it had."""
     snapshot = healthy()
     check = Check("quorum")
     step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
@@ -146,7 +144,7 @@ def test_json(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for name, kinds in outputs(release).items():
         found, last = today.get(name, outcome), outputs(RELEASES[-1])[name]
         for path, kind in kinds.items():
-            # Where releases disagree, the last one counts.
+            # If releases disagree, the latest one applies.
             wanted = last.get(path) or kind
             if path not in found or (wanted and found[path] not in ("", wanted)):
                 wrong.append(f"{name} {path}: {wanted or 'null'}, now {found.get(path, 'gone')}")
@@ -154,13 +152,13 @@ def test_json(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def outputs(release: Path) -> dict[str, dict[str, str]]:
-    """Return the kinds of all values that a release printed as JSON."""
+    """Return the types of all values that a release printed as JSON."""
     lines = (release / "audit.jsonl").read_text().splitlines()
     return {**read(release / "json.json"), "audit": fields([json.loads(line) for line in lines])}
 
 
 def test_columns_of_the_status_table(release: Path) -> None:
-    """Scripts count them."""
+    """Scripts select columns by position."""
     today = [f"[].{column.key}" for column in printed_columns(newer())]
     released = [path for path in read(release / "json.json")["status"] if path in today]
     assert len(released) > 15
@@ -170,14 +168,14 @@ def test_columns_of_the_status_table(release: Path) -> None:
 
 
 def test_words_in_json(release: Path) -> None:
-    """Scripts compare them."""
+    """Scripts compare against these values in JSON output."""
     today = {"State": State, "RunState": RunState, "Severity": Severity, "Outcome": Outcome}
     for name, words in read(release / "words.json").items():
         assert set(words) <= set(today[name]), name
 
 
 def test_own_themes(release: Path) -> None:
-    """A theme that somebody copied from a release, and changed."""
+    """Users copy a release's theme and modify it."""
     theme = load_theme(release / "theme.yaml")
     assert theme.name == "dark"
     assert theme.to_textual().variables["tone-leader"] == theme.variables["tone-leader"]
@@ -193,7 +191,7 @@ def test_saved_plans(release: Path) -> None:
 
 
 def test_interrupted_plans(release: Path, tmp_path: Path) -> None:
-    """A plan that was adding a member can be resumed and undone."""
+    """The recorded plan was adding a member."""
     data = read(release / "interrupted.json")
     (tmp_path / f"{data['plan']['id']}.json").write_text(json.dumps(data))
     kept = PlanStore(tmp_path)
@@ -232,7 +230,7 @@ def test_the_history(release: Path, tmp_path: Path) -> None:
 
 
 def test_other_fields_need_another_format() -> None:
-    """Change both: an older etcdtui must call a file newer, not damaged."""
+    """Change both together, so that an older etcdtui reports a file as newer instead of damaged."""
     names = {
         kind: " ".join(field.name for field in dataclass_fields(kind))
         for kind in (StoredPlan, StepState, Plan, Step)

@@ -1,4 +1,4 @@
-"""Renamed commands and flags work under their old names, and say today's."""
+"""Tests that renamed commands and flags still work under their old names, and print the new name."""
 
 from __future__ import annotations
 
@@ -42,6 +42,5 @@ def test_old_names_are_hidden(capsys: pytest.CaptureFixture[str]) -> None:
 def test_an_old_name_counts_only_where_it_was() -> None:
     with pytest.raises(UsageError, match="unrecognized arguments: --founded"):
         build_parser("status").parse_args(["status", "--founded"])
-    # After -- it is no flag.
     found = build_parser("demo").parse_args(["demo"])
     assert not found.keep_running

@@ -1,4 +1,4 @@
-"""A signal ends a process whose main thread hangs."""
+"""Tests that a signal terminates a process whose main thread hangs."""
 
 from __future__ import annotations
 

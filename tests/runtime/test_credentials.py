@@ -1,4 +1,4 @@
-"""Certificates and passwords that are replaced while a real cluster is watched."""
+"""Tests replacing certificates and passwords while a real cluster is being polled."""
 
 from __future__ import annotations
 
@@ -27,15 +27,17 @@ from tests.support.tools import GUARDED
 
 WATCHED = 4.0
 SELDOM = 8
-"""How often a member that refuses us may be asked in that time: status, members and alarms wait longer each
-time. Without that it would be asked twenty times for each."""
+"""The maximum number of requests to a rejecting member within `WATCHED` seconds.
+
+Status, member and alarm requests back off. Otherwise each would be sent twenty times.
+"""
 
 
 @contextlib.contextmanager
 def watching(profile: Profile, urls: list[str]) -> Iterator[Watch]:
-    """Watch a cluster that accepts us."""
+    """Poll a cluster that accepts our credentials."""
     watch, provider = Watch(), open_provider(profile)
-    # On a host with several etcds only one would be found.
+    # Set the seeds explicitly, because detection finds only one etcd on a host that runs several.
     setattr(provider, "seeds", lambda: tuple(urls))  # noqa: B010
     poller = Poller(provider, watch, refresh=0.2)
     poller.start()
@@ -48,7 +50,7 @@ def watching(profile: Profile, urls: list[str]) -> Iterator[Watch]:
 
 
 def count(member: Proc, text: str) -> int:
-    """How often a member's log has a text."""
+    """Return the number of times a text occurs in a member's log."""
     return member.log.read_text(errors="replace").count(text)
 
 
@@ -63,7 +65,7 @@ def directly(urls: list[str], files: tuple[Path, Path, Path]) -> Iterator[Profil
 
 @contextlib.contextmanager
 def by_ssh(_: list[str], files: tuple[Path, Path, Path]) -> Iterator[Profile]:
-    """The files are those of the host."""
+    """Yield an SSH profile that reads the TLS files on the host."""
     root = files[0].parent
     with sshds(root) as (server,):
         yield profile_of(server, root, host_tls=HostTls(*map(str, files)))
@@ -83,7 +85,7 @@ def test_renewed_certificates(way: Callable[..., object], tmp_path: Path) -> Non
         copy("ca.pem", "client.pem", "client-key.pem")
         files = ours / "ca.pem", ours / "client.pem", ours / "client-key.pem"
         with way(cluster.urls, files) as profile, watching(profile, cluster.urls) as watch:  # type: ignore[attr-defined]
-            # The member gets another CA. We trust that too, and have a certificate of the old one.
+            # The member switches to a new CA. We trust it too, but our certificate is still from the old CA.
             make_pki(theirs)
             copy("ca.pem")
             member.kill()
@@ -123,7 +125,7 @@ def test_changed_password(tmp_path: Path) -> None:
 
 
 def test_a_console_on_kubernetes_reads_its_files_again(tmp_path: Path) -> None:
-    """The user may be the one that the bootstrap creates."""
+    """The user defaults to the one that the bootstrap creates."""
     file = tmp_path / "password"
     file.write_text("first\n")
     boot = KubeBootstrap(auth=True)
