@@ -121,7 +121,7 @@ UNHEALTHY = membership.UNHEALTHY
         (lambda s: update(s, peer(3)), seen(3), membership.PEER_URL_EXISTS, "member n3 has that peer URL"),
     ],
 )  # fmt: skip
-def test_what_etcd_refuses(
+def test_refusals_are_predicted(
     predict: Callable[[ClusterSnapshot], Prediction],
     snapshot: ClusterSnapshot,
     message: str,
@@ -174,7 +174,7 @@ def test_a_learner_must_hold_nine_tenths_of_the_leaders_log(index: int, refused:
     )
 
 
-def test_changes_go_to_the_leaders_version() -> None:
+def test_leader_version_falls_back_to_the_lowest_version() -> None:
     mixed = seen(3)
     rows = []
     for row, version in zip(mixed.rows, ("3.5.1", "3.4.9", "3.10.0"), strict=True):
@@ -215,11 +215,11 @@ UP, DOWN = build.up, build.down
         (build.snapshot([], nodes=[build.node(4)]), 0, "n4 is not a member: quorum does not depend on it"),
     ],
 )  # fmt: skip
-def test_what_a_failure_would_mean(snapshot: ClusterSnapshot, row: int, sentence: str) -> None:
+def test_effect_of_a_member_failure_is_described(snapshot: ClusterSnapshot, row: int, sentence: str) -> None:
     assert loss_sentence(snapshot, snapshot.rows[row]) == sentence
 
 
-def test_why_a_voter_is_not_healthy() -> None:
+def test_unhealthy_voter_reasons() -> None:
     readings = [
         UP(1), DOWN(2), UP(3, 0), UP(4, 9, raft_term=1), UP(5, cluster_id=0xF0), UP(77), UP(7),
     ]  # fmt: skip
@@ -230,7 +230,7 @@ def test_why_a_voter_is_not_healthy() -> None:
     ]  # fmt: skip
 
 
-def test_who_leads_next_is_healthy_and_close_behind() -> None:
+def test_leadership_goes_to_a_healthy_voter_with_little_lag() -> None:
     shot = at(seen(4, down=(2,)), {1: 100, 3: 80, 4: 90})
     assert getattr(transferee(shot), "name", "") == "n4"
     assert getattr(transferee(shot, prefer=(3,)), "name", "") == "n3"
@@ -239,7 +239,7 @@ def test_who_leads_next_is_healthy_and_close_behind() -> None:
     assert transferee(seen(2, down=(2,), leader=1)) is None
 
 
-def test_ids_are_those_that_etcd_derives() -> None:
+def test_computed_ids_match_a_real_etcd() -> None:
     """The IDs are from the log of a cluster in which n1 had two peer URLs and n2 had one."""
     n1 = membership.member_id(["http://127.0.0.1:2390", "http://127.0.0.1:2380"], "lab")
     n2 = membership.member_id(["http://127.0.0.1:2381"], "lab")

@@ -50,7 +50,7 @@ def histogram(*counts: int) -> dict[tuple[str, ...], float]:
     return {("_bucket", bound): n for bound, n in zip(("0.1", "0.5", "1", "+Inf"), counts, strict=True)}
 
 
-def test_a_period_is_what_came_between_two_readings() -> None:
+def test_period_is_the_difference_between_two_scrapes() -> None:
     before = Scrape(0, {metrics.FSYNC: histogram(50, 50, 50, 50)})
     after = Scrape(10, {metrics.FSYNC: histogram(145, 147, 150, 150)})
     period = Period(before, after)
@@ -60,7 +60,7 @@ def test_a_period_is_what_came_between_two_readings() -> None:
     assert Period(after, after).quantile(0.99, metrics.FSYNC) is None
 
 
-def test_what_a_stranger_writes_is_no_trouble() -> None:
+def test_malformed_metrics_are_ignored_or_rejected() -> None:
     text = b"""
 # HELP etcd_disk_wal_fsync_duration_seconds x
 # TYPE etcd_disk_wal_fsync_duration_seconds histogram
@@ -74,7 +74,7 @@ etcd_disk_wal_fsync_duration_seconds_bucket 1e999
         parse(text.replace(b"NaN", b"many"), 1)
 
 
-def test_a_restart_begins_anew() -> None:
+def test_rates_are_reset_after_a_restart() -> None:
     def scrape(at: float, started: float, committed: float) -> Scrape:
         series: dict[str, Series] = {
             metrics.STARTED: {("",): started},
@@ -86,7 +86,7 @@ def test_a_restart_begins_anew() -> None:
     assert measure((scrape(0, 1, 90), scrape(10, 2, 5), scrape(20, 2, 25))).proposals == 2
 
 
-def test_few_readings_of_the_past_are_kept() -> None:
+def test_number_of_retained_scrapes_is_bounded() -> None:
     kept: tuple[Scrape, ...] = ()
     for second in range(0, 3600, 5):
         kept = keep(kept, Scrape(second, {}))
@@ -95,9 +95,7 @@ def test_few_readings_of_the_past_are_kept() -> None:
 
 
 @pytest.mark.parametrize(("up_for", "found"), [(300, True), (10, False)])
-def test_what_was_sent_to_a_member_that_was_down_is_not_the_networks_fault(
-    up_for: float, found: bool
-) -> None:
+def test_messages_lost_while_a_member_was_down_are_not_a_network_problem(up_for: float, found: bool) -> None:
     shot = healthy()
     first, second, *others = shot.rows
     lost = Measures(shot.taken_at, seconds=60, lost_messages={f"{second.member_id:x}": 9})
@@ -118,7 +116,7 @@ def performing(*measures: Measures, **node: object) -> list[str]:
     return [f.message for f in performance(shot) if f.severity is not Severity.OK]
 
 
-def test_clocks_that_certainly_differ() -> None:
+def test_only_certain_clock_skew_is_reported() -> None:
     one, near = Measures(0, clock=(-0.5, 0.4)), Measures(0, clock=(1.3, 2.0))
     assert performing(one, near) == []
     assert performing(one, Measures(0, clock=(3.5, 4.4)), near) == [
@@ -126,7 +124,7 @@ def test_clocks_that_certainly_differ() -> None:
     ]
 
 
-def test_a_member_at_its_memory_limit() -> None:
+def test_member_near_its_memory_limit_is_reported() -> None:
     its = Measures(0, memory=3e9, own_memory=0.95e9)
     assert performing(its) == []
     assert performing(its, memory_limit=2_000_000_000) == []
@@ -135,7 +133,7 @@ def test_a_member_at_its_memory_limit() -> None:
     ]
 
 
-def test_a_member_that_was_killed_for_want_of_memory() -> None:
+def test_oom_killed_member_is_reported() -> None:
     started = healthy().wall_time - 60
     (told,) = performing(Measures(0, started=started), restarts=2, last_end="OOMKilled 137")
     assert told == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in all"

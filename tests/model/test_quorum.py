@@ -65,7 +65,7 @@ def test_quorum_is_more_than_half(voters: int, quorum: int) -> None:
 
 
 @given(st.integers(0, 9), st.integers(0, 9))
-def test_budget_invariants(voters: int, healthy: int) -> None:
+def test_failure_tolerance_invariants(voters: int, healthy: int) -> None:
     figures = QuorumStatus(voters, min(healthy, voters))
     assert figures.has_quorum == (voters > 0 and figures.healthy >= figures.quorum)
     assert 2 * figures.quorum > voters or voters == 0
@@ -119,7 +119,7 @@ def test_a_second_url_of_a_member_is_no_second_vote() -> None:
     assert quorum_status(snapshot(members(3), readings)) == QuorumStatus(3, 2)
 
 
-def test_before_the_member_list_a_second_url_is_no_second_vote_either() -> None:
+def test_second_url_is_not_a_second_vote_without_a_member_list() -> None:
     snap = snapshot((), {"http://lb:2379": answer(1), url(1): answer(1), url(2): answer(2)})
     assert quorum_status(snap) == QuorumStatus(2, 2, known=False)
 
@@ -171,7 +171,7 @@ def test_a_node_is_found_by_the_url_its_member_answers_at() -> None:
     assert [(r.member_id, r.node) for r in rows] == [(1, node)]
 
 
-def test_foreign_endpoints_do_not_outvote_the_members() -> None:
+def test_foreign_endpoints_do_not_determine_cluster_id_or_leader() -> None:
     readings = {url(1): answer(1), url(2): down(), url(3): down()}
     readings |= {url(n): answer(n, leader=7, cluster=0xF0) for n in (7, 8, 9)}
     snap = snapshot(members(3), readings)
@@ -179,7 +179,7 @@ def test_foreign_endpoints_do_not_outvote_the_members() -> None:
     assert snap.leader_id == 1
 
 
-def test_a_lost_way_is_no_lost_quorum() -> None:
+def test_lost_connection_is_not_reported_as_lost_quorum() -> None:
     way_lost = Reading(State.UNKNOWN, None, "connection to bastion lost", None, 100.0)
     blind = quorum_status(build.snapshot([way_lost, way_lost, way_lost]))
     assert (blind.has_quorum, blind.is_uncertain) == (False, True)
@@ -191,12 +191,12 @@ def test_a_lost_way_is_no_lost_quorum() -> None:
     assert not quorum_status(build.snapshot([build.up(1, 0)], [build.member(1), Member(2)])).is_uncertain
 
 
-def test_voters_that_nobody_has_asked_yet_are_no_lost_quorum() -> None:
+def test_unpolled_voters_make_quorum_uncertain_not_lost() -> None:
     first = quorum_status(build.snapshot([build.up(1), Reading(), Reading()]))
     assert (first.is_uncertain, first.unknown) == (True, 2)
 
 
-def test_those_that_do_not_follow_the_leader_are_told() -> None:
+def test_members_that_do_not_follow_the_leader_are_reported() -> None:
     shot = snapshot(members(3), {url(1): answer(1), url(2): answer(2), url(3): answer(3, leader=0, term=9)})
     assert [row.name for row in cut_off(shot)] == ["n3"]
     assert views(shot) == "n1, n2 follow n1; n3 knows no leader"
@@ -211,7 +211,7 @@ def test_those_that_do_not_follow_the_leader_are_told() -> None:
     assert not is_settled(snapshot(members(3), few))
 
 
-def test_what_brings_the_quorum_back_is_told() -> None:
+def test_advice_for_restoring_quorum() -> None:
     leaderless = {url(n): answer(n, 0) for n in (1, 2, 3)}
     row = snapshot(members(3), leaderless).rows[0]
     assert "in an election" in loss_sentence(snapshot(members(3), leaderless), row)
@@ -236,7 +236,7 @@ def test_a_started_member_waits_for_its_peers() -> None:
     assert not waits_for_peers(enough, enough.rows[2])
 
 
-def test_who_can_lead_at_once_comes_first() -> None:
+def test_transfer_prefers_members_within_the_lag_limit() -> None:
     def behind(number: int, lag: int) -> Reading:
         reading = answer(number)
         assert reading.status is not None

@@ -3,7 +3,7 @@ from etcdtui.model.space import DefragRule, Space, defrag_order, summary
 from tests.model.build import down, snapshot, up
 
 
-def test_figures_of_a_database() -> None:
+def test_free_space_and_quota_are_described() -> None:
     space = Space(1000, 250, 2000)
     assert (space.free, space.free_percent) == (750, 75)
     assert Space(1000).free is None
@@ -11,7 +11,7 @@ def test_figures_of_a_database() -> None:
     assert "quota unknown" in Space(1000, 250).sentence()
 
 
-def test_the_rule_wants_share_and_size() -> None:
+def test_defrag_rule_requires_both_percentage_and_size() -> None:
     rule = DefragRule(45, 100)
     assert Space(1000, 250).worth(rule)
     assert not Space(1000, 600).worth(rule)
@@ -20,7 +20,7 @@ def test_the_rule_wants_share_and_size() -> None:
     assert not Space(10).worth(rule)
 
 
-def test_the_leader_is_defragmented_last_and_a_done_voter_takes_over() -> None:
+def test_leader_is_defragmented_last_and_a_defragmented_voter_takes_over() -> None:
     shot = snapshot([up(1, 2), up(2, 2), up(3, 2), down(4)])
     assert [row.name for row in defrag_order(shot)] == ["n1", "n3", "n2"]
     taker = transferee(shot, prefer=(3,))

@@ -43,7 +43,7 @@ POD = stored(
 )  # fmt: skip
 
 
-def test_a_pod() -> None:
+def test_protobuf_pod_is_decoded() -> None:
     found = decode(POD)
     assert found is not None
     assert (found.api_version, found.kind, found.namespace, found.name) == ("v1", "Pod", "default", "web-1-x")
@@ -67,7 +67,7 @@ def test_a_pod() -> None:
     }  # fmt: skip
 
 
-def test_a_secret_and_an_object_of_an_unknown_kind() -> None:
+def test_secret_and_unknown_kind_are_decoded() -> None:
     secret = decode(stored(b"v1", b"Secret", metadata(b"s") + text(2, text(1, b"key") + text(2, b"\xff\0"))))
     assert secret is not None and secret.is_secret
     assert yaml_lines(secret.body)[-2:] == ["data:", "  key: /wA="]
@@ -89,7 +89,7 @@ def test_a_custom_resource_is_stored_as_json() -> None:
     assert yaml.safe_load("\n".join(found.lines)) == {**body, "metadata": {"name": "w"}}
 
 
-def test_other_values() -> None:
+def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:
     assert describe(b"") == ("empty", [], None)
     assert describe(b"one\ntwo\n") == ("text", ["one", "two"], None)
     assert describe(b'{"b":1,"a":[2]}').lines == ["{", '  "b": 1,', '  "a": [', "    2", "  ]", "}"]
@@ -119,7 +119,7 @@ HOSTILE = {
 
 
 @pytest.mark.parametrize("value", HOSTILE.values(), ids=HOSTILE.keys())
-def test_a_hostile_value_is_shown_somehow_and_soon(value: bytes) -> None:
+def test_hostile_value_is_described_quickly(value: bytes) -> None:
     began = time.process_time()
     assert describe(value).form
     last_write(value)
@@ -140,11 +140,11 @@ JSON = st.recursive(
 
 
 @given(JSON)
-def test_yaml_says_what_was_stored(value: Any) -> None:
+def test_yaml_output_round_trips(value: Any) -> None:
     assert yaml.safe_load("\n".join(yaml_lines(value))) == value
 
 
-def test_times() -> None:
+def test_timestamps_are_formatted_as_rfc3339() -> None:
     assert [rfc3339(s) for s in (0, 951_782_399, 951_868_800, 4_102_444_800)] == [
         "1970-01-01T00:00:00Z", "2000-02-28T23:59:59Z", "2000-03-01T00:00:00Z", "2100-01-01T00:00:00Z",
     ]  # fmt: skip

@@ -24,14 +24,14 @@ def titles(shot: object) -> list[str]:
     return [c.title for c in status_columns(shot) if c.title not in OURS]  # type: ignore[arg-type]
 
 
-def test_ten_columns_and_sixteen_from_3_6() -> None:
+def test_table_has_ten_columns_and_sixteen_since_3_6() -> None:
     assert titles(snapshot([up(1), up(2), up(3)])) == TEN
     assert titles(snapshot([up(1), up(2, version="3.6.0"), up(3)])) == SIXTEEN
     assert titles(snapshot([up(1, version="3.10.1")])) == SIXTEEN
     assert titles(snapshot([up(1, version="nonsense")])) == TEN
 
 
-def test_dead_rows_keep_their_reason_and_show_no_old_figures() -> None:
+def test_down_row_shows_its_reason_and_no_stale_values() -> None:
     shot = snapshot([up(1), down(2, "connection refused: nothing listens"), up(3)])
     cells = {c.key: c.text(shot, shot.rows[1]) for c in status_columns(shot)}
     assert cells["state"] == "✖ down"
@@ -41,12 +41,12 @@ def test_dead_rows_keep_their_reason_and_show_no_old_figures() -> None:
     assert cells["age"] == "10s"
 
 
-def test_a_fresh_reading_shows_no_age() -> None:
+def test_fresh_status_shows_no_age() -> None:
     shot = snapshot([up(1, at=99.0)])
     assert {c.key: c.text(shot, shot.rows[0]) for c in status_columns(shot)}["age"] == ""
 
 
-def test_share_not_in_use_rounds_as_etcdctl() -> None:
+def test_percentage_not_in_use_rounds_like_etcdctl() -> None:
     assert not_in_use(status(1, db_size=20480, db_size_in_use=16384)) == 20
     assert not_in_use(status(1, db_size=3, db_size_in_use=1)) == 67
     assert not_in_use(status(1, db_size=0, db_size_in_use=0)) is None
@@ -66,7 +66,7 @@ def test_json_objects_carry_every_column_and_the_pid() -> None:
     assert {c.key for c in tables.STATUS_COLUMNS} <= first.keys()
 
 
-def test_member_list() -> None:
+def test_member_list_cells_and_json() -> None:
     shot = snapshot([up(1), up(2), up(3)], nodes=[node(1)])
     assert member_cells(shot, shot.members[0]) == (
         "1",
@@ -80,7 +80,7 @@ def test_member_list() -> None:
     assert member_objects(shot)[1]["node"] is None
 
 
-def test_sorting_by_errors_puts_the_dead_first() -> None:
+def test_sorting_by_errors_puts_down_members_first() -> None:
     shot = snapshot([up(1), up(2, errors=("NOSPACE",)), down(3, "refused"), up(4)])
     rows = tuple((row.key, ()) for row in shot.rows)
     found = sort_rows(shot, tables.Sheet(rows=rows), status_columns(shot), "-errors")

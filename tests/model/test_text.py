@@ -20,11 +20,11 @@ from etcdtui.model.text import coarse_rtt, duration, plural, rtt_step, sanitize,
         (None, "-"),
     ],
 )
-def test_sizes_are_etcdctls(size: int | None, shown: str) -> None:
+def test_sizes_are_formatted_like_etcdctl(size: int | None, shown: str) -> None:
     assert si_bytes(size) == shown
 
 
-def test_clean_leaves_nothing_a_terminal_would_obey() -> None:
+def test_sanitize_removes_terminal_control_sequences() -> None:
     hostile = "[red]x[/]\x1b[31m\x07\u202eevil\r\n\x9b2J"
     harmless = sanitize(hostile)
     assert all(ord(c) >= 32 and not 0x7F <= ord(c) < 0xA0 for c in harmless)
@@ -32,12 +32,12 @@ def test_clean_leaves_nothing_a_terminal_would_obey() -> None:
     assert harmless.startswith("[red]x[/]")
 
 
-def test_clean_limits_its_length() -> None:
+def test_sanitize_limits_the_length() -> None:
     assert sanitize("abcdef", 4) == "abc…"
     assert sanitize("abcd", 4) == "abcd"
 
 
-def test_figures_for_people() -> None:
+def test_rtt_durations_and_plurals_are_formatted() -> None:
     assert [coarse_rtt(x) for x in (None, 0.001, 0.0049, 0.03, 0.3, 0.7, 99)] == [
         "-",
         "≤5ms",
@@ -51,7 +51,7 @@ def test_figures_for_people() -> None:
     assert (plural(1, "voter"), plural(2, "voter")) == ("1 voter", "2 voters")
 
 
-def test_a_shown_round_trip_time_rests_and_still_follows() -> None:
+def test_rtt_bucket_changes_with_hysteresis() -> None:
     assert rtt_step(None, 0.0049) == 0.005
     assert rtt_step(0.005, 0.006) == 0.005
     assert rtt_step(0.005, 0.0063) == 0.01

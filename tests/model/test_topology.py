@@ -28,7 +28,7 @@ def test_an_unstarted_member_has_a_row_and_a_reason() -> None:
     assert rows[1].is_voter
 
 
-def test_endpoints_and_nodes_without_a_member_stay() -> None:
+def test_endpoints_and_nodes_without_a_member_get_their_own_rows() -> None:
     rows = join_rows([member(1)], [node(7)], {url(1): up(1), "http://elsewhere:1": down()})
     assert [r.name for r in rows] == ["n1", "http://elsewhere:1", "n7"]
     assert rows[2].reading.reason == "no member of this cluster runs on this node"
@@ -43,7 +43,7 @@ def test_find_takes_node_member_id_or_endpoint() -> None:
     assert shot.find("nobody") is None
 
 
-def test_wanted_urls_follow_the_member_list() -> None:
+def test_polled_urls_follow_the_member_list() -> None:
     seeds = [url(1)]
     assert wanted_urls(seeds, [], {url(1): up(1)}) == (url(1),)
     members = [member(1), member(2), member(3, name="", client_urls=())]
@@ -58,13 +58,13 @@ def test_a_dead_member_is_tried_under_all_its_urls_and_a_live_one_under_one() ->
     assert wanted_urls([url(1)], members, alive) == (url(1), both[1])
 
 
-def test_a_second_name_of_a_member_is_dropped_and_a_dead_seed_stays() -> None:
+def test_duplicate_seed_is_dropped_and_a_dead_seed_is_kept() -> None:
     seeds = ["http://lb:1", "http://other:1", "http://dead:1"]
     readings = {"http://lb:1": up(1), "http://other:1": up(1), "http://dead:1": down()}
     assert wanted_urls(seeds, [member(1)], readings) == ("http://lb:1", "http://dead:1")
 
 
-def test_unsettled() -> None:
+def test_disagreement_about_the_leader_is_unsettled() -> None:
     assert not unsettled([up(1), up(2), down(3)])
     assert unsettled([down(1), up(2), up(3)])
     assert unsettled([up(1), up(2, 3), up(3, 3)])
@@ -72,7 +72,7 @@ def test_unsettled() -> None:
     assert not unsettled([down(1), down(2)])
 
 
-def test_a_node_of_another_cluster_is_not_taken_by_its_name() -> None:
+def test_node_of_another_cluster_is_not_matched_by_name() -> None:
     """For example, Kubernetes' events cluster on the same host."""
     ours = member(1, peer_urls=("http://a:2380",), client_urls=("http://a:2379",))
     events = node(1, peer_urls=("http://a:2383",), client_urls=("http://a:2382",))

@@ -12,7 +12,7 @@ DEEP = "[" * 200_000
 GROWING = "a: &a [x, x]\nb: &b [*a, *a]\nc: [*b, *b]\n"
 
 
-def test_what_is_too_deep_or_grows_by_itself_is_refused() -> None:
+def test_deep_oversized_or_aliased_input_is_refused() -> None:
     for text in (DEEP, "[\n" * 5000, GROWING, "x" * (1 << 20), "a: [1"):
         with pytest.raises(ValueError, match=r"."):
             read_yaml(text)
@@ -25,13 +25,13 @@ def test_what_is_too_deep_or_grows_by_itself_is_refused() -> None:
     }
 
 
-def test_a_line_of_a_log_ends_nothing() -> None:
+def test_deeply_nested_log_line_is_treated_as_text() -> None:
     line = '{"msg":' + DEEP
     assert read_line(line).text == line
     assert exit_reason([line, '{"level":"fatal","msg":"disk full"}']) == "disk full"
 
 
-def test_a_line_without_end_is_kept_from_its_beginning_only() -> None:
+def test_overlong_line_is_truncated() -> None:
     reader = LineReader(8)
     assert reader.feed(b"one\ntwo") == [b"one"]
     assert reader.feed(b" and more") == []

@@ -38,7 +38,7 @@ def test_flags_are_found_in_scripts_too(minor: tuple[int, int], words: tuple[str
     assert refused(of_command(SCRIPT, "x"), minor) == words
 
 
-def test_a_file_s_unknown_keys_are_ignored_and_its_bad_values_refused() -> None:
+def test_unknown_file_keys_are_ignored_and_bad_values_refused() -> None:
     found = of_file({"name": "n1", "debug": True, "logger": "capnslog"}, "/etc/etcd.yaml")
     assert refused(found, (3, 5)) == ("logger=capnslog (/etc/etcd.yaml)",)
     assert ignored(found, (3, 5)) == ("debug (/etc/etcd.yaml)",)
@@ -65,7 +65,7 @@ def test_patch_releases_differ_too(text: str, release: tuple[int, ...], told: bo
     assert bool(refused(of_command(["etcd", text], "x"), release)) is told
 
 
-def test_the_least_number_of_learners_counts() -> None:
+def test_lowest_max_learners_setting_applies() -> None:
     two, three = (of_command(["etcd", f"--max-learners={n}"], "x") for n in (2, 3))
     assert learners_allowed([two, three]) == 2
     assert learners_allowed([two, ()]) == learners_allowed([]) == 1
@@ -77,7 +77,7 @@ def _said(program: Path, *args: str) -> str:
     return done.stdout + done.stderr
 
 
-def test_the_table_says_what_every_release_says() -> None:
+def test_table_matches_the_flags_of_every_installed_version() -> None:
     """Compare with ``--help``. If that differs, check whether the binary accepts the flag."""
     programs = binaries()
     if len(programs) < 2:

@@ -27,7 +27,7 @@ def number(file: Path, value: int) -> None:
     file.write_text(json.dumps({**json.loads(file.read_text()), "format": value}))
 
 
-def test_chosen_columns() -> None:
+def test_column_choice_in_a_newer_format_is_ignored() -> None:
     choice = ColumnChoice(("name", "id"), "id")
     memory.remember(choice, UiSettings())
     assert memory.remembered(UiSettings()) == choice
@@ -35,7 +35,7 @@ def test_chosen_columns() -> None:
     assert memory.remembered(UiSettings()) is None
 
 
-def test_what_members_were_last_seen_to_hold() -> None:
+def test_last_seen_record_in_a_newer_format_is_ignored() -> None:
     last_seen.remember(simple(3))
     assert len(last_seen.last_seen(CLUSTER)) == 3
     number(paths.state_dir() / f"members/{CLUSTER:x}.json", 2)
@@ -44,7 +44,7 @@ def test_what_members_were_last_seen_to_hold() -> None:
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-def test_the_note_beside_a_hosts_archived_data(stage: Stage) -> None:
+def test_archive_note_in_a_newer_format_is_refused(stage: Stage) -> None:
     session = stage.session(stage.boot)
     run_to_its_end(session)
     row = ready(session, 3).find("m2")

@@ -86,7 +86,7 @@ def valid(parser: Parser, command: str, places: int, flag: str = "", rest: Seque
     return []
 
 
-def test_commands_and_flags(release: Path, parser: Parser) -> None:
+def test_released_commands_and_flags_are_still_accepted(release: Path, parser: Parser) -> None:
     commands = read(release / "commands.json")
     target = [valid(parser, "status", 0, flag)[-1] for flag in commands.pop("*").split()]
     lost = []
@@ -99,13 +99,13 @@ def test_commands_and_flags(release: Path, parser: Parser) -> None:
     assert lost == []
 
 
-def test_exit_codes(capsys: pytest.CaptureFixture[str]) -> None:
+def test_released_exit_codes_are_unchanged(capsys: pytest.CaptureFixture[str]) -> None:
     """If releases disagree, the latest one applies."""
     codes = {line: code for each in RELEASES for line, code in read(each / "exit_codes.json").items()}
     assert {line: main(line.split()) for line in codes} == codes
 
 
-def test_keys_as_own_bindings(release: Path, tmp_path: Path) -> None:
+def test_released_keys_are_valid_as_user_bindings(release: Path, tmp_path: Path) -> None:
     """A keymap that lists all keys of a release stays valid, regardless of keys added since."""
     keymap = {name: keys.split(",") for name, keys in read(release / "keymap.json").items() if keys}
     file = tmp_path / "config.yaml"
@@ -116,13 +116,13 @@ def test_keys_as_own_bindings(release: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["config.example.yaml", "wizard.yaml"])
-def test_configurations(release: Path, name: str) -> None:
+def test_released_configurations_still_load(release: Path, name: str) -> None:
     config = load(release / name, actions=default_keys)
     assert config.errors == {}
     assert config.profiles
 
 
-def test_json(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
     snapshot = healthy()
     check = Check("quorum")
     step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
@@ -157,7 +157,7 @@ def outputs(release: Path) -> dict[str, dict[str, str]]:
     return {**read(release / "json.json"), "audit": fields([json.loads(line) for line in lines])}
 
 
-def test_columns_of_the_status_table(release: Path) -> None:
+def test_status_table_keeps_its_column_order(release: Path) -> None:
     """Scripts select columns by position."""
     today = [f"[].{column.key}" for column in printed_columns(newer())]
     released = [path for path in read(release / "json.json")["status"] if path in today]
@@ -167,21 +167,21 @@ def test_columns_of_the_status_table(release: Path) -> None:
     assert today[: len(released)] == released
 
 
-def test_words_in_json(release: Path) -> None:
+def test_released_enum_values_still_exist(release: Path) -> None:
     """Scripts compare against these values in JSON output."""
     today = {"State": State, "RunState": RunState, "Severity": Severity, "Outcome": Outcome}
     for name, words in read(release / "words.json").items():
         assert set(words) <= set(today[name]), name
 
 
-def test_own_themes(release: Path) -> None:
+def test_released_theme_files_still_load(release: Path) -> None:
     """Users copy a release's theme and modify it."""
     theme = load_theme(release / "theme.yaml")
     assert theme.name == "dark"
     assert theme.to_textual().variables["tone-leader"] == theme.variables["tone-leader"]
 
 
-def test_saved_plans(release: Path) -> None:
+def test_released_plan_files_are_readable(release: Path) -> None:
     found = {file.stem: read_file(file) for file in release.glob("plan-*.json")}
     assert found["plan-stop"].action == "stop-node"
     assert found["plan-stop"].target
@@ -190,7 +190,7 @@ def test_saved_plans(release: Path) -> None:
     assert all(len(plan.members or ()) == 3 for plan in found.values())
 
 
-def test_interrupted_plans(release: Path, tmp_path: Path) -> None:
+def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp_path: Path) -> None:
     """The recorded plan was adding a member."""
     data = read(release / "interrupted.json")
     (tmp_path / f"{data['plan']['id']}.json").write_text(json.dumps(data))
@@ -206,7 +206,7 @@ def test_interrupted_plans(release: Path, tmp_path: Path) -> None:
     assert ("member.remove", joining.id) in [(step.verb, step.args.get("member")) for step in undo.steps]
 
 
-def test_other_stored_files(release: Path, tmp_path: Path) -> None:
+def test_other_released_files_are_readable(release: Path, tmp_path: Path) -> None:
     shutil.copy(release / "cluster.json", tmp_path)
     spec = SpecFile(tmp_path).read()
     assert spec is not None and [node.name for node in spec.nodes][:3] == ["n1", "n2", "n3"]
@@ -215,7 +215,7 @@ def test_other_stored_files(release: Path, tmp_path: Path) -> None:
     assert all(record["time"] and record["cluster"] and record["action"] for record in records)
 
 
-def test_the_history(release: Path, tmp_path: Path) -> None:
+def test_released_history_is_readable_and_writable(release: Path, tmp_path: Path) -> None:
     if not (release / "history.sql").exists():
         return
     file = tmp_path / "history.sqlite"
@@ -229,7 +229,7 @@ def test_the_history(release: Path, tmp_path: Path) -> None:
     assert history.trouble == ""
 
 
-def test_other_fields_need_another_format() -> None:
+def test_changing_plan_fields_requires_a_new_format_number() -> None:
     """Change both together, so that an older etcdtui reports a file as newer instead of damaged."""
     names = {
         kind: " ".join(field.name for field in dataclass_fields(kind))

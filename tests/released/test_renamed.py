@@ -21,7 +21,9 @@ from etcdtui.errors import UsageError
         ("adopt prod --replace", "adopt prod --overwrite"),
     ],
 )
-def test_the_old_name_means_todays(old: str, today: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_old_name_works_and_prints_the_new_name(
+    old: str, today: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     found = build_parser(old.split()[0]).parse_args(old.split())
     said = capsys.readouterr().err.splitlines()
     assert found == build_parser(today.split()[0]).parse_args(today.split())
@@ -39,7 +41,7 @@ def test_old_names_are_hidden(capsys: pytest.CaptureFixture[str]) -> None:
     assert "--keep " not in capsys.readouterr().out
 
 
-def test_an_old_name_counts_only_where_it_was() -> None:
+def test_old_flag_name_applies_only_to_its_own_command() -> None:
     with pytest.raises(UsageError, match="unrecognized arguments: --founded"):
         build_parser("status").parse_args(["status", "--founded"])
     found = build_parser("demo").parse_args(["demo"])

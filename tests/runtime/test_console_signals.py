@@ -22,7 +22,7 @@ with handle_signals():
 """
 
 
-def test_what_was_given_is_called_in_the_place_of_the_main_thread() -> None:
+def test_cleanup_callbacks_run_even_if_the_main_thread_hangs() -> None:
     with subprocess.Popen([sys.executable, "-c", PROGRAM], stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         assert process.stdout.readline() == "running\n"

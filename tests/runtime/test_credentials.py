@@ -72,7 +72,7 @@ def by_ssh(_: list[str], files: tuple[Path, Path, Path]) -> Iterator[Profile]:
 
 
 @pytest.mark.parametrize("way", [directly, by_ssh])
-def test_renewed_certificates(way: Callable[..., object], tmp_path: Path) -> None:
+def test_renewed_certificates_are_picked_up(way: Callable[..., object], tmp_path: Path) -> None:
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
     ours.mkdir()
 
@@ -100,7 +100,7 @@ def test_renewed_certificates(way: Callable[..., object], tmp_path: Path) -> Non
             watch.until(settled(1), since=time.monotonic())
 
 
-def test_changed_password(tmp_path: Path) -> None:
+def test_changed_password_file_is_picked_up(tmp_path: Path) -> None:
     file = tmp_path / "password"
     file.write_text("one\n")
     with running(tmp_path / "etcd", 1, GUARDED) as cluster:
@@ -124,7 +124,7 @@ def test_changed_password(tmp_path: Path) -> None:
             watch.until(settled(1), since=time.monotonic())
 
 
-def test_a_console_on_kubernetes_reads_its_files_again(tmp_path: Path) -> None:
+def test_kube_provider_reloads_its_password_file(tmp_path: Path) -> None:
     """The user defaults to the one that the bootstrap creates."""
     file = tmp_path / "password"
     file.write_text("first\n")
