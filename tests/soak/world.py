@@ -1,4 +1,4 @@
-"""What a console watches in a soak: three members with TLS behind links that break; and what is true."""
+"""The soak test environment: a three-member TLS cluster behind TCP proxies, and the faults to inject."""
 
 from __future__ import annotations
 
@@ -25,21 +25,21 @@ from tests.support.sshd import Sshd, profile_of, sshds
 from tests.support.tmux import SIZES, Console
 
 HEALS = 60.0
-"""Seconds the cluster itself may take to be sound again."""
+"""Timeout in seconds for the cluster to become healthy after a fault."""
 
 
 class World:
-    """The cluster, the way to it by SSH, and the consoles that look at it."""
+    """The cluster, its SSH server, and the consoles that monitor it."""
 
     def __init__(self, root: Path, cluster: EtcdCluster, gates: list[list[Gate]], sshd: Sshd) -> None:
         self.root, self.cluster, self.gates, self.sshd = root, cluster, gates, sshd
         self.consoles: list[Console] = []
         self._generation = 0
 
-    # -- the truth -------------------------------------------------------------------------
+    # -- actual cluster state ---------------------------------------------------------------
 
     def ask(self, proc: Proc) -> EndpointStatus:
-        """What a member says of itself, without any gate. Raises EtcdError."""
+        """Query a member's status directly, bypassing the proxies. Raises EtcdError."""
         api = self.dial(proc)
         try:
             return api.status(2.0)
@@ -53,7 +53,7 @@ class World:
         return dial(target(proc.client_url, tls))
 
     def truth(self) -> list[re.Pattern[str]]:
-        """What a right picture shows; empty while the members are not sound."""
+        """Return the patterns that a correct screen matches; empty until the members agree on a leader."""
         try:
             said = {proc.name: self.ask(proc) for proc in self.cluster.procs}
         except EtcdError:
@@ -71,7 +71,7 @@ class World:
         return [re.compile(text) for text in (*head, *rows)]
 
     def wait_until_sound(self) -> list[re.Pattern[str]]:
-        """Return the truth once all members serve and agree. Raises TimeoutError."""
+        """Wait until all members are healthy and agree, then return `truth()`. Raises TimeoutError."""
         self.cluster.wait_healthy(timeout=HEALS)
         deadline = time.monotonic() + HEALS
         while not (truth := self.truth()):
@@ -116,7 +116,7 @@ def a_member_freezes(world: World, random: Random) -> None:
 
 
 def a_member_is_replaced(world: World, random: Random) -> None:
-    """By one with the same name and address, and another ID."""
+    """Replace a member with one that has the same name and address but a new ID."""
     proc = random.choice(world.cluster.procs)
     member = world.ask(proc).member_id
     proc.kill()
@@ -126,7 +126,7 @@ def a_member_is_replaced(world: World, random: Random) -> None:
 
 
 def the_cluster_is_replaced(world: World, random: Random) -> None:
-    """By another one at the same addresses."""
+    """Replace the cluster with a new one at the same addresses."""
     token = f"soak-{random.random()}"
     for proc in world.cluster.procs:
         proc.kill()
@@ -135,7 +135,7 @@ def the_cluster_is_replaced(world: World, random: Random) -> None:
 
 
 def links_flap(world: World, random: Random) -> None:
-    """One of a member's client URLs at a time breaks, falls silent or is gone for a while."""
+    """Repeatedly reset, stall or refuse the connections to one random client URL."""
     for _ in range(random.randint(3, 9)):
         gate = random.choice(random.choice(world.gates))
         if random.random() < 0.5:
@@ -152,7 +152,7 @@ def ssh_connections_end(world: World, random: Random) -> None:
 
 
 def temporary_files_are_deleted(world: World, random: Random) -> None:
-    """As by those who clean up /tmp; then the connections end that were made before."""
+    """Delete the consoles' temporary files, as a /tmp cleaner would, then drop the SSH connections."""
     for console in world.consoles:
         for directory in console.temporary():
             shutil.rmtree(directory)
@@ -160,7 +160,7 @@ def temporary_files_are_deleted(world: World, random: Random) -> None:
 
 
 def certificates_are_renewed(world: World, random: Random) -> None:
-    """By another CA; the members take it over in a rolling restart."""
+    """Issue certificates from a new CA and load them with a rolling restart."""
     make_pki(world.root / "pki")
     for proc in random.sample(world.cluster.procs, 3):
         proc.kill()
@@ -181,7 +181,7 @@ def terminals_are_attached(world: World, random: Random) -> None:
 
 
 def terminals_are_blocked(world: World, random: Random) -> None:
-    """While the leader dies, so that there is something to draw."""
+    """Block terminal output and kill the leader, so that the consoles have a change to draw."""
     with contextlib.ExitStack() as stack:
         for console in world.consoles:
             stack.enter_context(console.blocked())
@@ -208,7 +208,7 @@ FAULTS: tuple[Fault, ...] = (
 
 @contextlib.contextmanager
 def watched(root: Path, env: dict[str, str]) -> Iterator[World]:
-    """The world with two consoles: one dials the members, the other goes by SSH."""
+    """Yield a `World` with two consoles: one connects directly, the other over SSH."""
     cluster = make_cluster(root / "etcd", 3, tls=make_pki(root / "pki"))
     with contextlib.ExitStack() as stack:
         gates = stack.enter_context(behind_gates(cluster))
@@ -227,7 +227,7 @@ def watched(root: Path, env: dict[str, str]) -> Iterator[World]:
 
 
 def profiles(world: World) -> dict[str, object]:
-    """The configuration file."""
+    """Return the contents of the configuration file."""
     files = world.cluster.tls
     assert files is not None
     tls = {"ca": str(files.ca), "cert": str(files.client_cert), "key": str(files.client_key)}

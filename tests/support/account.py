@@ -1,7 +1,7 @@
-"""An account at home in a folder of a test: ssh looks for it in the passwd entry, and not in HOME.
+"""Redirects the user's home directory to a test directory, also for ssh, which ignores HOME.
 
-What stands before ssh here calls the real one with the configuration of that folder; it proves nothing about
-where ssh looks for it.
+ssh reads the home directory from the passwd entry, so a wrapper script passes the test's configuration file
+to the real ssh. Tests that use it therefore do not verify where ssh looks for its configuration.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ printf '%s\\n' "$said" | sed "s#{home}/\\.ssh/#$HOME/.ssh/#g"
 
 
 def at_home(uid: int) -> pwd.struct_passwd:
-    """Return the passwd entry with the home directory that ``HOME`` names: a `pwd.getpwuid` for tests."""
+    """Replace `pwd.getpwuid` in tests: return the passwd entry with ``HOME`` as its home directory."""
     *start, _, shell = _getpwuid(uid)
     return pwd.struct_passwd((*start, os.environ["HOME"], shell))
 
 
 def path_with_ssh(home: Path) -> str:
-    """Return a ``PATH`` whose ssh takes ``HOME`` for the account's home, for ``ssh -G``."""
+    """Return a ``PATH`` with a wrapper that makes ``ssh -G`` use ``HOME`` as the home directory."""
     ssh, program = shutil.which("ssh") or "ssh", home / "bin" / "ssh"
     program.parent.mkdir(exist_ok=True)
     program.write_text(_SSH.format(ssh=ssh, home=_getpwuid(os.getuid()).pw_dir))
@@ -37,7 +37,7 @@ def path_with_ssh(home: Path) -> str:
 
 
 def environment(home: Path) -> dict[str, str]:
-    """Return variables that have this program, started with them, take `home` for the account's."""
+    """Return environment variables that make an etcdtui subprocess use `home` as the home directory."""
     text = "import pwd\nfrom tests.support.account import at_home\npwd.getpwuid = at_home\n"
     (home / "sitecustomize.py").write_text(text)
     return {"HOME": str(home), "PYTHONPATH": f"{home}{os.pathsep}{_ROOT}", "PATH": path_with_ssh(home)}

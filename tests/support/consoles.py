@@ -1,4 +1,4 @@
-"""A session on a local cluster as a console has it: change lock, plan store and audit log of its own."""
+"""Helpers to run sessions on a local cluster, each with its own change lock, plan store and audit log."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def cluster(
     *,
     launch: bool = True,
 ) -> Iterator[LocalProvider]:
-    """A local cluster with further flags, gone afterwards."""
+    """Yield a local cluster started with extra etcd flags, and remove it afterwards."""
     flags = (*QUICK, *options)
     provider = open_demo(root, nodes=nodes, binary=etcd(version), options=flags, launch=launch)
     try:
@@ -43,7 +43,7 @@ def cluster(
 
 @contextlib.contextmanager
 def console(provider: LocalProvider, root: Path, **options: Any) -> Iterator[Session]:
-    """A session that has listed the nodes; with a provider of its own, as every console has."""
+    """Yield a session once it has listed the nodes. Like a real console, it has its own provider instance."""
     with session_on(LocalProvider(provider.directory), root, **options) as session:
         wait_until(lambda: bool(session.snapshot().nodes), "the nodes are listed")
         yield session
@@ -51,7 +51,7 @@ def console(provider: LocalProvider, root: Path, **options: Any) -> Iterator[Ses
 
 @contextlib.contextmanager
 def session_on(provider: Provider, root: Path, **options: Any) -> Iterator[Session]:
-    """A session on any provider; plans and audit log lie under `root`, where the next one finds them."""
+    """Yield a session on any provider. Sessions with the same `root` share their plans and audit log."""
     session = Session(
         provider,
         profile="lab",
@@ -70,7 +70,7 @@ def session_on(provider: Provider, root: Path, **options: Any) -> Iterator[Sessi
 
 
 def ready(session: Session, count: int = 3, answering: int | None = None) -> ClusterSnapshot:
-    """Until there are so many members, and they or `answering` of them agree on a leader."""
+    """Wait until the cluster has `count` members and `answering` of them (default: all) agree on a leader."""
     shot = session.snapshot()
 
     def agreed() -> bool:
@@ -86,7 +86,7 @@ def ready(session: Session, count: int = 3, answering: int | None = None) -> Clu
 
 
 def leads(session: Session) -> ClusterSnapshot:
-    """Until a leader is known and shown, whoever else is down."""
+    """Wait until the session's snapshot has a leader, even if other members are down."""
     wait_until(
         lambda: session.snapshot().members_known and session.snapshot().leader_id is not None, "a leader"
     )
@@ -94,13 +94,13 @@ def leads(session: Session) -> ClusterSnapshot:
 
 
 def members(session: Session) -> list[str]:
-    """The members by name, sorted; learners and unstarted ones marked."""
+    """Return the sorted member names; learners get a suffix, and unstarted members are named ``?``."""
     listed = session.fresh(5).members
     return sorted(f"{m.name or '?'}{' learner' if m.is_learner else ''}" for m in listed)
 
 
 def done(result: Result) -> Result:
-    """A plan that was carried out to its end."""
+    """Assert that the plan completed, and return its result."""
     assert result.outcome is Outcome.DONE, result.message
     return result
 
@@ -113,22 +113,22 @@ def do(
     told: list[str] | None = None,
     **options: Any,
 ) -> Result:
-    """Plan an action on fresh readings and carry it out."""
+    """Refresh the cluster state, then plan and execute an action."""
     plan = prepare(session, action, node, options)
     return session.execute(plan, override=override, progress=_into(told))
 
 
 def prepare(session: Session, action: str, node: str = "", options: Mapping[str, Any] | None = None) -> Plan:
-    """The plan of an action for what is true now."""
+    """Refresh the cluster state and return the plan for an action."""
     session.fresh(20)
     row = session.snapshot().find(node) if node else None
     return session.prepare(action, row, options or {})
 
 
 def cut_off(session: Session, plan: Plan, steps: int, override: str | None = None) -> Result:
-    """Carry out the first steps of a plan and end it before the next one, as if its console had died.
+    """Execute the first `steps` steps of a plan, then abort it as if the console had crashed.
 
-    A plan that is only cancelled goes on until no node stays stopped.
+    Canceling is not enough, because a canceled plan continues until no node is left stopped.
     """
 
     def watch(report: Progress) -> None:
@@ -146,7 +146,7 @@ def _into(told: list[str] | None) -> Any:
 
 
 def bring_up(session: Session, stop_after: int | None = None) -> Result:
-    """Plan and carry out; cut off once that many steps are done."""
+    """Plan and execute a bootstrap; cancel it after `stop_after` steps."""
     session.fresh(5)
     cancel = threading.Event()
 

@@ -1,4 +1,4 @@
-"""Real etcd clusters for tests: processes on free loopback ports, each ended by its own pid."""
+"""Real etcd clusters for tests. The processes listen on free loopback ports and are stopped by PID."""
 
 from __future__ import annotations
 
@@ -24,21 +24,22 @@ from tests.support.tools import etcd as etcd_binary
 _WORKERS = int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))
 _WORKER = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:]) % _WORKERS
 _RANGE = range(10000 + _WORKER, 20000, _WORKERS)
-"""Below the ephemeral range, where a port could become the local end of somebody's connection before
-etcd listens on it, and apart from the range of The local provider. Every worker has ports of its own: one
-that a killed member has left for a while is not given to another worker's cluster meanwhile."""
+"""This xdist worker's ports. They are below the ephemeral range, where an outgoing connection could take a
+port before etcd binds it, and outside the local provider's range. Workers do not share ports, so the port of
+a killed member is not given to another worker's cluster.
+"""
 _given: set[int] = set()
 _DEMOS = 12000 // _WORKERS
 
 
 def for_demos() -> str:
-    """This worker's share of the ports that local clusters take, as ``ETCDTUI_PORTS`` has it."""
+    """Return this worker's port range for local clusters, in the format of ``ETCDTUI_PORTS``."""
     first = 20000 + _WORKER * _DEMOS
     return f"{first}-{first + _DEMOS - 1}"
 
 
 def free_ports(count: int) -> list[int]:
-    """Loopback ports that nobody listens on, chosen at random; none is given again while there are others."""
+    """Return random free loopback ports, preferring ports that were not returned before."""
     chosen: list[int] = []
     for port in sorted(random.sample(_RANGE, len(_RANGE)), key=_given.__contains__):
         if len(chosen) == count:
@@ -61,7 +62,7 @@ class TlsFiles:
 
 
 class PortTaken(TimeoutError):
-    """Somebody else has taken a port between its choice and its use."""
+    """Another process bound a port after it was chosen and before etcd started."""
 
 
 @dataclass
@@ -104,14 +105,14 @@ class Proc:
         self.process.send_signal(number)
 
     def kill(self) -> None:
-        """SIGKILL, and wait for the end."""
+        """Send SIGKILL and wait for the process to exit."""
         if self.alive():
             assert self.process is not None
             self.process.kill()
             self.process.wait(patience(10))
 
     def freeze(self) -> None:
-        """SIGSTOP, and wait until every thread has stopped."""
+        """Send SIGSTOP and wait until every thread has stopped."""
         freeze(self.pid)
 
     def thaw(self) -> None:
@@ -119,12 +120,12 @@ class Proc:
 
 
 def freeze(pid: int) -> None:
-    """SIGSTOP, and wait until every thread has stopped: a signal is delivered some time later."""
+    """Send SIGSTOP and wait until every thread has stopped, since signal delivery is asynchronous."""
     os.kill(pid, signal.SIGSTOP)
     tasks = Path(f"/proc/{pid}/task")
     deadline = time.monotonic() + patience(10)
     while tasks.is_dir() and time.monotonic() < deadline:
-        # A thread may end between two looks.
+        # A thread may exit between listing the tasks and reading their state.
         with contextlib.suppress(OSError):
             states = [(task / "stat").read_text().rpartition(")")[2].split()[0] for task in tasks.iterdir()]
             if all(state in "tT" for state in states):
@@ -133,7 +134,7 @@ def freeze(pid: int) -> None:
 
 
 def etcdctl(urls: Sequence[str], *args: str, version: str = CURRENT) -> str:
-    """Run the real etcdctl on these endpoints; its stdout. Raises CalledProcessError."""
+    """Run the real etcdctl against these endpoints and return its stdout. Raises CalledProcessError."""
     argv = [str(etcd_binary(version, "etcdctl")), "--endpoints", ",".join(urls), *args]
     env = {**{k: v for k, v in os.environ.items() if not k.startswith("ETCD")}, "ETCDCTL_API": "3"}
     limit = patience(30)
@@ -146,7 +147,7 @@ def etcdctl(urls: Sequence[str], *args: str, version: str = CURRENT) -> str:
 
 @dataclass
 class EtcdCluster:
-    """A cluster of real processes."""
+    """A cluster of real etcd processes."""
 
     root: Path
     procs: list[Proc]
@@ -168,7 +169,7 @@ class EtcdCluster:
     def etcdctl(
         self, *args: str, endpoints: Sequence[str] | None = None, user: str = "", version: str = CURRENT
     ) -> str:
-        """Run the real etcdctl; its stdout. Raises CalledProcessError."""
+        """Run the real etcdctl and return its stdout. Raises CalledProcessError."""
         flags: list[str] = []
         if self.tls:
             flags += [
@@ -184,9 +185,10 @@ class EtcdCluster:
         return etcdctl(endpoints or self.urls, *flags, *args, version=version)
 
     def wait_healthy(self, count: int | None = None, timeout: float = 30) -> None:
-        """Until `count` members (all, by default) serve a linearizable read, and know each other's names.
+        """Wait until `count` members (default: all) serve linearizable reads and know each other's names.
 
-        A member serves once its name is agreed on; the others know it with their next linearizable read.
+        A member starts serving once its name is committed. The others have applied the name by their next
+        linearizable read, so every member is checked twice.
         """
         wanted = len(self.procs) if count is None else count
         deadline = time.monotonic() + patience(timeout)
@@ -210,7 +212,7 @@ class EtcdCluster:
                 return True
             return False
         with (
-            # It may end in the middle of its answer.
+            # The member may exit in the middle of its response.
             contextlib.suppress(OSError, ValueError, HTTPException),
             urllib.request.urlopen(f"{proc.client_url}/health", timeout=1) as answer,
         ):
@@ -218,7 +220,7 @@ class EtcdCluster:
         return False
 
     def leader(self, timeout: float = 20) -> Proc:
-        """The process that leads, by asking the real etcdctl, once an election that is under way is over."""
+        """Return the leader's process according to etcdctl, waiting for any election to finish."""
         deadline = time.monotonic() + patience(timeout)
         while time.monotonic() < deadline:
             alive = {p.client_url: p for p in self.procs if p.alive()}
@@ -229,13 +231,13 @@ class EtcdCluster:
                 if item["Status"].get("leader") == item["Status"]["header"]["member_id"]
             ]
             if leading:
-                # One that was cut off may not know yet that another was elected.
+                # A partitioned leader may not know about its successor yet, so use the highest term.
                 return alive[max(leading)[1]]
             time.sleep(0.05)
         raise AssertionError("no leader")
 
     def change(self, *args: str) -> None:
-        """``etcdctl member`` on those that run."""
+        """Run ``etcdctl member`` against the running members."""
 
         def run(*words: str) -> str:
             return self.etcdctl(*words, endpoints=[p.client_url for p in self.procs if p.alive()])
@@ -244,25 +246,27 @@ class EtcdCluster:
 
 
 REFUSED = ("unhealthy cluster", "no leader")
-"""Not taken yet: for 5 s after any break of a connection; a member that was just killed still counts."""
+"""Errors after which the change was not applied. etcd rejects membership changes for 5 s after a peer
+connection breaks, and it briefly counts a killed member as active.
+"""
 UNKNOWN = ("deadline exceeded", "request timed out", "leader changed", "code = Unavailable")
-"""It may have happened: whoever was asked died with the proposal, or with its answer."""
+"""Errors after which the change may have been applied: the proposal or its response was lost."""
 HAPPENED = ("member not found", "Peer URLs already exists")
-"""What a repetition of a removal or an addition says then."""
+"""Errors from retrying a removal or addition that was already applied."""
 
 
 def change_members(run: Callable[..., str], *args: str, timeout: float = 30) -> None:
-    """``etcdctl member`` with these arguments, until the change is made. Raises CalledProcessError.
+    """Run ``etcdctl member`` with `args`, retrying until the change is applied. Raises CalledProcessError.
 
     Args:
-        run: runs etcdctl on the members there are.
+        run: runs etcdctl against the current members.
     """
     deadline, unknown = time.monotonic() + patience(timeout), False
     while True:
         try:
             run("member", *args)
         except subprocess.CalledProcessError as error:
-            # A member that was asked to remove itself is gone before it can say so.
+            # A member that removes itself stops before it can respond.
             if _says(error, "server stopped") or (unknown and _says(error, *HAPPENED)):
                 return
             if time.monotonic() > deadline or not _says(error, *REFUSED, *UNKNOWN):
@@ -287,7 +291,7 @@ def make_cluster(
     heartbeat_ms: int = 50,
     election_ms: int = 500,
 ) -> EtcdCluster:
-    """A cluster that is not started yet, bootstrapped statically as in the classic guide."""
+    """Return a statically bootstrapped cluster without starting it."""
     root.mkdir(parents=True, exist_ok=True)
     binary = etcd_binary(version)
     ports = free_ports(2 * size)
@@ -318,7 +322,7 @@ def member_argv(
     heartbeat_ms: int = 50,
     election_ms: int = 500,
 ) -> list[str]:
-    """The command line of one member."""
+    """Return the etcd command line for one member."""
     argv = [
         str(proc.binary), "--name", proc.name, "--data-dir", str(proc.data_dir),
         "--listen-client-urls", proc.client_url, "--advertise-client-urls", proc.client_url,
@@ -341,7 +345,7 @@ def member_argv(
 
 
 def joining(cluster: EtcdCluster, name: str) -> Proc:
-    """A further process for a cluster, not started: the caller adds the member first."""
+    """Add a process to `cluster` without starting it. The caller must run ``member add`` first."""
     client, peer = free_ports(2)
     scheme = "https" if cluster.tls else "http"
     proc = Proc(
@@ -359,7 +363,7 @@ def joining(cluster: EtcdCluster, name: str) -> Proc:
 
 @contextlib.contextmanager
 def running(root: Path, size: int = 3, version: str = CURRENT, **kwargs: object) -> Iterator[EtcdCluster]:
-    """A started, healthy cluster that is gone afterwards."""
+    """Yield a running, healthy cluster, and stop it afterwards."""
     cluster = make_cluster(root, size, version, **kwargs)  # type: ignore[arg-type]
     try:
         cluster.start()
@@ -379,7 +383,7 @@ def running(root: Path, size: int = 3, version: str = CURRENT, **kwargs: object)
 
 
 def raise_alarm(url: str, member: int, kind: str) -> None:
-    """What a member does that finds its data damaged or its quota used; no console call raises an alarm."""
+    """Activate an alarm, as a member does on corruption or a full quota. etcdtui has no call for this."""
     import etcdtui.etcd.rpc  # noqa: F401, I001  (sets what etcd3 needs before it is imported)
     import grpc
     from etcd3 import etcdrpc

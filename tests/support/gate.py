@@ -1,4 +1,4 @@
-"""A gate before a real server: it can fall silent, break what is open, or shut; the bytes are real."""
+"""A TCP proxy in front of a real server that can stall, break or refuse connections."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ CHUNK = 64 * 1024
 
 
 class Gate:
-    """A relay of TCP connections on a port of its own, in one thread.
+    """A single-threaded TCP proxy on its own loopback port.
 
     Args:
-        address: host and port that it leads to.
+        address: host and port of the upstream server.
     """
 
     def __init__(self, address: tuple[str, int]) -> None:
@@ -31,13 +31,12 @@ class Gate:
         self._selector = selectors.DefaultSelector()
         self._peers: dict[socket.socket, socket.socket] = {}
         self._unsent: dict[socket.socket, bytes] = {}
-        """What an end has had no room for yet."""
+        """Data waiting for each socket to become writable."""
         self._forgotten: list[socket.socket] = []
         self._lock = threading.Lock()
         self._silent = False
         self._closed = False
-        # Nobody's while the gate is shut: one of the system's choice may become the local end of somebody's
-        # connection meanwhile.
+        # Avoid an ephemeral port: an outgoing connection could take it while the listener is closed.
         (self.port,) = free_ports(1)
         self._listener = socket.create_server(("127.0.0.1", self.port))
         self._thread = threading.Thread(target=self._run, daemon=True)
@@ -45,7 +44,7 @@ class Gate:
 
     @contextlib.contextmanager
     def silent(self) -> Iterator[None]:
-        """Connections stand and are taken, and nothing comes through: a frozen server, a lost route."""
+        """Keep connections open but forward no data, like a frozen server or a lost route."""
         self._silent = True
         try:
             yield
@@ -54,7 +53,7 @@ class Gate:
 
     @contextlib.contextmanager
     def shut(self) -> Iterator[None]:
-        """No connection is taken and those there are break: the server is gone."""
+        """Close open connections and refuse new ones, as if the server were down."""
         with self._lock:
             self._listener.close()
         self.cut()
@@ -65,13 +64,13 @@ class Gate:
                 self._listener = socket.create_server(("127.0.0.1", self.port))
 
     def cut(self) -> None:
-        """Break every connection there is; new ones are taken."""
+        """Close all open connections, but keep accepting new ones."""
         with self._lock:
             for each in list(self._peers):
                 self._end(each)
 
     def forget(self) -> None:
-        """Carry nothing more on the connections there are, which stand: a router that has lost its state."""
+        """Stop forwarding on open connections without closing them, like a NAT router that lost its state."""
         with self._lock:
             for each in self._peers:
                 self._listen(each, 0)
@@ -79,7 +78,7 @@ class Gate:
             self._peers.clear()
 
     def close(self) -> None:
-        """Take and carry nothing more."""
+        """Stop the proxy and close all sockets."""
         self._closed = True
         self._thread.join(5)
         self._listener.close()
@@ -101,7 +100,7 @@ class Gate:
                 threading.Event().wait(0.02)
 
     def _watch(self, before: socket.socket | None) -> socket.socket | None:
-        """Take connections at the listener there is now."""
+        """Register the current listener with the selector in place of the previous one."""
         if before is not None:
             with contextlib.suppress(KeyError, ValueError):
                 self._selector.unregister(before)
@@ -112,7 +111,7 @@ class Gate:
 
     def _serve(self, ready: socket.socket, events: int) -> None:
         if ready is self._listener:
-            # It may have been shut since it was found ready, and the server may have no room.
+            # The listener may have been closed since select() returned, or the upstream connect may fail.
             with contextlib.suppress(OSError):
                 self._take(ready.accept()[0])
         elif ready in self._peers:
@@ -134,7 +133,7 @@ class Gate:
             self._listen(each, selectors.EVENT_READ)
 
     def _carry(self, one: socket.socket, events: int) -> None:
-        """Pass on what there is room for: an end that does not read must hold up nobody but its other end."""
+        """Forward data without blocking, so that a slow reader stalls only its own connection."""
         other = self._peers[one]
         if events & selectors.EVENT_READ:
             self._unsent[other] = one.recv(CHUNK)
@@ -150,7 +149,7 @@ class Gate:
             self._listen(each, hears | (selectors.EVENT_WRITE if self._unsent[each] else 0))
 
     def _listen(self, one: socket.socket, events: int) -> None:
-        """Wait for these events of a connection from now on."""
+        """Set the events that the selector watches on a socket."""
         known = self._selector.get_map().get(one)
         if known is not None and known.events != events:
             self._selector.unregister(one)
@@ -169,7 +168,7 @@ class Gate:
 
 @contextlib.contextmanager
 def gated(kube: Kube, file: Path) -> Iterator[Gate]:
-    """A gate before the API server, and a kubeconfig that leads through it, written to `file`."""
+    """Yield a proxy in front of the API server, and write a kubeconfig that uses it to `file`."""
     config = json.loads(kube.run("config", "view", "--minify", "--flatten", "-o", "json"))
     cluster = config["clusters"][0]["cluster"]
     url = urlsplit(cluster["server"])
@@ -187,10 +186,10 @@ def gated(kube: Kube, file: Path) -> Iterator[Gate]:
 
 @contextlib.contextmanager
 def behind_gates(cluster: EtcdCluster, each: int = 2) -> Iterator[list[list[Gate]]]:
-    """Have every member of a cluster that has not started advertise client URLs that lead through gates.
+    """Make every member of an unstarted cluster advertise client URLs that go through proxies.
 
     Args:
-        each: gates a member.
+        each: number of proxies per member.
     """
     gates: list[list[Gate]] = []
     try:

@@ -1,4 +1,4 @@
-"""A history on disk whose tests need not wait for its thread."""
+"""An on-disk history with synchronous writes, so that tests need not wait for its writer thread."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from etcdtui.runtime.history import History
 
 
 class Written(History):
-    """What it is given is there as soon as the call returns."""
+    """A `History` whose methods return only after the data is written."""
 
     def record(self, snapshot: ClusterSnapshot) -> None:
         super().record(snapshot)

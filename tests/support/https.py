@@ -13,7 +13,7 @@ from tests.support.etcd import TlsFiles
 
 @contextlib.contextmanager
 def serving(handler: type[BaseHTTPRequestHandler], pki: TlsFiles) -> Iterator[str]:
-    """Serve with the server pair of a PKI, which demands no client certificate; yield the URL."""
+    """Serve HTTPS with the PKI's server certificate, without client authentication, and yield the URL."""
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         context.load_cert_chain(pki.server_cert, pki.server_key)

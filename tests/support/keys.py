@@ -1,4 +1,4 @@
-"""Many keys for one etcd, written in transactions as large as it takes."""
+"""Helpers to write many keys to an etcd quickly, in large transactions."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from tests.support.etcd import EtcdCluster
 
 OPERATIONS = 5000
 QUICK = (f"--max-txn-ops={OPERATIONS}", "--unsafe-no-fsync")
-"""Flags for an etcd that is filled."""
+"""Flags that etcd needs for `fill`."""
 
 
 def fill(cluster: EtcdCluster, pairs: Iterable[tuple[bytes, bytes]]) -> int:
-    """Put keys and values; the number of them. The cluster has the flags `QUICK`."""
+    """Write the key-value pairs and return their count. The cluster must run with the `QUICK` flags."""
     import etcdtui.etcd.rpc  # noqa: F401, I001  (sets what etcd3 needs before it is imported)
     import grpc
     from etcd3 import etcdrpc
@@ -29,7 +29,7 @@ def fill(cluster: EtcdCluster, pairs: Iterable[tuple[bytes, bytes]]) -> int:
 
 
 def objects(count: int, value: bytes = b"x" * 200) -> Iterable[tuple[bytes, bytes]]:
-    """Keys like Kubernetes': nine in ten are pods and events of many namespaces, the rest are small kinds."""
+    """Yield Kubernetes-like keys: 90% are pods and events in many namespaces, the rest are other kinds."""
     for number in range(count):
         kind = ("pods", "events")[number % 2] if number % 10 else f"kind{number // 10 % 30:02}"
         yield b"/registry/%s/ns-%03d/object-%07d" % (kind.encode(), number % 200, number), value

@@ -1,6 +1,6 @@
-"""A real Kubernetes for tests: the lab of `tests.labs.kube`, or any cluster by ``--kube-context``.
+"""A real Kubernetes cluster for tests: the lab in `tests.labs.kube`, or the one named by ``--kube-context``.
 
-Everything here goes through kubectl, so that what a test expects does not come from the code it tests.
+All helpers use kubectl, so that a test's expected values do not come from the code under test.
 """
 
 from __future__ import annotations
@@ -31,21 +31,21 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 
 
 def image(version: str = "") -> str:
-    """The lab's image of a release of etcd, with a shell: of the one under test unless told otherwise."""
+    """Return the lab's etcd image with a shell for `version` (default: the version under test)."""
     return images.name(version or release())
 
 
 @dataclass(frozen=True)
 class Kube:
-    """One cluster, as kubectl reaches it."""
+    """A Kubernetes cluster accessed through kubectl."""
 
     kubeconfig: str
-    """Empty: as kubectl finds it."""
+    """Path of the kubeconfig; empty for kubectl's default."""
     context: str
     lab: bool
 
     def run(self, *words: str, stdin: str = "", timeout: float = 180) -> str:
-        """What kubectl prints; RuntimeError with its complaint when it fails."""
+        """Run kubectl and return its stdout. Raises RuntimeError with its stderr if it fails."""
         flags = ["--context", self.context] if self.context else []
         done = subprocess.run(
             [_kubectl(self.lab), *flags, *words],
@@ -64,14 +64,14 @@ class Kube:
         return {**os.environ, **({"KUBECONFIG": self.kubeconfig} if self.kubeconfig else {})}
 
     def image(self) -> str:
-        """An image of the etcd under test, without a shell; the lab has its own, and no registry."""
+        """Return a shell-less image of the etcd under test. The lab has no registry and uses its own."""
         own = images.name(release(), shell=False)
         return own if self.lab else f"gcr.io/etcd-development/etcd:v{release()}"
 
 
 @dataclass(frozen=True)
 class Place:
-    """A namespace of one test."""
+    """A namespace that belongs to one test."""
 
     kube: Kube
     name: str
@@ -88,22 +88,22 @@ class Place:
         return found
 
     def manifests(self, folder: str) -> list[dict[str, Any]]:
-        """The objects of a folder of manifests."""
+        """Load the objects from a directory of manifests."""
         files = sorted((MANIFESTS / folder).glob("*.yaml"))
         return [o for file in files for o in yaml.safe_load_all(file.read_text()) if o]
 
     def self_managed(self, replicas: int = 3) -> None:
-        """etcd 3.4 whose pods add and remove themselves by scripts."""
+        """Deploy etcd 3.4 with scripts that make each pod add and remove its own member."""
         objects = self.manifests("self-managed")
         next(o for o in objects if o["kind"] == "StatefulSet")["spec"]["replicas"] = replicas
         self.apply(objects)
 
     def config_files(self, replicas: int = 3, tls: bool = False, **changes: Any) -> None:
-        """etcd without a shell, each pod with its file in a ConfigMap.
+        """Deploy a shell-less etcd that reads one configuration file per pod from a ConfigMap.
 
         Args:
-            tls: serve clients with TLS; the Secret ``etcd-tls`` must be there.
-            changes: for the container of the StatefulSet, such as ``image``.
+            tls: serve clients with TLS; requires the Secret ``etcd-tls``.
+            changes: fields to override in the StatefulSet's container, for example ``image``.
         """
         objects = self.manifests("config-files")
         names = [f"etcd-{n}" for n in range(replicas)]
@@ -149,7 +149,7 @@ class Place:
         return {p["metadata"]["name"]: p for p in self.get("pods")["items"]}
 
     def ready(self) -> list[str]:
-        """The names of the pods that are ready."""
+        """Return the names of the ready pods."""
         return [
             name
             for name, pod in self.pods().items()
@@ -163,7 +163,7 @@ class Place:
         wait_until(lambda: len(self.ready()) == count, f"{count} pods ready", timeout, 0.5)
 
     def wait_quota(self, name: str) -> None:
-        """Until its use is counted: before that whatever is asked for is refused in other words."""
+        """Wait until the quota reports its usage. Until then, requests fail with a different error."""
 
         def counted() -> bool:
             return "used" in (self.get("quota", name).get("status") or {})
@@ -171,29 +171,29 @@ class Place:
         wait_until(counted, f"quota {name} is counted", 30, 0.2)
 
     def end_container(self, pod: str, *before: str) -> None:
-        """End what runs in a pod by its own shell; how that ends itself may be lost with it.
+        """Stop a pod's container with ``kill 1``, ignoring errors because the exec session may die with it.
 
         Args:
-            before: commands that are run first.
+            before: shell commands to run first.
         """
         with contextlib.suppress(RuntimeError):
             self.run("exec", pod, "--", "sh", "-c", " && ".join((*before, "kill 1")))
 
     def members(self, pod: str = "etcd-0") -> list[dict[str, Any]]:
-        """The member list, as etcdctl in a pod gives it."""
+        """Return the member list from etcdctl in a pod."""
         found: list[dict[str, Any]] = json.loads(self.etcdctl("member", "list", "-w", "json", pod=pod))[
             "members"
         ]
         return found
 
     def etcdctl(self, *words: str, pod: str = "etcd-0") -> str:
-        """What etcdctl in a pod prints; it waits for elections, and for a machine that is busy."""
+        """Run etcdctl in a pod and return its stdout. Long timeouts allow for elections and high load."""
         patient = ("--dial-timeout=20s", "--command-timeout=40s")
         return self.run("exec", pod, "--", "etcdctl", *patient, *words)
 
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 30, pause: float = 0.1) -> None:
-    """Look again and again until it holds."""
+    """Poll until `condition` is true. Raises TimeoutError."""
     deadline = time.monotonic() + patience(timeout)
     while not condition():
         if time.monotonic() > deadline:
@@ -202,7 +202,7 @@ def wait_until(condition: Callable[[], bool], what: str, timeout: float = 30, pa
 
 
 def _kubectl(lab: bool) -> str:
-    """The lab's own, or that of whoever names another cluster."""
+    """Return the lab's kubectl, or the one on PATH for any other cluster."""
     return str(settings.from_environment().bin_dir / "kubectl") if lab else "kubectl"
 
 
@@ -219,7 +219,7 @@ def _lab(*words: str) -> subprocess.CompletedProcess[str]:
 
 @pytest.fixture(scope="session")
 def kube(request: pytest.FixtureRequest) -> Iterator[Kube]:
-    """The cluster that tests run on; the lab is started for them, and stopped if it did not run."""
+    """Yield the test cluster. Starts the lab if it is not running, and then stops it afterwards."""
     context = request.config.getoption("--kube-context")
     if context:
         if not shutil.which("kubectl"):
@@ -238,7 +238,7 @@ def kube(request: pytest.FixtureRequest) -> Iterator[Kube]:
 
 @contextlib.contextmanager
 def lab_up() -> Iterator[Kube]:
-    """The lab, which is built and runs meanwhile."""
+    """Keep the lab running for the duration of the context. It must already be built."""
     lab = settings.from_environment()
     with _running(lab.state_dir):
         yield Kube(str(lab.kubeconfig), "kube-lab", lab=True)
@@ -246,7 +246,7 @@ def lab_up() -> Iterator[Kube]:
 
 @contextlib.contextmanager
 def _running(state: Path) -> Iterator[None]:
-    """The lab runs; whoever is the last of several processes stops it, unless it ran before the first."""
+    """Keep the lab running. The last test process to leave stops it, if the tests started it."""
     state.mkdir(parents=True, exist_ok=True)
     ours = state / "started-by-tests"
     with (state.parent / f"{state.name}.users").open("w") as users:
@@ -268,7 +268,7 @@ def _running(state: Path) -> Iterator[None]:
 
 @contextlib.contextmanager
 def _alone(state: Path) -> Iterator[None]:
-    """Nobody else starts or stops the lab meanwhile."""
+    """Hold the lock for starting and stopping the lab."""
     with (state.parent / f"{state.name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield
@@ -276,7 +276,7 @@ def _alone(state: Path) -> Iterator[None]:
 
 @contextlib.contextmanager
 def namespace(kube: Kube, name: str = "") -> Iterator[Place]:
-    """A namespace that is deleted afterwards; its pods are killed, nobody waits for them."""
+    """Yield a new namespace. Afterwards, force-delete its pods and delete it without waiting."""
     name = name or f"etcdtui-{secrets.token_hex(3)}"
     kube.run("create", "namespace", name)
     try:
@@ -289,6 +289,6 @@ def namespace(kube: Kube, name: str = "") -> Iterator[Place]:
 
 @pytest.fixture
 def place(kube: Kube) -> Iterator[Place]:
-    """A namespace of one test."""
+    """Yield a new namespace for one test."""
     with namespace(kube) as made:
         yield made

@@ -18,7 +18,7 @@ _STORED = (
     "node/v1", "policy/v1", "rbac/v1", "resource/v1", "scheduling/v1", "storage/v1",
     "storagemigration/v1beta1",
 )  # fmt: skip
-"""Groups and versions that objects are stored in; an older version has the same numbers."""
+"""API groups and their storage versions. Older versions use the same field numbers."""
 FILES = (
     *((f"api/{each}", each.split("/")[0]) for each in _STORED),
     ("apimachinery/pkg/apis/meta/v1", "meta"),
@@ -28,7 +28,7 @@ FILES = (
     ("apiextensions-apiserver/pkg/apis/apiextensions/v1", "apiextensions"),
     ("kube-aggregator/pkg/apis/apiregistration/v1", "apiregistration"),
 )
-"""Where the descriptions are, and the group's name in ours."""
+"""Directory of each ``generated.proto``, and the group name used for it in the schema file."""
 _GROUPS = {f"k8s.io.{path.replace('/', '.')}": group for path, group in FILES}
 _SIMPLE = {"string": "s", "bytes": "y", "bool": "b", "double": "d", "int32": "i", "int64": "i", "uint32": "i"}
 _FIELD = re.compile(r"^  (?:(optional|repeated|required) )?(map<\w+, *([\w.]+)>|[\w.]+) (\w+) = (\d+)")
@@ -56,7 +56,7 @@ def _type(name: str, group: str) -> str:
 
 
 def main(root: Path) -> None:
-    """Write the messages that stored objects are made of."""
+    """Write the schema of all stored object types and of the messages they refer to."""
     known: dict[str, list[str]] = {}
     for path, group in FILES:
         known.update(messages((root / path / "generated.proto").read_text(), group))

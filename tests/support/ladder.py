@@ -1,4 +1,4 @@
-"""From one minor version of etcd to the next and back, by the console's own actions, on any provider."""
+"""Helpers to upgrade and downgrade a cluster through etcd's minor versions, on any provider."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from tests.support.tools import release
 from tests.support.writer import ELECTIONS, Writer
 
 LADDER = ("3.5", "3.6", "3.7", "3.6", "3.5")
-"""Where a cluster of 3.4 goes, one after the other."""
+"""The versions that a 3.4 cluster moves through, in order."""
 
 
 def climb(session: Session, steps: Sequence[str] = LADDER, override: str | None = None) -> None:
-    """Upgrade and downgrade all members, step by step; each is seen to run what was asked for."""
+    """Upgrade or downgrade to each version in `steps`, and assert that all members run it."""
     for minor in steps:
         runs = {status.version for status in session.fresh(20).answers}
         (now,) = runs
@@ -28,7 +28,7 @@ def climb(session: Session, steps: Sequence[str] = LADDER, override: str | None 
 
 
 def see_nothing_lost(writer: Writer, urls: Sequence[str] | None = None) -> None:
-    """Read every acknowledged write back from every member; elections explain the longest gap."""
+    """Assert that every member has every acknowledged write, and that writes paused only for elections."""
     tally = writer.verify(urls)
     print(f"{tally.acknowledged} writes, longest gap {tally.longest_gap:.2f} s")
     assert tally.lost == ()

@@ -1,4 +1,4 @@
-"""One line at the end of a session: which tests were left out, and what to install to have them run."""
+"""A pytest plugin that prints one summary line with the skipped tests and the tools they need."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterator[None]:
-    """Write the line behind everything else; with xdist only the controller has a reporter."""
+    """Print the line after all other output. With xdist, only the controller has a reporter."""
     yield
     reasons = Counter(
         report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())

@@ -1,4 +1,4 @@
-"""The links between members, which can be cut one by one: what a firewall or a broken switch does."""
+"""Network partitions for tests: proxies that can block the peer link between any two members."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class _Server(socketserver.ThreadingTCPServer):
 
 
 class Links:
-    """A proxy before the peer port of each member of a cluster that is not started yet."""
+    """Puts a proxy in front of each member's peer port. The cluster must not be started yet."""
 
     def __init__(self, cluster: EtcdCluster) -> None:
         self.cluster = cluster
@@ -64,7 +64,7 @@ class Links:
         return ""
 
     def cut(self, one: Proc, other: Proc) -> None:
-        """Let nothing through between two members."""
+        """Block all traffic between two members."""
         link = frozenset((one.name, other.name))
         self._cut.add(link)
         for each, near in self._open:
@@ -73,12 +73,12 @@ class Links:
                     near.shutdown(socket.SHUT_RDWR)
 
     def mend(self) -> None:
-        """Let everything through again."""
+        """Unblock all links."""
         self._cut.clear()
 
 
 def _leads_to(file: Path) -> str:
-    # It may have been closed since it was listed.
+    # The file descriptor may have been closed since it was listed.
     with contextlib.suppress(OSError):
         return str(file.readlink())
     return ""
@@ -88,10 +88,10 @@ _BY_FAMILY, _REQUEST, _SOCK_DIAG = 20, 1, 4
 
 
 def _inode_of_other_end(near: socket.socket) -> int:
-    """Ask the kernel for it, as ss does (sock_diag(7)).
+    """Return the inode of the peer's socket, using sock_diag(7) as ss does.
 
-    /proc/net/tcp takes milliseconds to read, and members that are cut off try again all the time: that
-    kept a processor busy, and heartbeats late.
+    Reading /proc/net/tcp takes milliseconds, and partitioned members reconnect constantly, so that approach
+    saturated a CPU and delayed heartbeats.
     """
     (here, port), (there, its_port) = near.getsockname(), near.getpeername()
     ends = struct.pack("!HH4s12x4s12x", its_port, port, socket.inet_aton(there), socket.inet_aton(here))
@@ -101,13 +101,13 @@ def _inode_of_other_end(near: socket.socket) -> int:
         kernel.send(struct.pack("=IHHII", 16 + len(request), _BY_FAMILY, _REQUEST, 0, 0) + request)
         answer = kernel.recv(4096)
     _, kind = struct.unpack_from("=IH", answer)
-    # It may have been closed already.
+    # The peer's socket may already be closed.
     return int(struct.unpack_from("=I", answer, 84)[0]) if kind == _BY_FAMILY else 0
 
 
 @contextlib.contextmanager
 def linked(root: Path, size: int = 3) -> Iterator[Links]:
-    """A healthy cluster whose links can be cut."""
+    """Yield the `Links` of a running, healthy cluster."""
     cluster = make_cluster(root, size)
     links = Links(cluster)
     try:
