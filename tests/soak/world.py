@@ -24,7 +24,7 @@ from tests.support.pki import make_pki
 from tests.support.sshd import Sshd, profile_of, sshds
 from tests.support.tmux import SIZES, Console
 
-HEALS = 60.0
+RECOVERY_TIMEOUT = 60.0
 """Timeout in seconds for the cluster to become healthy after a fault."""
 
 
@@ -72,8 +72,8 @@ class World:
 
     def wait_until_sound(self) -> list[re.Pattern[str]]:
         """Wait until all members are healthy and agree, then return `truth()`. Raises TimeoutError."""
-        self.cluster.wait_healthy(timeout=HEALS)
-        deadline = time.monotonic() + HEALS
+        self.cluster.wait_healthy(timeout=RECOVERY_TIMEOUT)
+        deadline = time.monotonic() + RECOVERY_TIMEOUT
         while not (truth := self.truth()):
             if time.monotonic() > deadline:
                 raise TimeoutError("the cluster itself is not sound")

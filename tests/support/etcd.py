@@ -28,25 +28,25 @@ _RANGE = range(10000 + _WORKER, 20000, _WORKERS)
 port before etcd binds it, and outside the local provider's range. Workers do not share ports, so the port of
 a killed member is not given to another worker's cluster.
 """
-_given: set[int] = set()
-_DEMOS = 12000 // _WORKERS
+_used_ports: set[int] = set()
+_DEMO_PORTS_PER_WORKER = 12000 // _WORKERS
 
 
 def for_demos() -> str:
     """Return this worker's port range for local clusters, in the format of ``ETCDTUI_PORTS``."""
-    first = 20000 + _WORKER * _DEMOS
-    return f"{first}-{first + _DEMOS - 1}"
+    first = 20000 + _WORKER * _DEMO_PORTS_PER_WORKER
+    return f"{first}-{first + _DEMO_PORTS_PER_WORKER - 1}"
 
 
 def free_ports(count: int) -> list[int]:
     """Return random free loopback ports, preferring ports that were not returned before."""
     chosen: list[int] = []
-    for port in sorted(random.sample(_RANGE, len(_RANGE)), key=_given.__contains__):
+    for port in sorted(random.sample(_RANGE, len(_RANGE)), key=_used_ports.__contains__):
         if len(chosen) == count:
             break
         if not is_taken(port):
             chosen.append(port)
-            _given.add(port)
+            _used_ports.add(port)
     return chosen
 
 
@@ -251,7 +251,7 @@ connection breaks, and it briefly counts a killed member as active.
 """
 UNKNOWN = ("deadline exceeded", "request timed out", "leader changed", "code = Unavailable")
 """Errors after which the change may have been applied: the proposal or its response was lost."""
-HAPPENED = ("member not found", "Peer URLs already exists")
+ALREADY_APPLIED_ERRORS = ("member not found", "Peer URLs already exists")
 """Errors from retrying a removal or addition that was already applied."""
 
 
@@ -267,17 +267,19 @@ def change_members(run: Callable[..., str], *args: str, timeout: float = 30) -> 
             run("member", *args)
         except subprocess.CalledProcessError as error:
             # A member that removes itself stops before it can respond.
-            if _says(error, "server stopped") or (unknown and _says(error, *HAPPENED)):
+            if _stderr_contains(error, "server stopped") or (
+                unknown and _stderr_contains(error, *ALREADY_APPLIED_ERRORS)
+            ):
                 return
-            if time.monotonic() > deadline or not _says(error, *REFUSED, *UNKNOWN):
+            if time.monotonic() > deadline or not _stderr_contains(error, *REFUSED, *UNKNOWN):
                 raise
-            unknown = unknown or _says(error, *UNKNOWN)
+            unknown = unknown or _stderr_contains(error, *UNKNOWN)
             time.sleep(0.2)
         else:
             return
 
 
-def _says(error: subprocess.CalledProcessError, *words: str) -> bool:
+def _stderr_contains(error: subprocess.CalledProcessError, *words: str) -> bool:
     return any(each in error.stderr for each in words)
 
 

@@ -250,7 +250,7 @@ def _running(state: Path) -> Iterator[None]:
     state.mkdir(parents=True, exist_ok=True)
     ours = state / "started-by-tests"
     with (state.parent / f"{state.name}.users").open("w") as users:
-        with _alone(state):
+        with _start_stop_lock(state):
             if _lab("status").returncode:
                 ours.touch()
                 if (done := _lab("up")).returncode:
@@ -259,7 +259,7 @@ def _running(state: Path) -> Iterator[None]:
         try:
             yield
         finally:
-            with _alone(state), contextlib.suppress(BlockingIOError):
+            with _start_stop_lock(state), contextlib.suppress(BlockingIOError):
                 fcntl.flock(users, fcntl.LOCK_EX | fcntl.LOCK_NB)
                 if ours.exists():
                     ours.unlink()
@@ -267,7 +267,7 @@ def _running(state: Path) -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def _alone(state: Path) -> Iterator[None]:
+def _start_stop_lock(state: Path) -> Iterator[None]:
     """Hold the lock for starting and stopping the lab."""
     with (state.parent / f"{state.name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

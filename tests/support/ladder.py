@@ -11,11 +11,11 @@ from tests.support.patience import patience
 from tests.support.tools import release
 from tests.support.writer import ELECTIONS, Writer
 
-LADDER = ("3.5", "3.6", "3.7", "3.6", "3.5")
+UPGRADE_PATH = ("3.5", "3.6", "3.7", "3.6", "3.5")
 """The versions that a 3.4 cluster moves through, in order."""
 
 
-def climb(session: Session, steps: Sequence[str] = LADDER, override: str | None = None) -> None:
+def climb(session: Session, steps: Sequence[str] = UPGRADE_PATH, override: str | None = None) -> None:
     """Upgrade or downgrade to each version in `steps`, and assert that all members run it."""
     for minor in steps:
         runs = {status.version for status in session.fresh(20).answers}

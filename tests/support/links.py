@@ -59,7 +59,7 @@ class Links:
         end = f"socket:[{_inode_of_other_end(near)}]"
         for proc in self.cluster.procs:
             with contextlib.suppress(OSError):
-                if any(_leads_to(file) == end for file in Path(f"/proc/{proc.pid}/fd").iterdir()):
+                if any(_readlink(file) == end for file in Path(f"/proc/{proc.pid}/fd").iterdir()):
                     return proc.name
         return ""
 
@@ -77,7 +77,7 @@ class Links:
         self._cut.clear()
 
 
-def _leads_to(file: Path) -> str:
+def _readlink(file: Path) -> str:
     # The file descriptor may have been closed since it was listed.
     with contextlib.suppress(OSError):
         return str(file.readlink())
