@@ -1,4 +1,4 @@
-"""The health check against the verdicts of the real etcdctl of the same version, state by state."""
+"""Compares the health check with `etcdctl endpoint health` of the same version in various cluster states."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.parametrize("version", OLD_TOO)
 
 
 class Console:
-    """Dials every member of a cluster, as a session would."""
+    """Connects to every member of a cluster, as a session would."""
 
     def __init__(self, cluster: EtcdCluster, user: Credentials | None = None) -> None:
         self.ends: dict[str, EtcdWriter] = {
@@ -64,7 +64,7 @@ def console(cluster: EtcdCluster, user: Credentials | None = None) -> Iterator[C
 def etcdctl_health(
     cluster: EtcdCluster, version: str, user: str = "", *more: str
 ) -> dict[str, tuple[bool, str]]:
-    """Verdict and error of the real `etcdctl endpoint health`, by endpoint."""
+    """Return the verdict and error of the real `etcdctl endpoint health`, by endpoint."""
     argv = [str(etcd_binary(version, "etcdctl")), "--endpoints", ",".join(cluster.urls)]
     argv += ["--user", user] if user else []
     done = subprocess.run(
@@ -104,13 +104,13 @@ def test_all_fine_then_one_dead_then_no_quorum(tmp_path: Path, version: str) -> 
         cluster.procs[1].kill()
         began = time.monotonic()
         report = ours.check()
-        # In parallel: not the sum of the members' deadlines.
+        # The endpoints are checked in parallel, so their timeouts do not add up.
         assert time.monotonic() - began < patience(12)
         told = etcdctl_health(cluster, version)
         assert verdicts(report) == {url: ok for url, (ok, _) in told.items()}
         assert set(verdicts(report).values()) == {False}
         cut_off = next(e for e in report.endpoints if e.endpoint == cluster.urls[2])
-        # etcdctl says it bare or behind "rpc error: code = Unknown desc = ", as it happens.
+        # etcdctl sometimes prefixes the message with "rpc error: code = Unknown desc = ".
         assert cut_off.error == "context deadline exceeded"
         assert told[cluster.urls[2]][1].endswith(cut_off.error)
 
@@ -119,10 +119,11 @@ def test_an_alarm_turns_all_rows_from_35_on(tmp_path: Path, version: str) -> Non
     extra = ["--quota-backend-bytes", "200000"]
     with running(tmp_path, 3, version, extra=extra) as cluster, console(cluster) as ours:
         with pytest.raises(EtcdError, match="reached its quota"):
-            # The size counts once it is committed to disk, every 100 ms: a fast machine needs many.
+            # The quota only sees the size after a backend commit (every 100 ms), so a fast machine needs many
+            # writes.
             for _ in range(5000):
                 ours.ends[cluster.urls[0]].put(b"fill", b"x" * 20_000, 8)
-        # Each member raises the alarm for itself, in its own time: both must have been told of the same ones.
+        # Members raise their alarms independently. Repeat until both checks saw the same set of alarms.
         asked = ours.ends[cluster.urls[0]]
         before = asked.alarms(20)
         while True:
@@ -149,9 +150,9 @@ def test_a_learner_is_no_false_red(tmp_path: Path, version: str) -> None:
             report = ours.check()
             learner = next(e for e in report.endpoints if e.endpoint == proc.client_url)
             assert (learner.health, learner.note, learner.error) == (None, LEARNER_NOTE, "")
-            # It asks the learner a hundred times, for some 3 s, before it says so.
+            # etcdctl retries the learner a hundred times, for about 3 s, before it reports the error.
             told = etcdctl_health(cluster, version, "", "--command-timeout=20s")
-            # etcdctl's red one; on all other endpoints the verdicts are the same.
+            # etcdctl reports the learner as unhealthy. The verdicts for all other endpoints match.
             assert told[proc.client_url][0] is False
             assert "rpc not supported for learner" in told[proc.client_url][1]
             assert verdicts(report)[cluster.urls[0]] is told[cluster.urls[0]][0] is True
@@ -173,7 +174,10 @@ def _until_answers(end: EtcdWriter) -> None:
 
 
 def test_a_user_who_may_not_read_the_key(tmp_path: Path, version: str) -> None:
-    """A refused permission proves a quorum; from 3.5 on the alarms decide, which need root only later."""
+    """ "Permission denied" proves a quorum.
+
+    Since 3.5 alarms are checked too, and only later versions require root for that.
+    """
     with running(tmp_path, 1, version) as cluster:
         for args in (
             ("user", "add", "root:r"),

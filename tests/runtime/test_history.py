@@ -1,4 +1,4 @@
-"""What a console keeps of a cluster, and what others find of it."""
+"""The history database that consoles record and read."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_every_moment_comes_back_as_it_was(history: History) -> None:
         assert found is not None
         assert (found.rows, found.members, found.alarms) == (wanted.rows, wanted.members, wanted.alarms)
     assert history.moment(NOW - 1) is None
-    # Two changes, and now and then one in a quiet time.
+    # Only the two changes are stored, plus a periodic snapshot while nothing changes.
     assert count(history) <= 2 + 60 / QUIET + 1
 
 
@@ -94,7 +94,7 @@ def test_what_was_recorded_last_is_kept(history: History, monkeypatch: pytest.Mo
     monkeypatch.setattr("etcdtui.runtime.history._TIDY", 0.0)
     for second in range(0, 600, 10):
         history.record(at(healthy(), second))
-    # A look while the clock was a year ahead makes nothing old.
+    # A record written while the clock was a year ahead must not expire the others.
     history.record(replace(at(healthy(), 601), wall_time=NOW + 365 * 86_400))
     assert history.moment(NOW + 10) is not None
     for second in range(610, 1200, 10):
@@ -124,7 +124,7 @@ def test_a_disk_that_hangs_holds_up_nobody(tmp_path: Path) -> None:
     slow.execute("COMMIT")
     wait_until(history._work.empty, "all that waited is written", 30)
     history.record(at(healthy(), 2000))
-    # What met the lock for two seconds was left out.
+    # Records that hit the two-second lock timeout were dropped, but recording continues.
     wait_until(lambda: getattr(history.moment(NOW + 2000), "wall_time", 0) == NOW + 2000, "it goes on", 30)
 
 
@@ -175,7 +175,7 @@ def test_who_reads_while_the_console_ends_meets_no_fault_of_ours(history: Histor
 
 
 def test_a_file_of_an_earlier_release_gets_what_is_new(tmp_path: Path) -> None:
-    """One without a format and with fewer charts, and a record that no release has written."""
+    """The old file has no format version, fewer chart columns, and one unreadable record."""
     file = tmp_path / "old.sqlite"
     with sqlite3.connect(file) as old:
         old.execute(

@@ -1,4 +1,4 @@
-"""How keys are walked through, against any set of keys: nothing is left out, and little is counted."""
+"""Key traversal over arbitrary key sets: no key is missed, and etcd has to count few keys per request."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ from tests.support.keys import objects
 
 
 class Memory(KeyReader):
-    """KV.Range of keys in memory, as etcd answers it."""
+    """An in-memory KV.Range that responds like etcd."""
 
     others_write = True
 
     def __init__(self, keys: list[bytes]) -> None:
         super().__init__(SimpleNamespace(snapshot=self._snapshot))  # type: ignore[arg-type]
         self.used = 0
-        """Bytes of the database."""
+        """Database size in bytes."""
         self.stored = sorted(set(keys))
         self.revision = 1
         self.answers: list[int] = []
-        """How many keys were counted for each."""
+        """Number of keys that each request had to count."""
 
     def _snapshot(self) -> Any:
         status = SimpleNamespace(db_size_in_use=self.used, db_size=self.used)
@@ -70,7 +70,7 @@ def test_every_key_is_counted_where_it_belongs(keys: list[bytes], prefix: bytes,
     with patch.multiple(runtime_keys, **small), patch.multiple(key_cursor, **cursor):
         reader = Memory(keys)
         for _ in range(2):
-            # The second time it knows where the keys begin.
+            # The second pass uses the cached range boundaries.
             found = list(reader.entries(prefix))
             assert [(entry.key, entry.keys) for entry in found] == sorted(wanted.items())
             pages = [kv.key for page in reader.pages(prefix) for kv in page.keys]
@@ -87,7 +87,7 @@ def test_every_key_is_counted_where_it_belongs(keys: list[bytes], prefix: bytes,
 
 
 def _leaves(reader: KeyReader, prefix: bytes) -> list[bytes]:
-    """Go down to all keys of a prefix."""
+    """Return all keys below a prefix by descending recursively."""
     found = reader.entries(prefix)
     return [key for each in found for key in (_leaves(reader, each.key) if each.is_prefix else [each.key])]
 
@@ -96,7 +96,7 @@ WORDS = ["api", "cart", "cron", "db", "default", "frontend", "ingress", "jobs", 
 
 
 def words(count: int) -> list[bytes]:
-    """Names as people and controllers give them: some namespaces have many, most have few."""
+    """Return realistic Kubernetes keys. A few namespaces have many keys, and most have few."""
     chance = random.Random(7)
     places = [f"/registry/{kind}/{name}-{stage}/" for kind in ("configmaps", "events", "pods", "secrets")
               for name in WORDS for stage in ("dev", "prod", "stage")]  # fmt: skip
@@ -122,7 +122,7 @@ def kept(kind: str) -> list[bytes]:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_search_reads_two_ranges_at_a_time(kind: str) -> None:
-    """While nobody writes; whatever the names are like, each key is looked at once, in order."""
+    """Without concurrent writes, each key is visited once and in order, for any key distribution."""
     with patch.object(Memory, "others_write", False), patch.object(runtime_keys, "_NAMES", 1000):
         reader = Memory(kept(kind))
         found = [entry.key for each in reader.search(b"", b"") for entry in each.entries]
@@ -131,10 +131,10 @@ def test_a_search_reads_two_ranges_at_a_time(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_writes_seldom_wait(kind: str) -> None:
-    """etcd counts all keys of a range for every answer, whatever the names are like."""
+    """etcd counts all keys of a range for every response, which blocks writes in the meantime."""
     reader = Memory(kept(kind))
     assert list(reader.search(b"", b"nothing"))[-1].searched == len(reader.stored)
-    # The first one counts all.
+    # Skip the first request, which counts all keys.
     answers = reader.answers[1:]
     assert len(answers) < 3 * 60_000 / 125, len(answers)
     assert sum(count > 4000 for count in answers) < len(answers) / 12, sorted(answers)[-50:]
@@ -142,7 +142,7 @@ def test_writes_seldom_wait(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_browsing_asks_seldom(kind: str) -> None:
-    """Each of these questions is followed by a rest while others write."""
+    """Requests are expensive, because each is followed by a pause while other clients write."""
     reader, prefix = Memory(kept(kind)), b""
     while beneath := [each for each in reader.entries(prefix) if each.is_prefix][:1000]:
         assert all(
@@ -158,14 +158,14 @@ def test_browsing_counts_few_keys_at_once() -> None:
     reader = Memory([key for key, _ in objects(total)])
 
     def counted(read: Iterable[object]) -> int:
-        """Read everything; the number of long ranges."""
+        """Consume an iterator and return the number of requests that counted a large range."""
         reader.answers.clear()
         deque(read, maxlen=0)
         assert len(reader.answers) < 600 and sum(reader.answers) < 3 * total, reader.answers
         return sum(count > 4 * short for count in reader.answers)
 
     with patch.object(runtime_keys, "COUNTED", 2 * short):
-        # One with all keys, then one for each large prefix that is found.
+        # One request covers all keys, followed by one for each large prefix.
         assert counted(reader.entries(b"")) == 1
         assert counted(reader.entries(b"/registry/")) <= 5
         kinds = list(reader.entries(b"/registry/"))
@@ -174,7 +174,6 @@ def test_browsing_counts_few_keys_at_once() -> None:
 
 
 def test_estimated_sizes() -> None:
-    """The first values may be much larger than the others; the database is as large as it is."""
 
     class Uneven(Memory):
         def read(self, start: bytes, end: bytes = b"", *, limit: int = 1, **options: Any) -> KeyPage:
@@ -192,7 +191,7 @@ def test_estimated_sizes() -> None:
 
 
 def test_large_values_behind_small_ones_are_read_in_smaller_answers() -> None:
-    """gRPC refuses an answer that is too large, whatever the values before it were like."""
+    """gRPC rejects an oversized response, even if all earlier values were small."""
 
     class Small(Memory):
         def read(self, start: bytes, end: bytes = b"", *, limit: int = 1, **options: Any) -> KeyPage:

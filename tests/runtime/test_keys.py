@@ -1,4 +1,4 @@
-"""The keys of a real cluster, read as the browser does: pages at one revision, counts, search, writes."""
+"""The key browser's reader on a real cluster: consistent pages, counts, search and write statistics."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def api(cluster: EtcdCluster) -> Iterator[EtcdWriter]:
 
 
 class Calls(KeyReader):
-    """Notes what is read."""
+    """A KeyReader that records its responses."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
@@ -129,7 +129,7 @@ def test_a_member_is_spared_while_others_write(
     for _ in reader.search(b"/registry/", b"nothing"):
         api.put(b"/other", b"", 20)
     assert reader.others_write
-    # The first answer tells of the write.
+    # Skip the first response, which is how the reader detects the write.
     assert max(len(page.keys) for page in reader.answers[1:]) <= alone / 10
 
 

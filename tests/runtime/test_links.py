@@ -1,4 +1,4 @@
-"""Links that break again and again under a real cluster, and the locks that are taken meanwhile."""
+"""Repeatedly breaks the connections to a real cluster and checks the lock order during reconnects."""
 
 from __future__ import annotations
 
@@ -44,10 +44,13 @@ def directly(urls: list[str], _: Path) -> Iterator[tuple[Provider, Callable[[], 
 
 @contextlib.contextmanager
 def by_ssh(urls: list[str], root: Path) -> Iterator[tuple[Provider, Callable[[], object]]]:
-    """The members behind a real sshd; its connections can be ended."""
+    """Reach the members through a real sshd.
+
+    Yields the provider and a function that drops its connections.
+    """
     with sshds(root) as (server,):
         provider = open_provider(profile_of(server, root))
-        # Its one host has three members: only the first would be found there.
+        # All three members are on one host, where discovery would only find the first.
         setattr(provider, "seeds", lambda: tuple(urls))  # noqa: B010
         try:
             yield provider, server.drop
@@ -56,7 +59,7 @@ def by_ssh(urls: list[str], root: Path) -> Iterator[tuple[Provider, Callable[[],
 
 
 def documented() -> set[tuple[str, str]]:
-    """The table of ``docs/architecture.md``, with what follows from it."""
+    """Return the lock order from ``docs/architecture.md``, including its transitive closure."""
     text = (ROOT / "docs/architecture.md").read_text().partition("## Locks")[2].partition("\n## ")[0]
     rows = [re.findall(r"`(\w+\.\w+)`", line) for line in text.splitlines() if line.startswith("| `")]
     pairs = {(held, inside) for held, *others in rows for inside in others}
@@ -66,7 +69,7 @@ def documented() -> set[tuple[str, str]]:
 
 
 def check(locks: Locks) -> None:
-    """See that ours are taken as documented, and that who reads a cluster calls nobody under a lock."""
+    """Assert that locks nest only as documented, and that the poller calls no callback under a lock."""
     ours = {pair: at for pair, at in locks.inside.items() if all("._" in name for name in pair)}
     assert {pair: at for pair, at in ours.items() if pair not in documented()} == {}
     assert locks.circles() == []
@@ -90,7 +93,7 @@ def test_links_that_break_again_and_again(
         try:
             watch.until(all_answer)
             for each in range(6):
-                # One URL of a member breaks, so that the other is read, and the first again.
+                # Break one URL of a member at a time, so that the poller switches to the other URL and back.
                 with gates[each % 3][each // 3].shut():
                     drop()
                     broken = time.monotonic()

@@ -1,4 +1,4 @@
-"""What members complain of in their logs, in the words of etcd 3.4, of newer ones, and of systemd."""
+"""Findings from member logs, in the formats of etcd 3.4, newer etcd versions and systemd."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def test_what_is_old_or_rare_is_no_finding() -> None:
         line("apply request took too long"),
         line("ready to serve", level="info"),
     ]
-    # Members that were stopped, as by an upgrade.
+    # These are logged when a peer is stopped cleanly, for example during an upgrade.
     for why in (
         "stream MsgApp v2 (context canceled)",
         "(peer 9 failed to find local node 8)",

@@ -1,4 +1,4 @@
-"""Predictions of etcd's refusals, each compared with what a real etcd says to the same change."""
+"""Compares our predictions of rejected membership changes with the responses of a real etcd."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ VERSIONS = OLD_TOO
 
 
 def preflight(cluster: EtcdCluster, enough: Callable[[ClusterSnapshot], bool]) -> ClusterSnapshot:
-    """A fresh snapshot that satisfies something."""
+    """Poll until a snapshot satisfies `enough`, and return it."""
     poller = Poller(EndpointsProvider("test", cluster.urls), Watch(), refresh=0.2, timeout=1.0)
     poller.start()
     try:
@@ -38,7 +38,7 @@ def preflight(cluster: EtcdCluster, enough: Callable[[ClusterSnapshot], bool]) -
 
 
 def ask(cluster: EtcdCluster, version: str, *args: str) -> str:
-    """etcd's refusal to one etcdctl call, empty when it agreed."""
+    """Run an etcdctl command and return its error, or an empty string if it succeeded."""
     alive = [p.client_url for p in cluster.procs if p.alive()]
     try:
         cluster.etcdctl(*args, endpoints=alive, version=version)
@@ -49,7 +49,7 @@ def ask(cluster: EtcdCluster, version: str, *args: str) -> str:
 
 def agree(said: str, predicted: Prediction) -> None:
     assert bool(said) == predicted.refused, (said, predicted)
-    # etcdctl leaves out the prefix or keeps it, by version.
+    # Only some etcdctl versions print the "etcdserver: " prefix.
     assert predicted.message.removeprefix("etcdserver: ").lower() in said.lower()
 
 

@@ -1,4 +1,4 @@
-"""What is said of a cluster while its hosts are still being examined, as on a busy jump host."""
+"""The status and alerts of a cluster while its hosts are still being probed, as on a busy jump host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.support.provider import EndpointProvider
 
 
 class Examining(EndpointProvider):
-    """Real members, of which the first few are not reached until the test says so."""
+    """A provider for real members. The first `late` members are unreachable until the test releases them."""
 
     def __init__(self, cluster: EtcdCluster, late: int) -> None:
         super().__init__(cluster)
@@ -46,7 +46,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
 
 @contextlib.contextmanager
 def opening(provider: Examining, root: Path) -> Iterator[tuple[Session, Fleet]]:
-    """A session that has had enough readings for an alert, and a list of it; alerts go to ``told`` there."""
+    """Yield a session that has polled long enough to alert, and its fleet. Alerts go to the file ``told``."""
     session = Session(provider, profile="test", refresh=0.05, timeout=10, store=PlanStore(root / "plans"))
     watch = Watch()
     fleet = Fleet([EndpointsProfile(name="test", endpoints=provider.seeds())], lambda _: UiSettings())

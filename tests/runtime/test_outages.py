@@ -1,4 +1,4 @@
-"""What the console says of real clusters in trouble: who is down, who is alive, and what is an election."""
+"""The status of real clusters in trouble: telling dead members, live members and elections apart."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from tests.support.tools import GUARDED, etcd
 
 @contextlib.contextmanager
 def watching(provider: Provider, timeout: float = 15) -> Iterator[tuple[Session, Watch]]:
-    """A session that waits long for each answer: a busy machine is no outage."""
+    """Yield a session with a long timeout, so that a busy machine is not mistaken for an outage."""
     session, watch = Session(provider, profile="test", read_only=True, refresh=0.3, timeout=timeout), Watch()
     session.subscribe(watch)
     session.start()
@@ -46,7 +46,7 @@ def watching(provider: Provider, timeout: float = 15) -> Iterator[tuple[Session,
 
 @pytest.mark.parametrize("version", [pytest.param(BUILT["3.5"], marks=pytest.mark.long), BUILT["3.7"]])
 def test_a_member_left_alone_is_alive_though_it_gives_no_token(tmp_path: Path, version: str) -> None:
-    """Its status wants a token, and a token wants the quorum that is lost."""
+    """Status needs an auth token, and issuing a token needs a quorum."""
     with running(tmp_path / "c", 3, version) as cluster:
         for words in ("user add root:pw", "user grant-role root root", "auth enable"):
             cluster.etcdctl(*words.split())
@@ -58,7 +58,7 @@ def test_a_member_left_alone_is_alive_though_it_gives_no_token(tmp_path: Path, v
             assert [row.state for row in shot.rows] == [State.NO_LEADER, State.DOWN, State.DOWN]
             (status,) = shot.answers
             assert status.version.startswith(version) and status.db_size and status.raft_index
-            # What it does not say is not known.
+            # Values that the member cannot report stay unknown.
             assert (shot.cluster_id, shot.alarms) == (None, None)
         alive, dead = (CtlReader(Target(url, url), as_root) for url in cluster.urls[:2])
         with pytest.raises(NoToken):
@@ -68,7 +68,7 @@ def test_a_member_left_alone_is_alive_though_it_gives_no_token(tmp_path: Path, v
 
 
 def as_root(argv: Sequence[str], _stdin: str, timeout: float) -> Ran:
-    """The real etcdctl, which logs in first."""
+    """Run the real etcdctl as root, which has to log in first."""
     command = [str(etcd("3.5", "etcdctl")), "--user=root", *argv]
     done = subprocess.run(
         command, input="pw\n", capture_output=True, text=True, timeout=10 * timeout, check=False
@@ -92,9 +92,9 @@ def test_metrics_are_believed_of_the_member_alone(tmp_path: Path) -> None:
 
 
 class StatusRefused(EndpointsProvider):
-    """Real members, but their status is refused here, as 3.5.28 to 3.5.31 refuse it to all but root.
+    """Real members whose Status is denied locally, as 3.5.28 to 3.5.31 do for non-root users.
 
-    It does not prove what else those releases refuse.
+    This does not show which other requests those versions deny.
     """
 
     def dial(self, url: str) -> EtcdWriter:

@@ -54,7 +54,7 @@ def test_one_seed_finds_all_members(cluster: EtcdCluster) -> None:
         assert shot.alarms == ()
 
         def told() -> bool:
-            # An election may come between our answer and etcdctl's.
+            # Retry, because an election can happen between our poll and etcdctl's.
             now = watch.seen[-1][1]
             return now.label(now.leader_id) == cluster.leader().name
 
@@ -67,18 +67,18 @@ def test_the_leader_is_killed_and_the_new_one_shows(cluster: EtcdCluster) -> Non
         leader = cluster.leader()
         killed = time.monotonic()
         leader.kill()
-        # A tick is 30 s away: only the lost connection can tell.
+        # The next poll is 30 s away, so only the closed connection can reveal the failure.
         down_at, shot = watch.until(state_of(leader.name, State.DOWN), since=killed)
         assert down_at - killed < 5
         row = next(r for r in shot.rows if r.name == leader.name)
-        # At the very moment of its end a process may still take a connection and close it at once.
+        # A dying process may still accept a connection and close it immediately.
         assert re.search("refused|closed|closes|reset", row.reading.reason)
         assert row.reading.status is not None
         _, after = watch.until(
             lambda s: s.leader_row is not None and s.leader_row.name != leader.name, since=killed
         )
         assert after.raft_term is not None
-        # The other one may hear of it a moment later, still long before the next tick.
+        # The other member may learn of the new leader slightly later, but well before the next poll.
         wanted = "2 of 3 voters healthy, quorum 2, failure tolerance 0"
         seen, _ = watch.until(lambda s: quorum_status(s).sentence() == wanted, since=killed)
         assert seen - killed < 25
@@ -126,13 +126,13 @@ def test_a_member_is_not_down_because_this_machine_is_too_busy() -> None:
     assert reading(silent) == (State.DOWN, "no answer")
     poller._lateness.note_turn(time.monotonic() - poller.timeout, poller.timeout)
     assert reading(silent) == (State.UNKNOWN, TOO_BUSY)
-    # A refusal proves that it is down, however busy we are.
+    # A refused connection proves that the member is down, even if this process is CPU-starved.
     assert reading(Unreachable("refused")) == (State.DOWN, "refused")
 
 
 @pytest.mark.skipif(not Path("/proc/thread-self/schedstat").exists(), reason="this kernel counts no waiting")
 def test_a_member_is_not_down_because_its_reading_had_to_share_a_processor() -> None:
-    """No turn is late then: the deadline goes by in many short waits, as in a handshake on a busy machine."""
+    """The poll starts on time, but many short waits for the CPU use up its deadline, as in a TLS handshake."""
     provider = EndpointsProvider("test", ["127.0.0.1:1"])
     poller = Poller(provider, lambda _: None, timeout=0.2)
     (url,) = provider.seeds()
@@ -145,7 +145,7 @@ def test_a_member_is_not_down_because_its_reading_had_to_share_a_processor() -> 
         raise DeadlineExceeded("no answer")
 
     def read() -> None:
-        # Of this thread alone, and of what it starts.
+        # The affinity applies only to this thread and the process it starts.
         os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
         with subprocess.Popen([sys.executable, "-Sc", spin]) as other:
             poller._reader(url)()
@@ -166,7 +166,7 @@ def test_a_call_that_hangs_delays_no_other(cluster: EtcdCluster) -> None:
         try:
 
             def others_read(shot: ClusterSnapshot) -> bool:
-                # Its own call hangs for a minute; the others were read after it began.
+                # The frozen member's request hangs for a minute. The others must be polled after it started.
                 late = [r.reading.answered_at or 0 for r in shot.rows if r.name != frozen.name]
                 return len(late) == 2 and min(late) > since
 
@@ -221,7 +221,7 @@ def test_an_idle_cluster_costs_one_status_a_member_and_tick(tmp_path: Path) -> N
         watch.until(settled(1))
 
         def rested(_: ClusterSnapshot) -> bool:
-            # The same object ten times over: the member list was not read again.
+            # Ten snapshots share the same object, so the member list was not read again.
             last = [shot.members for _, shot in watch.seen[-10:]]
             return len(last) == 10 and all(members is last[0] for members in last)
 
@@ -232,7 +232,7 @@ def test_a_dead_seed_stays_with_its_reason(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:
         dead = "http://127.0.0.1:1"
         with polling([dead, *cluster.urls]) as (_, watch):
-            # The dead one is tried beside the other, in its own time.
+            # The dead seed is polled independently, so wait until it has a result too.
             _, shot = watch.until(
                 lambda s: s.members_known and len(s.answers) == 1 and all(r.reading.read_at for r in s.rows)
             )

@@ -1,4 +1,4 @@
-"""Opening a local cluster starts its nodes, unless their data is half replaced."""
+"""Opening a local cluster starts its nodes, unless a restore was interrupted."""
 
 from __future__ import annotations
 
@@ -27,5 +27,5 @@ def test_no_node_starts_in_the_middle_of_a_restore(
     cluster = OpenCluster(PlanningProvider(), lambda: "3 nodes", starts=True)
     said = prepare(cluster)
     assert said == "3 nodes" if starts else "no node was started" in said and "restore x.db" in said
-    # A connection starts nothing.
+    # A provider that only connects is prepared anyway, because it starts no nodes.
     assert prepare(cluster._replace(starts=False)) == "3 nodes"

@@ -1,4 +1,4 @@
-"""Charts from a real Prometheus that watches real members."""
+"""Charts from a real Prometheus that scrapes real members."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ from tests.support.writer import Writer
 
 @contextmanager
 def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
-    """One that reads the members every second; its address."""
+    """Run a Prometheus that scrapes the members every second, and yield its URL."""
     program = shutil.which("prometheus") or missing("prometheus", "apt-get install prometheus")
     targets = [url.removeprefix("http://") for url in cluster.urls]
     (port,) = free_ports(1)
-    # It watches itself, too, as every one does: a process on the members' machine that is none of them.
+    # Prometheus also scrapes itself, which adds a non-member process on the members' machine.
     jobs = {"etcd": targets, "prometheus": [f"127.0.0.1:{port}"]}
     scraped = [{"job_name": name, "static_configs": [{"targets": each}]} for name, each in jobs.items()]
     config = {"global": {"scrape_interval": "1s"}, "scrape_configs": scraped}
@@ -80,7 +80,7 @@ def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:
 
 
 def test_other_programs_of_the_machine_do_not_count(tmp_path: Path) -> None:
-    """Prometheus itself takes more memory than a new member, and has its address but for the port."""
+    """Prometheus uses more memory than a new member and has the same address apart from the port."""
     with running(tmp_path / "c", 1) as cluster, prometheus(tmp_path, cluster) as address:
         cluster.wait_healthy()
         with session_on(EndpointsProvider("lab", cluster.urls), tmp_path, prometheus=address) as session:

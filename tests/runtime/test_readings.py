@@ -1,4 +1,4 @@
-"""Readings one after the other."""
+"""Values derived from successive poll results: smoothed RTT and alarms."""
 
 from etcdtui.model.cluster import Reading
 from etcdtui.model.text import coarse_rtt

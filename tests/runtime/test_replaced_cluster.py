@@ -1,4 +1,4 @@
-"""Another real cluster at the same addresses."""
+"""Detects that a real cluster was replaced by another one at the same addresses."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ PEER = "http://127.0.0.1:9"
 def test_a_cluster_in_the_place_of_another(
     token: str, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """With the same token it has the same IDs too."""
-    # The member list is read again for a reason, and not because some time has passed.
+    """With the same token, the new cluster also has the same IDs."""
+    # Disable the periodic refresh, so that only a detected change rereads the member list.
     monkeypatch.setattr(poller, "SLOW", float("inf"))
     with running(tmp_path / "etcd", 1) as cluster:
         (member,) = cluster.procs

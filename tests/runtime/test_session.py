@@ -1,4 +1,4 @@
-"""The session on The local provider: real processes, the timeline, actions and what read-only leaves out."""
+"""The session on the local provider with real processes: timeline, actions and read-only mode."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
 
 @contextlib.contextmanager
 def opened(provider: object, root: Path, **options: object) -> Iterator[tuple[Session, Watch]]:
-    # The user's own plans are those of all the other tests too.
+    # Use a private plan store, because the default one is shared with all other tests.
     audit, store = AuditLog(root / "audit" / "audit.jsonl"), PlanStore(root / "plans")
     session = Session(
         provider,  # type: ignore[arg-type]
@@ -56,12 +56,12 @@ def opened(provider: object, root: Path, **options: object) -> Iterator[tuple[Se
 
 
 def ready(count: int) -> Callable[[ClusterSnapshot], bool]:
-    """All members answer and all nodes were listed."""
+    """Return a condition that is true once all members respond and all nodes are listed."""
     return lambda shot: settled(count)(shot) and len(shot.nodes) == count
 
 
 def until_healthy(session: Session, voters: int) -> None:
-    """Until so many voters are: one reading may meet an election or a busy machine."""
+    """Wait until `voters` are healthy. A single poll could hit an election or a busy machine."""
     wait_until(lambda: quorum_status(session.fresh(5)).healthy == voters, f"{voters} voters are healthy")
 
 
@@ -97,7 +97,7 @@ def test_stop_the_leader_then_the_second_is_refused(local: LocalProvider, tmp_pa
             lambda s: s.leader_id not in (None, leader.member_id) and quorum_status(s).healthy == 2,
             since=stopped,
         )
-        # The last answer of the one that stopped may stand there still.
+        # The stopped member's last response may still be in the snapshot.
         answered = [r for r in after.rows if r.reading.answered and r.key != leader.key]
         second = session.prepare("stop-node", answered[0])
         refusal = session.execute(second)
@@ -108,7 +108,7 @@ def test_stop_the_leader_then_the_second_is_refused(local: LocalProvider, tmp_pa
         started = session.execute(session.prepare("start-node", row_named(session.fresh(5), leader.name)))
         assert started.outcome is Outcome.DONE, started.message
         until_healthy(session, 3)
-        # What is read afresh is published a moment later.
+        # Events are published shortly after a fresh poll.
         wait_until(lambda: {"down", "up", "leader", "action"} <= {e.kind for e in told}, "all of it is told")
         lines = [json.loads(line) for line in session.audit.path.read_text().splitlines()]
         assert {line["phase"] for line in lines} >= {"plan", "begin", "end", "refused"}
@@ -135,7 +135,7 @@ def test_kill_the_leader_and_watch_the_election(local: LocalProvider, tmp_path: 
             texts = [event.text for event in session.events()]
             return any(("leads in term" in t and "before" in t) or "no leader" in t for t in texts)
 
-        # The timeline is written after the snapshot was handed on.
+        # The timeline is updated after the snapshot is published.
         wait_until(told, "the new leader is told")
 
 
@@ -182,7 +182,7 @@ def test_read_only_has_nothing_that_changes(local: LocalProvider, tmp_path: Path
 def test_endpoints_offer_no_nodes(local: LocalProvider, tmp_path: Path) -> None:
     with opened(EndpointsProvider("plain", local.seeds()), tmp_path) as (session, watch):
         watch.until(settled(3))
-        # What etcd does itself can be asked for wherever it is reached; nodes are another matter.
+        # Actions that only use the etcd API work with any provider. Node actions do not.
         offered = {a.id for a in session.actions()}
         assert offered >= {"move-leader", "compact", "defrag", "snapshot-save"}
         assert offered.isdisjoint({"start-node", "kill-node", "rolling-restart", "restore", "recover-quorum"})
@@ -252,7 +252,7 @@ def test_a_stop_that_waits_for_clients_says_so(tmp_path: Path) -> None:
 
 @contextlib.contextmanager
 def watched(url: str) -> Iterator[None]:
-    """Another client watches a key there."""
+    """Keep a watch open on a member from another client."""
     watcher = subprocess.Popen([etcd("3.6", "etcdctl"), "--endpoints", url, "watch", "key"])
 
     def stands() -> bool:
@@ -271,7 +271,7 @@ def test_plans_that_cannot_be_read_are_told_and_hold_up_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
-    # Nobody can list a file, not even root.
+    # Use a file instead of a directory, so that listing it fails even for root.
     (tmp_path / "plans").touch()
     watch = Watch()
     provider = EndpointsProvider("test", ["http://127.0.0.1:1"])

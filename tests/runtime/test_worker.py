@@ -1,4 +1,4 @@
-"""Readings that are woken from many threads at once."""
+"""Workers that are woken from many threads at once."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.patience import patience
 
 @pytest.fixture(autouse=True)
 def hasty() -> Iterator[None]:
-    """Threads take turns as often as they can, so that they meet everywhere."""
+    """Switch threads as often as possible to provoke races."""
     before = sys.getswitchinterval()
     sys.setswitchinterval(1e-6)
     yield
@@ -23,9 +23,9 @@ def hasty() -> Iterator[None]:
 
 
 def test_no_wake_is_lost() -> None:
-    """A poller that missed one would never read again."""
+    """A poller that missed a wake-up would never poll again."""
     done = threading.Semaphore(0)
-    # It is woken again just when its thread finds nothing more to do.
+    # Each wake races with the worker's thread finding that it has no more work.
     worker = Worker(lambda: None, pytest.fail, done=lambda _: done.release())
     for number in range(5000):
         worker.wake(again=True)

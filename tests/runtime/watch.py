@@ -1,4 +1,4 @@
-"""Awaiting what a poller or session publishes, without sleeping."""
+"""Helpers that wait for snapshots from a poller or session without sleeping."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.support.patience import patience
 
 
 class Watch:
-    """Collects snapshots and lets a test wait for the first that satisfies something."""
+    """Collects snapshots and lets a test wait for the first one that satisfies a condition."""
 
     def __init__(self) -> None:
         self.seen: list[tuple[float, ClusterSnapshot]] = []
@@ -25,7 +25,7 @@ class Watch:
     def until(
         self, test: Callable[[ClusterSnapshot], bool], timeout: float = 25, since: float = 0
     ) -> tuple[float, ClusterSnapshot]:
-        """When the first snapshot published after `since` that passes came, and the snapshot."""
+        """Wait for the first matching snapshot published after `since`. Returns its time and the snapshot."""
         deadline = time.monotonic() + patience(timeout)
         with self._cv:
             while True:
@@ -43,7 +43,7 @@ class Watch:
 
 
 def settled(count: int) -> Callable[[ClusterSnapshot], bool]:
-    """All of `count` members answer and agree on a leader."""
+    """Return a condition that is true when all `count` members respond and agree on a leader."""
 
     def test(snapshot: ClusterSnapshot) -> bool:
         leaders = {s.leader for s in snapshot.answers}
@@ -59,5 +59,5 @@ def settled(count: int) -> Callable[[ClusterSnapshot], bool]:
 
 
 def state_of(name: str, state: State) -> Callable[[ClusterSnapshot], bool]:
-    """The row called `name` is in that state."""
+    """Return a condition that is true when the named row is in this state."""
     return lambda s: any(r.name == name and r.state is state for r in s.rows)

@@ -1,1 +1,1 @@
-"""The console left alone for minutes or hours in a real terminal, while what it watches breaks and heals."""
+"""Soak test: runs the console in a real terminal for minutes or hours while faults are injected."""

@@ -1,4 +1,4 @@
-"""``python -m tests.soak``: minutes or hours of faults with a seed; prints the figures."""
+"""``python -m tests.soak`` injects seeded faults for minutes or hours and prints the measurements."""
 
 from __future__ import annotations
 
@@ -18,31 +18,31 @@ from tests.soak.world import FAULTS, Fault, World, watched
 from tests.support.tmux import Footprint
 
 GROWTH = Footprint(24 << 20, 3, 6)
-"""What a console may hold more in the last third of the time than in the second."""
+"""Allowed growth of a console's resource usage from the second to the last third of the run."""
 
 
 @dataclass
 class Soak:
-    """The figures of a run, and where they exceed what they may.
+    """The measurements of a run and the limits they violated.
 
     Args:
-        picture: seconds until a picture is right, once the world is sound again.
-        quit: seconds that ``q`` may take.
+        picture: seconds allowed for the screen to be correct after a fault is repaired.
+        quit: seconds allowed for quitting with ``q``.
     """
 
     picture: float = 10.0
     quit: float = 2.0
     wrong: list[str] = field(default_factory=list)
     slowest: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
-    """Seconds until every picture was right, by fault."""
+    """Seconds until all screens were correct, by fault."""
     held: dict[str, list[Footprint]] = field(default_factory=lambda: defaultdict(list))
-    """By console, after each fault."""
+    """Resource usage after each fault, by console."""
     loads: dict[str, float] = field(default_factory=dict)
     quits: dict[str, float] = field(default_factory=dict)
 
     def run(self, world: World, random: Random, faults: Iterable[Fault]) -> None:
-        """Break and heal the world, and look at the consoles. Raises AssertionError when one has ended."""
-        # A launch takes its time, and connects first.
+        """Inject and repair each fault, and check the consoles. Raises AssertionError if one has exited."""
+        # Allow more time for the launch, which has to connect first.
         self.check(world, "launch", 3 * self.picture)
         for fault in faults:
             fault(world, random)
@@ -54,13 +54,13 @@ class Soak:
                 self.wrong.append(f"{console.name}: q took {took:.1f} s")
 
     def check(self, world: World, what: str, limit: float) -> None:
-        """Wait until every console shows what is true; note how long it took, and what each holds."""
+        """Wait until every console shows the true state. Records the delay and the resource usage."""
         truth, sound = world.wait_until_sound(), time.monotonic()
         for console in world.consoles:
             while lacking := console.lacking(truth):
                 if time.monotonic() - sound > limit:
                     before, truth, sound = truth, world.wait_until_sound(), time.monotonic()
-                    # Otherwise members have elected another leader by themselves.
+                    # If the state differs, there was a spontaneous election, so keep waiting.
                     if truth == before:
                         load = f"load average {os.getloadavg()[0]:.1f}"
                         text = f"{console.name}, {what}: no {lacking!r} after {limit:g} s ({load})"
@@ -72,19 +72,19 @@ class Soak:
         self.slowest[what].append(time.monotonic() - sound)
 
     def check_growth(self) -> None:
-        """Compare what each console holds in the last third with the second, if that was long enough."""
+        """Compare each console's resource usage in the last third with the second, in long enough runs."""
         for name, held in self.held.items():
             third = len(held) // 3
             if third < 10:
                 continue
-            # Some threads and connections are there for a moment: the least of a time is the level.
+            # Use the minimum of each period, because some threads and connections are short-lived.
             before, after = least(held[third : 2 * third]), least(held[2 * third :])
             for what, old, new, most in zip(Footprint._fields, before, after, GROWTH, strict=True):
                 if new - old > most:
                     self.wrong.append(f"{name}: {what} grew from {old} to {new}")
 
     def table(self) -> Iterator[str]:
-        """The figures for people."""
+        """Yield the results as readable lines."""
         for what, seconds in self.slowest.items():
             yield f"{what:<26} {len(seconds):>4} times   right after {max(seconds):4.1f} s at most"
         yield from self.figures()
@@ -92,7 +92,7 @@ class Soak:
             yield f"{name:<8} q took {took:.1f} s"
 
     def figures(self) -> Iterator[str]:
-        """What each console held first and last."""
+        """Yield each console's first and last resource usage."""
         for name, held in self.held.items():
             first, last = held[0], held[-1]
             yield (
@@ -107,7 +107,7 @@ def least(held: Sequence[Footprint]) -> Footprint:
 
 
 def shuffled(soak: Soak, random: Random, minutes: float) -> Iterator[Fault]:
-    """Every fault, in another order each time, until so many minutes have passed; tell how it goes."""
+    """Yield all faults in a new random order each round until the time is up, and print the progress."""
     began = time.monotonic()
     while True:
         for fault in random.sample(FAULTS, len(FAULTS)):
@@ -123,7 +123,7 @@ def shuffled(soak: Soak, random: Random, minutes: float) -> Iterator[Fault]:
 
 
 def main() -> int:
-    """Soak for as long as the arguments say; 1 when something was wrong."""
+    """Run the soak test. Returns 1 if any check failed."""
     parser = argparse.ArgumentParser(prog="python -m tests.soak", description=__doc__)
     parser.add_argument("--minutes", type=float, default=5.0)
     parser.add_argument("--seed", type=int, default=1, help="of the faults and their times")

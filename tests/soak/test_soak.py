@@ -1,4 +1,4 @@
-"""A short soak, with the faults of `make soak` that need no long wait, once each."""
+"""A short soak test that injects each fast fault of `make soak` once."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FAULTS = (
 @pytest.mark.long
 @pytest.mark.timeout(300)
 def test_the_picture_is_right_again_after_each_fault(tmp_path: Path) -> None:
-    # How soon is for `make soak` to say, on a machine that does nothing else.
+    # Use generous limits. Timing is only checked by `make soak`, on an idle machine.
     soak = Soak(picture=60, quit=30)
     with world.watched(tmp_path, Cli(tmp_path).environ()) as watched:
         soak.run(watched, Random(1), FAULTS)
