@@ -78,7 +78,7 @@ def verdicts(report: HealthReport) -> dict[str, bool | None]:
     return {e.endpoint: e.health for e in report.endpoints}
 
 
-def test_all_fine_then_one_dead_then_no_quorum(tmp_path: Path, version: str) -> None:
+def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 3, version) as cluster, console(cluster) as ours:
         report = ours.check()
         told = etcdctl_health(cluster, version)
@@ -115,7 +115,7 @@ def test_all_fine_then_one_dead_then_no_quorum(tmp_path: Path, version: str) -> 
         assert told[cluster.urls[2]][1].endswith(cut_off.error)
 
 
-def test_an_alarm_turns_all_rows_from_35_on(tmp_path: Path, version: str) -> None:
+def test_alarm_makes_all_endpoints_unhealthy_since_35(tmp_path: Path, version: str) -> None:
     extra = ["--quota-backend-bytes", "200000"]
     with running(tmp_path, 3, version, extra=extra) as cluster, console(cluster) as ours:
         with pytest.raises(EtcdError, match="reached its quota"):
@@ -140,7 +140,7 @@ def test_an_alarm_turns_all_rows_from_35_on(tmp_path: Path, version: str) -> Non
             assert "Active Alarm(s): NOSPACE " in report.endpoints[0].error
 
 
-def test_a_learner_is_no_false_red(tmp_path: Path, version: str) -> None:
+def test_learner_is_not_reported_as_unhealthy(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 1, version) as cluster:
         proc = joining(cluster, "n2")
         with console(cluster) as ours:
@@ -173,7 +173,7 @@ def _until_answers(end: EtcdWriter) -> None:
             time.sleep(0.02)
 
 
-def test_a_user_who_may_not_read_the_key(tmp_path: Path, version: str) -> None:
+def test_user_without_read_permission_gets_the_same_verdict_as_etcdctl(tmp_path: Path, version: str) -> None:
     """ "Permission denied" proves a quorum.
 
     Since 3.5 alarms are checked too, and only later versions require root for that.
@@ -200,7 +200,7 @@ def test_a_user_who_may_not_read_the_key(tmp_path: Path, version: str) -> None:
         assert report.endpoints[0].error == told[cluster.urls[0]][1] == "etcdserver: user name is empty"
 
 
-def test_a_refused_connection_is_tried_for_the_dial_timeout(tmp_path: Path, version: str) -> None:
+def test_refused_connection_is_retried_until_the_dial_timeout(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 1, version) as cluster, console(cluster) as ours:
         cluster.procs[0].kill()
         snapshot = ours.snapshot()
@@ -209,7 +209,7 @@ def test_a_refused_connection_is_tried_for_the_dial_timeout(tmp_path: Path, vers
         assert verdicts(report) == {cluster.urls[0]: True}
 
 
-def test_an_endpoint_that_cannot_be_reached_at_all(tmp_path: Path, version: str) -> None:
+def test_provider_error_makes_the_endpoint_unhealthy(tmp_path: Path, version: str) -> None:
     def no_way(_url: str) -> EtcdReader:
         raise ProviderError("the jump host is gone")
 

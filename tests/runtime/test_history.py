@@ -42,7 +42,7 @@ def count(history: History) -> int:
     return int(history._db.execute("SELECT count(*) FROM snapshots").fetchone()[0])
 
 
-def test_every_moment_comes_back_as_it_was(history: History) -> None:
+def test_any_point_in_time_returns_the_state_at_that_time(history: History) -> None:
     for second in range(60):
         history.record(at(leader_killed() if 20 <= second < 23 else healthy(), second))
     for moment, wanted in (
@@ -59,7 +59,7 @@ def test_every_moment_comes_back_as_it_was(history: History) -> None:
     assert count(history) <= 2 + 60 / QUIET + 1
 
 
-def test_consoles_share_it_and_keep_nothing_twice(history: History) -> None:
+def test_consoles_share_the_history_without_duplicates(history: History) -> None:
     with_others = Written(history.file, pytest.fail)
     told = Event(NOW, "down", Severity.CRITICAL, "n1 down")
 
@@ -79,7 +79,7 @@ def test_consoles_share_it_and_keep_nothing_twice(history: History) -> None:
     assert history.file.stat().st_mode & 0o077 == 0
 
 
-def test_a_chart_shows_the_highest_of_each_part(history: History) -> None:
+def test_chart_shows_the_maximum_of_each_bucket(history: History) -> None:
     for second in range(0, 1000, 5):
         history.record(at(healthy(), second, fsync=0.5 if second == 400 else 0.001))
     key = healthy().rows[0].key
@@ -89,7 +89,9 @@ def test_a_chart_shows_the_highest_of_each_part(history: History) -> None:
     assert sparkline([None, 0, 1, 8]) == " ▁▂█"
 
 
-def test_what_was_recorded_last_is_kept(history: History, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_retention_keeps_recent_records_despite_a_clock_jump(
+    history: History, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("etcdtui.runtime.history.KEPT", 600.0)
     monkeypatch.setattr("etcdtui.runtime.history._TIDY", 0.0)
     for second in range(0, 600, 10):
@@ -103,7 +105,7 @@ def test_what_was_recorded_last_is_kept(history: History, monkeypatch: pytest.Mo
     assert history.moment(NOW + 700) is not None
 
 
-def test_a_disk_that_fails_ends_the_recording_alone(tmp_path: Path) -> None:
+def test_full_disk_stops_recording_but_not_reading(tmp_path: Path) -> None:
     told: list[str] = []
     history = Written(tmp_path / "a.sqlite", told.append)
     history._db.execute("PRAGMA max_page_count = 8")
@@ -114,7 +116,7 @@ def test_a_disk_that_fails_ends_the_recording_alone(tmp_path: Path) -> None:
     assert history.moment(NOW) is not None
 
 
-def test_a_disk_that_hangs_holds_up_nobody(tmp_path: Path) -> None:
+def test_blocked_database_does_not_block_the_caller(tmp_path: Path) -> None:
     history = History(tmp_path / "a.sqlite", pytest.fail)
     slow = sqlite3.connect(history.file, isolation_level=None)
     slow.execute("BEGIN EXCLUSIVE")
@@ -129,7 +131,7 @@ def test_a_disk_that_hangs_holds_up_nobody(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("made", ["file", "link", "text"])
-def test_a_path_that_cannot_be_used_is_named(tmp_path: Path, made: str) -> None:
+def test_unusable_history_path_is_reported(tmp_path: Path, made: str) -> None:
     path = tmp_path / "state" / "prod.sqlite"
     if made == "file":
         path.parent.write_text("")
@@ -143,7 +145,7 @@ def test_a_path_that_cannot_be_used_is_named(tmp_path: Path, made: str) -> None:
         History(path, pytest.fail)
 
 
-def test_a_real_cluster_is_seen_as_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_history_of_a_real_cluster_is_read_back(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
     with running(tmp_path / "c") as cluster:
         cluster.wait_healthy()
@@ -162,7 +164,7 @@ def down(snapshot: ClusterSnapshot | None) -> int:
     return sum(row.state is State.DOWN for row in snapshot.rows) if snapshot is not None else 0
 
 
-def test_who_reads_while_the_console_ends_meets_no_fault_of_ours(history: History) -> None:
+def test_reading_a_closed_history_raises_provider_error(history: History) -> None:
     history.record(at(healthy(), 0))
     history.close()
     for read in (
@@ -174,7 +176,7 @@ def test_who_reads_while_the_console_ends_meets_no_fault_of_ours(history: Histor
             read()
 
 
-def test_a_file_of_an_earlier_release_gets_what_is_new(tmp_path: Path) -> None:
+def test_old_history_file_is_migrated_and_a_newer_one_is_refused(tmp_path: Path) -> None:
     """The old file has no format version, fewer chart columns, and one unreadable record."""
     file = tmp_path / "old.sqlite"
     with sqlite3.connect(file) as old:

@@ -61,7 +61,7 @@ PREFIXES = st.sampled_from([b"", b"a/", b"/", b"a", b"\xff/", b"b/ab/"])
 
 
 @given(st.lists(NAMES.filter(bool), max_size=60), PREFIXES, st.integers(1, 5))
-def test_every_key_is_counted_where_it_belongs(keys: list[bytes], prefix: bytes, few: int) -> None:
+def test_every_key_is_counted_under_its_prefix(keys: list[bytes], prefix: bytes, few: int) -> None:
     wanted: Counter[bytes] = Counter()
     for key in {key for key in keys if key.startswith(prefix)}:
         wanted[child_of(key, prefix) or key] += 1
@@ -130,7 +130,7 @@ def test_a_search_reads_two_ranges_at_a_time(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_writes_seldom_wait(kind: str) -> None:
+def test_search_rarely_makes_etcd_count_a_large_range(kind: str) -> None:
     """etcd counts all keys of a range for every response, which blocks writes in the meantime."""
     reader = Memory(kept(kind))
     assert list(reader.search(b"", b"nothing"))[-1].searched == len(reader.stored)
@@ -141,7 +141,7 @@ def test_writes_seldom_wait(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_browsing_asks_seldom(kind: str) -> None:
+def test_browsing_needs_few_requests(kind: str) -> None:
     """Requests are expensive, because each is followed by a pause while other clients write."""
     reader, prefix = Memory(kept(kind)), b""
     while beneath := [each for each in reader.entries(prefix) if each.is_prefix][:1000]:
@@ -173,7 +173,7 @@ def test_browsing_counts_few_keys_at_once() -> None:
         assert counted(reader.entries(b"/registry/events/")) == 0
 
 
-def test_estimated_sizes() -> None:
+def test_size_estimate_handles_skewed_values_and_is_capped_by_the_database() -> None:
 
     class Uneven(Memory):
         def read(self, start: bytes, end: bytes = b"", *, limit: int = 1, **options: Any) -> KeyPage:
@@ -190,7 +190,7 @@ def test_estimated_sizes() -> None:
     assert size.bytes == 1_000_000
 
 
-def test_large_values_behind_small_ones_are_read_in_smaller_answers() -> None:
+def test_page_size_shrinks_when_a_response_is_too_large() -> None:
     """gRPC rejects an oversized response, even if all earlier values were small."""
 
     class Small(Memory):

@@ -79,7 +79,7 @@ def test_prefixes_are_counted_without_reading_their_keys(session: Session) -> No
     assert guessed.bytes == pytest.approx(KEYS * 240, rel=0.1) and not guessed.exact
 
 
-def test_keys_and_prefixes_side_by_side(session: Session, api: EtcdWriter) -> None:
+def test_keys_and_prefixes_are_listed_together_in_order(session: Session, api: EtcdWriter) -> None:
     written = [
         b"mixed/%s" % name for name in (b"a", b"a/1", b"a/2", b"a0", b"b/1", b"c", b"\xff/1", b"\xff\xff")
     ]
@@ -96,7 +96,7 @@ def test_keys_and_prefixes_side_by_side(session: Session, api: EtcdWriter) -> No
     ]
 
 
-def test_all_is_read_at_one_revision_until_that_is_compacted(session: Session, api: EtcdWriter) -> None:
+def test_reader_stays_at_one_revision_until_it_is_compacted(session: Session, api: EtcdWriter) -> None:
     api.put(b"pinned/a", b"1", 20)
     reader = KeyReader(session)
     assert len(list(reader.entries(b"pinned/"))) == 1
@@ -109,7 +109,7 @@ def test_all_is_read_at_one_revision_until_that_is_compacted(session: Session, a
     assert len(list(reader.renew().entries(b"pinned/"))) == 2
 
 
-def test_search_and_space(session: Session) -> None:
+def test_search_and_space_report_cover_all_keys(session: Session) -> None:
     found = list(KeyReader(session).search(b"/registry/", b"/object-000123"))
     assert sum(len(part.entries) for part in found) == 10 and found[-1].searched == KEYS
     *_, space = KeyReader(session).space(b"/registry/")
@@ -117,7 +117,7 @@ def test_search_and_space(session: Session) -> None:
     assert space.by_keys[0][0] == b"/registry/events/" and space.by_bytes[0][1].keys == KEYS // 2
 
 
-def test_a_member_is_spared_while_others_write(
+def test_search_uses_smaller_pages_while_other_clients_write(
     session: Session, api: EtcdWriter, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(keys, "_WRITING", 600.0)
@@ -133,7 +133,7 @@ def test_a_member_is_spared_while_others_write(
     assert max(len(page.keys) for page in reader.answers[1:]) <= alone / 10
 
 
-def test_the_revisions_of_a_key(session: Session, api: EtcdWriter) -> None:
+def test_previous_revisions_of_a_key_can_be_read(session: Session, api: EtcdWriter) -> None:
     for value in (b"1", b"2"):
         api.put(b"changed", value, 20)
     reader = KeyReader(session)
@@ -147,7 +147,7 @@ def test_the_revisions_of_a_key(session: Session, api: EtcdWriter) -> None:
     assert not reader.has_kubernetes()
 
 
-def test_who_writes_now(session: Session, api: EtcdWriter) -> None:
+def test_writes_are_counted_by_prefix_and_manager(session: Session, api: EtcdWriter) -> None:
     watch = KeyReader(session).watch(b"busy/")
     stop = threading.Event()
 

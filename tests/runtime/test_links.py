@@ -77,7 +77,7 @@ def check(locks: Locks) -> None:
 
 
 @pytest.mark.parametrize("way", [directly, by_ssh])
-def test_links_that_break_again_and_again(
+def test_poller_recovers_from_broken_links_and_keeps_the_lock_order(
     gated: tuple[EtcdCluster, list[list[Gate]]], tmp_path: Path, way: Callable[..., object]
 ) -> None:
     _, gates = gated

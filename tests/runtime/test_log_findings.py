@@ -37,14 +37,16 @@ def old(message: str) -> str:
         ([line("peer became inactive (message send to peer failed)")] * 10, "network", "to a peer"),
     ],
 )  # fmt: skip
-def test_complaints_of_the_last_hour_are_counted(lines: list[str], check: str, told: str) -> None:
+def test_repeated_log_warnings_in_the_last_hour_become_a_finding(
+    lines: list[str], check: str, told: str
+) -> None:
     (found,) = complaints("n1", lines, NOW)
     assert found.check == check
     assert told in found.message
     assert found.severity is not Severity.OK
 
 
-def test_what_is_old_or_rare_is_no_finding() -> None:
+def test_old_or_rare_log_warnings_are_ignored() -> None:
     lines = [line("slow fdatasync", ago=HOUR + 60)] * 9
     lines += ["panic: of the same moment, without a time of its own"]
     lines += [

@@ -58,7 +58,7 @@ def new_url() -> str:
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_one_of_three_down(tmp_path: Path, version: str) -> None:
+def test_predictions_match_etcd_with_one_of_three_members_down(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 3, version) as cluster:
         leader = cluster.leader()
         victim = next(p for p in cluster.procs if p is not leader)
@@ -73,7 +73,7 @@ def test_one_of_three_down(tmp_path: Path, version: str) -> None:
 
 
 @pytest.mark.parametrize("version", VERSIONS)
-def test_learners_and_peer_urls(tmp_path: Path, version: str) -> None:
+def test_predictions_match_etcd_for_learners_and_duplicate_peer_urls(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 1, version) as cluster:
         shot = preflight(cluster, lambda s: len(s.answers) == 1)
         taken = shot.members[0].peer_urls[0]
@@ -99,7 +99,7 @@ def test_learners_and_peer_urls(tmp_path: Path, version: str) -> None:
         )
 
 
-def test_the_newer_rule_tolerates_one_down_of_four_and_five() -> None:
+def test_only_newer_versions_tolerate_one_member_down() -> None:
     for version, lenient in (
         ("3.5.1", False),
         ("3.5.30", True),

@@ -76,7 +76,7 @@ def test_a_healthy_cluster_opens_without_a_warning(
     assert first.severity is Severity.OK and "3 of 3 voters healthy" in first.text, first
 
 
-def test_hosts_that_stay_unknown_are_told_in_the_end(
+def test_hosts_that_stay_unknown_are_eventually_reported(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)

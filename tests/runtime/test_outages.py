@@ -45,7 +45,7 @@ def watching(provider: Provider, timeout: float = 15) -> Iterator[tuple[Session,
 
 
 @pytest.mark.parametrize("version", [pytest.param(BUILT["3.5"], marks=pytest.mark.long), BUILT["3.7"]])
-def test_a_member_left_alone_is_alive_though_it_gives_no_token(tmp_path: Path, version: str) -> None:
+def test_member_without_quorum_is_alive_although_login_fails(tmp_path: Path, version: str) -> None:
     """Status needs an auth token, and issuing a token needs a quorum."""
     with running(tmp_path / "c", 3, version) as cluster:
         for words in ("user add root:pw", "user grant-role root root", "auth enable"):
@@ -76,7 +76,7 @@ def as_root(argv: Sequence[str], _stdin: str, timeout: float) -> Ran:
     return Ran(done.returncode, done.stdout, done.stderr)
 
 
-def test_metrics_are_believed_of_the_member_alone(tmp_path: Path) -> None:
+def test_status_from_metrics_needs_a_leaderless_member_with_a_trusted_certificate(tmp_path: Path) -> None:
     ours, theirs = make_pki(tmp_path / "ours"), make_pki(tmp_path / "theirs")
     with running(tmp_path / "c", 3, tls=ours) as cluster:
         cert, key = ours.client_cert.read_bytes(), ours.client_key.read_bytes()
@@ -107,7 +107,7 @@ class StatusRefused(EndpointsProvider):
         return api
 
 
-def test_voters_are_counted_where_their_status_is_refused(tmp_path: Path) -> None:
+def test_voters_are_counted_even_if_status_is_denied(tmp_path: Path) -> None:
     with running(tmp_path / "c", 3) as cluster:
         provider = StatusRefused("test", cluster.urls[:1])
         with watching(provider) as (_, watch):
@@ -118,7 +118,7 @@ def test_voters_are_counted_where_their_status_is_refused(tmp_path: Path) -> Non
             assert quorum_status(shot).sentence() == said
 
 
-def test_a_wrong_password_counts_no_voters(tmp_path: Path) -> None:
+def test_voters_are_unknown_with_a_wrong_password(tmp_path: Path) -> None:
     with running(tmp_path / "c", 3, GUARDED) as cluster:
         for words in ("user add root:pw", "user grant-role root root", "auth enable"):
             cluster.etcdctl(*words.split())
@@ -132,7 +132,7 @@ def another_leads(name: str) -> Callable[[ClusterSnapshot], bool]:
     return lambda shot: bool(shot.leader_id) and shot.label(shot.leader_id) != name
 
 
-def test_an_election_is_neither_a_lost_leader_nor_a_lost_quorum(
+def test_election_is_not_reported_as_leader_or_quorum_loss(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sessions, "ELECTION", 60)

@@ -61,7 +61,7 @@ def test_one_seed_finds_all_members(cluster: EtcdCluster) -> None:
         wait_until(told, "etcdctl and we name the same leader")
 
 
-def test_the_leader_is_killed_and_the_new_one_shows(cluster: EtcdCluster) -> None:
+def test_killed_leader_and_its_successor_are_detected_between_polls(cluster: EtcdCluster) -> None:
     with polling(cluster.urls, refresh=30) as (_, watch):
         watch.until(settled(3))
         leader = cluster.leader()
@@ -84,7 +84,7 @@ def test_the_leader_is_killed_and_the_new_one_shows(cluster: EtcdCluster) -> Non
         assert seen - killed < 25
 
 
-def test_loss_of_quorum_and_return(cluster: EtcdCluster) -> None:
+def test_quorum_loss_and_recovery_are_detected(cluster: EtcdCluster) -> None:
     with polling(cluster.urls) as (_, watch):
         watch.until(settled(3))
         killed = time.monotonic()
@@ -98,7 +98,7 @@ def test_loss_of_quorum_and_return(cluster: EtcdCluster) -> None:
         watch.until(settled(3), since=began)
 
 
-def test_a_frozen_member_is_down_and_delays_nobody(cluster: EtcdCluster) -> None:
+def test_frozen_member_is_reported_down_after_the_timeout(cluster: EtcdCluster) -> None:
     with polling(cluster.urls, refresh=0.2, timeout=0.5) as (_, watch):
         watch.until(settled(3))
         leader = cluster.leader()
@@ -131,7 +131,7 @@ def test_a_member_is_not_down_because_this_machine_is_too_busy() -> None:
 
 
 @pytest.mark.skipif(not Path("/proc/thread-self/schedstat").exists(), reason="this kernel counts no waiting")
-def test_a_member_is_not_down_because_its_reading_had_to_share_a_processor() -> None:
+def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
     """The poll starts on time, but many short waits for the CPU use up its deadline, as in a TLS handshake."""
     provider = EndpointsProvider("test", ["127.0.0.1:1"])
     poller = Poller(provider, lambda _: None, timeout=0.2)
@@ -157,7 +157,7 @@ def test_a_member_is_not_down_because_its_reading_had_to_share_a_processor() -> 
     assert (found.state, found.reason) == (State.UNKNOWN, TOO_BUSY)
 
 
-def test_a_call_that_hangs_delays_no_other(cluster: EtcdCluster) -> None:
+def test_hanging_request_does_not_delay_other_members(cluster: EtcdCluster) -> None:
     with polling(cluster.urls, refresh=0.1, timeout=60) as (_, watch):
         watch.until(settled(3))
         frozen = next(p for p in cluster.procs if p is not cluster.leader())
@@ -175,7 +175,7 @@ def test_a_call_that_hangs_delays_no_other(cluster: EtcdCluster) -> None:
             frozen.thaw()
 
 
-def test_a_member_that_joins_appears_by_itself(tmp_path: Path) -> None:
+def test_new_member_appears_automatically(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster, polling(cluster.urls) as (_, watch):
         watch.until(settled(1))
         proc = joining(cluster, "n2")
@@ -190,7 +190,7 @@ def test_a_member_that_joins_appears_by_itself(tmp_path: Path) -> None:
         assert len(shot.voters) == 1
 
 
-def test_fresh_reads_after_the_call_also_when_paused(cluster: EtcdCluster) -> None:
+def test_fresh_polls_again_even_when_paused(cluster: EtcdCluster) -> None:
     with polling(cluster.urls, refresh=60) as (poller, watch):
         watch.until(settled(3))
         poller.paused = True
@@ -204,7 +204,7 @@ def test_fresh_reads_after_the_call_also_when_paused(cluster: EtcdCluster) -> No
         assert state_of(victim.name, State.DOWN)(poller.fresh(5))
 
 
-def test_fresh_does_not_wait_for_ever_and_says_what_is_unknown(tmp_path: Path) -> None:
+def test_fresh_times_out_and_marks_the_member_unknown(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster, polling(cluster.urls, refresh=60, timeout=20) as (poller, watch):
         watch.until(settled(1))
         cluster.procs[0].freeze()
@@ -216,7 +216,7 @@ def test_fresh_does_not_wait_for_ever_and_says_what_is_unknown(tmp_path: Path) -
         assert "no fresh answer within 0.3 s" in shot.rows[0].reading.reason
 
 
-def test_an_idle_cluster_costs_one_status_a_member_and_tick(tmp_path: Path) -> None:
+def test_member_list_is_not_reread_while_the_cluster_is_idle(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster, polling(cluster.urls, refresh=0.1) as (_, watch):
         watch.until(settled(1))
 
@@ -228,7 +228,7 @@ def test_an_idle_cluster_costs_one_status_a_member_and_tick(tmp_path: Path) -> N
         watch.until(rested)
 
 
-def test_a_dead_seed_stays_with_its_reason(tmp_path: Path) -> None:
+def test_dead_seed_stays_listed_with_its_error(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:
         dead = "http://127.0.0.1:1"
         with polling([dead, *cluster.urls]) as (_, watch):
@@ -242,7 +242,7 @@ def test_a_dead_seed_stays_with_its_reason(tmp_path: Path) -> None:
             assert quorum_status(shot).voters == 1
 
 
-def test_closing_does_not_wait_for_a_silent_member(tmp_path: Path) -> None:
+def test_close_does_not_wait_for_an_unresponsive_member(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:
         cluster.procs[0].freeze()
         watch = Watch()

@@ -47,7 +47,7 @@ def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
 
 
 @pytest.mark.slow
-def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:
+def test_member_charts_are_loaded_from_prometheus(tmp_path: Path) -> None:
     with running(tmp_path / "c") as cluster, prometheus(tmp_path, cluster) as address:
         cluster.wait_healthy()
         with (
@@ -79,7 +79,7 @@ def test_charts_of_each_member_come_from_there(tmp_path: Path) -> None:
             session.charts(session.snapshot().rows[0], time.time(), 60, 30)
 
 
-def test_other_programs_of_the_machine_do_not_count(tmp_path: Path) -> None:
+def test_metrics_of_other_processes_on_the_host_are_excluded(tmp_path: Path) -> None:
     """Prometheus uses more memory than a new member and has the same address apart from the port."""
     with running(tmp_path / "c", 1) as cluster, prometheus(tmp_path, cluster) as address:
         cluster.wait_healthy()
@@ -98,7 +98,7 @@ def test_other_programs_of_the_machine_do_not_count(tmp_path: Path) -> None:
         assert found[-1] == pytest.approx(float(own.split()[1]), rel=0.2)
 
 
-def test_an_address_that_is_none_is_named(tmp_path: Path) -> None:
+def test_invalid_prometheus_url_is_reported(tmp_path: Path) -> None:
     with running(tmp_path / "c", 1) as cluster:
         with session_on(EndpointsProvider("lab", cluster.urls), tmp_path) as session:
             shot = ready(session, 1)

@@ -15,7 +15,7 @@ def shown(samples: list[float], start: Reading | None = None) -> tuple[list[str]
     return out, reading
 
 
-def test_the_connection_is_not_counted_and_spikes_do_not_show() -> None:
+def test_displayed_rtt_ignores_the_first_sample_and_spikes() -> None:
     seen, reading = shown([0.3, 0.003, 0.004, 0.015, 0.002, 0.012, 0.003])
     assert seen[0] == "≤0.5s"
     assert set(seen[1:]) == {"≤5ms"}

@@ -80,7 +80,7 @@ def row_named(shot: ClusterSnapshot, name: str) -> Any:
     return row
 
 
-def test_stop_the_leader_then_the_second_is_refused(local: LocalProvider, tmp_path: Path) -> None:
+def test_leader_can_be_stopped_but_a_second_stop_is_refused(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         told: list[Event] = []
         session.subscribe_events(told.append)
@@ -115,7 +115,9 @@ def test_stop_the_leader_then_the_second_is_refused(local: LocalProvider, tmp_pa
         assert all(line["profile"] == "test" for line in lines)
 
 
-def test_kill_the_leader_and_watch_the_election(local: LocalProvider, tmp_path: Path) -> None:
+def test_election_after_killing_the_leader_appears_in_the_timeline(
+    local: LocalProvider, tmp_path: Path
+) -> None:
     with opened(local, tmp_path) as (session, watch):
         _, shot = watch.until(ready(3))
         leader = shot.leader_row
@@ -139,7 +141,7 @@ def test_kill_the_leader_and_watch_the_election(local: LocalProvider, tmp_path: 
         wait_until(told, "the new leader is told")
 
 
-def test_stop_all_needs_the_name_and_start_all_brings_it_back(local: LocalProvider, tmp_path: Path) -> None:
+def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))
         plan = session.prepare("stop-all")
@@ -154,7 +156,7 @@ def test_stop_all_needs_the_name_and_start_all_brings_it_back(local: LocalProvid
         until_healthy(session, 3)
 
 
-def test_read_only_has_nothing_that_changes(local: LocalProvider, tmp_path: Path) -> None:
+def test_read_only_session_exposes_no_mutating_calls(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path, read_only=True) as (session, watch):
         _, shot = watch.until(ready(3))
         assert not isinstance(session.provider, StartStop)
@@ -179,7 +181,7 @@ def test_read_only_has_nothing_that_changes(local: LocalProvider, tmp_path: Path
         wait_until(lambda: session.check_health().healthy, "the check finds it healthy")
 
 
-def test_endpoints_offer_no_nodes(local: LocalProvider, tmp_path: Path) -> None:
+def test_endpoints_provider_offers_no_node_actions(local: LocalProvider, tmp_path: Path) -> None:
     with opened(EndpointsProvider("plain", local.seeds()), tmp_path) as (session, watch):
         watch.until(settled(3))
         # Actions that only use the etcd API work with any provider. Node actions do not.
@@ -204,7 +206,7 @@ def test_a_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path:
         other.shutdown(everything=True)
 
 
-def test_health_report(local: LocalProvider, tmp_path: Path) -> None:
+def test_health_report_marks_a_killed_member_unhealthy(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))
         wait_until(lambda: session.check_health().healthy, "the check finds it healthy")
@@ -216,7 +218,7 @@ def test_health_report(local: LocalProvider, tmp_path: Path) -> None:
         assert [e.health for e in after.endpoints] == [True, False, True]
 
 
-def test_pause_rests_and_actions_still_read(local: LocalProvider, tmp_path: Path) -> None:
+def test_fresh_polls_while_the_session_is_paused(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))
         session.paused = True
@@ -227,14 +229,14 @@ def test_pause_rests_and_actions_still_read(local: LocalProvider, tmp_path: Path
         assert shot.paused
 
 
-def test_what_was_read_afresh_is_what_is_planned_with(local: LocalProvider, tmp_path: Path) -> None:
+def test_snapshot_is_never_older_than_the_last_fresh_poll(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, _):
         for _ in range(20):
             shot = session.fresh(5)
             assert session.snapshot().seq >= shot.seq
 
 
-def test_a_stop_that_waits_for_clients_says_so(tmp_path: Path) -> None:
+def test_stop_delayed_by_a_watch_reports_the_reason(tmp_path: Path) -> None:
     provider = open_demo(tmp_path / "demo", nodes=3, binary=etcd("3.6"), options=QUICK)
     try:
         with opened(provider, tmp_path) as (session, watch):
@@ -267,7 +269,7 @@ def watched(url: str) -> Iterator[None]:
         watcher.wait(patience(10))
 
 
-def test_plans_that_cannot_be_read_are_told_and_hold_up_nothing(
+def test_unreadable_plan_store_is_reported_and_polling_continues(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
@@ -285,7 +287,9 @@ def test_plans_that_cannot_be_read_are_told_and_hold_up_nothing(
         session.close()
 
 
-def test_a_fault_behind_a_snapshot_stops_no_reading(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_exception_while_publishing_does_not_stop_polling(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def fault(*_: object) -> object:
         raise LookupError("unforeseen")
 

@@ -33,7 +33,7 @@ def test_no_wake_is_lost() -> None:
     worker.close()
 
 
-def test_it_ends_once_however_it_is_closed() -> None:
+def test_ended_callback_runs_once_with_concurrent_closes() -> None:
     for _ in range(300):
         ended = list[int]()
         worker = Worker(lambda: None, pytest.fail, ended=lambda: ended.append(1))  # noqa: B023

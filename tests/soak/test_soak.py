@@ -22,7 +22,7 @@ FAULTS = (
 
 @pytest.mark.long
 @pytest.mark.timeout(300)
-def test_the_picture_is_right_again_after_each_fault(tmp_path: Path) -> None:
+def test_screen_is_correct_again_after_each_fault(tmp_path: Path) -> None:
     # Use generous limits. Timing is only checked by `make soak`, on an idle machine.
     soak = Soak(picture=60, quit=30)
     with world.watched(tmp_path, Cli(tmp_path).environ()) as watched:
