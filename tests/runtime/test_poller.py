@@ -132,7 +132,7 @@ def test_a_member_is_not_down_because_this_machine_is_too_busy() -> None:
 
 @pytest.mark.skipif(not Path("/proc/thread-self/schedstat").exists(), reason="this kernel counts no waiting")
 def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
-    """The poll starts on time, but many short waits for the CPU use up its deadline, as in a TLS handshake."""
+    """The poll starts on time, but many short CPU waits use up its deadline, as in a TLS handshake."""
     provider = EndpointsProvider("test", ["127.0.0.1:1"])
     poller = Poller(provider, lambda _: None, timeout=0.2)
     (url,) = provider.seeds()
