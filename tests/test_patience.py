@@ -1,4 +1,4 @@
-"""The limits of tests grow with how late the machine is."""
+"""Test timeouts are scaled up when the machine is CPU-starved."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The threads that all clusters share."""
+"""The thread pool that all clusters share."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Draws the pictures of the page about bootstrapping, on both labs: `make pictures-bootstrap`, as root."""
+"""Generates the screenshots for the bootstrap page using both labs. Run `make pictures-bootstrap` as root."""
 
 from __future__ import annotations
 
@@ -44,12 +44,12 @@ PLACES = {
 
 
 def text(app: WizardApp) -> str:
-    """What the wizard shows."""
+    """Return the wizard's screen as text."""
     return screen_text(app)  # type: ignore[arg-type]
 
 
 async def wizard(draft: Draft, name: str, kube: bool) -> None:
-    """Page by page, as it is typed."""
+    """Go through the wizard and take a screenshot of its main pages."""
     behind = CliWizardBackend(FILE, Config(), NoPrompter())
     app = WizardApp(draft, behind)
     picture: Any = app
@@ -84,12 +84,12 @@ async def _table(pilot: Pilot[Any], app: WizardApp) -> None:
 
 
 def failed(app: EtcdtuiApp) -> bool:
-    """Whether the plan has failed: Kubernetes' events have names such as FailedMount."""
+    """Return whether the plan has failed. Matches whole words only, to ignore events like FailedMount."""
     return re.search(r"\bFailed\b", screen_text(app)) is not None
 
 
 async def console(profile: Profile, root: Path, name: str) -> None:
-    """The review, the run, the cluster."""
+    """Run the bootstrap and take screenshots of its progress and of the new cluster."""
     opening = open_for_console(profile)
     audit, store = AuditLog(root / "audit.jsonl"), PlanStore(root / "plans")
     session = Session(opening.provider, profile=profile.name, refresh=0.5, audit=audit, store=store)
@@ -115,7 +115,7 @@ async def console(profile: Profile, root: Path, name: str) -> None:
 
 
 def hosts(root: Path) -> None:
-    """Three hosts behind a jump host."""
+    """Bootstrap three hosts behind a jump host."""
     with ready() as lab:
         home = root / "home"
         (home / ".ssh").mkdir(parents=True)
@@ -139,7 +139,7 @@ def _clean(lab: Lab) -> None:
 
 
 def kube(root: Path) -> None:
-    """A namespace of its own in the lab's Kubernetes."""
+    """Bootstrap a cluster in a temporary namespace of the Kubernetes lab."""
     with lab_up() as lab, namespace(lab, "storage") as place:
         os.environ |= {"KUBECONFIG": lab.kubeconfig, "XDG_DATA_HOME": str(root / "kube-data")}
         draft = Draft({
@@ -152,9 +152,9 @@ def kube(root: Path) -> None:
 
 
 def main() -> int:
-    """Nothing is left behind."""
+    """Generate the screenshots and clean up."""
     with tempfile.TemporaryDirectory() as directory:
-        # Those of hosts come last: they change where home is.
+        # Run the hosts scenario last, because it changes the home directory.
         for draw in (kube, hosts):
             if sys.argv[1:] in ([], [draw.__name__]):
                 draw(Path(directory))

@@ -1,4 +1,4 @@
-"""Draws the pictures of the pages about SSH on the lab of real hosts: `make pictures-hosts`, as root."""
+"""Generates the screenshots for the SSH pages using the hosts lab. Run `make pictures-hosts` as root."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.ui.pilot import screen_text, shows, until
 
 
 async def scenes(lab: Lab, session: Session, prompter: ConsolePrompter) -> None:
-    """Accept the host keys, look, review, read a log, lose a host."""
+    """Capture the host key prompt, a healthy cluster, a review, a log and a lost host."""
     app = EtcdtuiApp(session, prompter=prompter)
     async with app.run_test(size=SIZE, notifications=True) as pilot:
         for number in range(4):
@@ -64,7 +64,7 @@ async def scenes(lab: Lab, session: Session, prompter: ConsolePrompter) -> None:
 
 
 def main() -> int:
-    """A cluster of a unit, a static pod and a process behind a jump host; nothing is left behind."""
+    """Start a unit, a static pod and a process behind a jump host, take the screenshots and clean up."""
     with ready() as lab, tempfile.TemporaryDirectory() as directory:
         root = Path(directory)
         LabCluster(lab, MIXED).up()

@@ -1,4 +1,4 @@
-"""Draws the pictures of the page about Kubernetes on the lab's: `make pictures-kube`, as root."""
+"""Generates the screenshots for the Kubernetes page using the lab. Run `make pictures-kube` as root."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.ui.pilot import screen_text, shows, until
 
 
 async def choosing(lab: Kube, directory: Path) -> None:
-    """What a console shows first that was told the context alone."""
+    """Capture the cluster selection that appears if only the context is given."""
     prompter = ConsolePrompter()
     profile = KubeProfile(name="prod", context=lab.context, kubeconfig=Path(lab.kubeconfig))
     opening = open_for_console(profile, chooser=prompter)
@@ -44,7 +44,7 @@ async def choosing(lab: Kube, directory: Path) -> None:
 
 
 async def scenes(session: Session, place: Place) -> None:
-    """Look, plan a scaling, lose a pod's data, see why, replace it."""
+    """Capture a healthy cluster, a scale review, and the log, finding and replacement of a wiped pod."""
     app = EtcdtuiApp(session)
     async with app.run_test(size=SIZE, notifications=True) as pilot:
         await until(pilot, lambda: "3 of 3 voters healthy" in screen_text(app), 60)
@@ -69,7 +69,7 @@ async def scenes(session: Session, place: Place) -> None:
         await until(pilot, lambda: "2 of 3 voters healthy" in screen_text(app), 30)
         await select(pilot, lambda: app.main.selected is not None and app.main.selected.name == "etcd-1")
         await pilot.press("v")
-        # It names nobody but itself, so that it cannot join the others without its data.
+        # The pod's initial cluster lists only itself, so it cannot join the others without its data.
         await until(pilot, lambda: "bootstrap failed" in screen_text(app), 60)
         keep(app, "kube-log")
         await pilot.press("escape")
@@ -84,7 +84,7 @@ async def scenes(session: Session, place: Place) -> None:
 
 
 async def restoring(session: Session) -> None:
-    """A snapshot is saved, more is written, and the snapshot is restored: the review, and how it went."""
+    """Save a snapshot, write more keys, and capture the review and the result of the restore."""
     app = EtcdtuiApp(session)
     async with app.run_test(size=(110, 44), notifications=True) as pilot:
         await until(pilot, lambda: "3 of 3 voters healthy" in screen_text(app), 60)
@@ -114,7 +114,7 @@ async def restoring(session: Session) -> None:
 
 
 async def browsing(directory: Path) -> None:
-    """The keys of the control plane's etcd, with an object beside them, and what changed in it."""
+    """Capture the key browser on the control plane's etcd, and the diff of one object."""
     url = f"http://127.0.0.1:{settings.from_environment().etcd_port}"
     session = Session(
         EndpointsProvider("control-plane", (url,)),
@@ -145,7 +145,7 @@ async def browsing(directory: Path) -> None:
 
 
 def written(session: Session, key: str) -> None:
-    """One key written through the leader."""
+    """Write one key through the leader."""
     leader = session.fresh(30).leader_id
     if leader is None:
         raise SystemExit("nobody leads")
@@ -153,14 +153,14 @@ def written(session: Session, key: str) -> None:
 
 
 def main() -> int:
-    """A StatefulSet of three and another one to choose from; nothing is left behind."""
+    """Create two three-member StatefulSets, take the screenshots and clean up."""
     with (
         lab_up() as lab,
         namespace(lab, "etcd") as place,
         namespace(lab, "staging") as other,
         tempfile.TemporaryDirectory(prefix="ops-") as directory,
     ):
-        # Where snapshots lie; the review shows it.
+        # Snapshots are saved here, and the path appears in the review.
         os.environ["XDG_DATA_HOME"] = directory
         other.self_managed(3)
         other.wait_ready(3, 180)

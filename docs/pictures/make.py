@@ -1,4 +1,4 @@
-"""Draws the README's pictures from a real three-node cluster: `make pictures`."""
+"""Generates the README's screenshots from a real three-node cluster. Run `make pictures`."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ from tests.support.tools import etcd
 from tests.ui.pilot import screen_text, shows, until
 
 HERE = Path(__file__).parent
-# The pictures show the default theme, whatever terminal they are made in.
+# Always use the default theme, regardless of the terminal that runs this script.
 os.environ["TERM"] = "xterm-256color"
 SIZE = (110, 32)
 WRITES = 240
-"""Seconds of writes that the charts show."""
+"""Duration in seconds of the write load shown in the charts."""
 
 
 def screenshot(app: EtcdtuiApp, title: str) -> str:
@@ -42,12 +42,12 @@ def screenshot(app: EtcdtuiApp, title: str) -> str:
 
 
 def keep(app: EtcdtuiApp, name: str) -> None:
-    """Write the screen to a file of that name."""
+    """Save a screenshot as ``<name>.svg``."""
     (HERE / f"{name}.svg").write_text(screenshot(app, name.replace("-", " ")))
 
 
 def animate(frames: Sequence[str], seconds: int = 3) -> str:
-    """Return an SVG that shows one frame after the other; the first one where nothing moves."""
+    """Return an animated SVG of the frames. Viewers without animation support show the first frame."""
     total, share = seconds * len(frames), 100 / len(frames)
     style = (
         f".frame {{ visibility: hidden; animation: frame {total}s step-end infinite }}"
@@ -62,7 +62,7 @@ def animate(frames: Sequence[str], seconds: int = 3) -> str:
 
 
 async def select(pilot: Pilot[int], wanted: Callable[[], bool]) -> None:
-    """Move the cursor until something holds."""
+    """Move the cursor down until `wanted` returns True."""
     await pilot.press("g")
     for _ in range(9):
         if wanted():
@@ -71,7 +71,7 @@ async def select(pilot: Pilot[int], wanted: Callable[[], bool]) -> None:
 
 
 async def scenes(session: Session) -> None:
-    """Watch, kill the leader, be refused, check the health, mend."""
+    """Capture a healthy cluster, a leader kill, a refused stop, the health check and the recovery."""
     app = EtcdtuiApp(session)
     film: list[str] = []
 
@@ -136,7 +136,7 @@ async def scenes(session: Session) -> None:
 
 
 async def large(session: Session) -> None:
-    """Show what a large terminal has room for."""
+    """Capture the console in a large terminal."""
     app = EtcdtuiApp(session)
     async with app.run_test(size=(200, 50)) as pilot:
         await shows(app, pilot, "c findings", "is down", "disk fsync")
@@ -144,7 +144,7 @@ async def large(session: Session) -> None:
 
 
 async def charts(cluster: EtcdCluster, root: Path) -> None:
-    """Write for some minutes, then show the metrics."""
+    """Write for a few minutes, then capture the metrics."""
     provider = EndpointsProvider("shop", tuple(cluster.urls))
     session = Session(provider, profile="shop", refresh=0.5, audit=AuditLog(root / "audit.jsonl"))
     app, end = EtcdtuiApp(session), time.monotonic() + WRITES
@@ -161,7 +161,7 @@ async def charts(cluster: EtcdCluster, root: Path) -> None:
 
 
 async def list_of_clusters(clusters: dict[str, EtcdCluster]) -> None:
-    """Show a list with one member down, two members down, and a cluster that is not there."""
+    """Capture the cluster list with a degraded cluster, one without quorum and an unreachable one."""
     clusters["shop-us"].procs[1].kill()
     for proc in clusters["billing"].procs[1:]:
         proc.kill()
@@ -178,7 +178,7 @@ async def list_of_clusters(clusters: dict[str, EtcdCluster]) -> None:
 
 
 async def several(root: Path) -> None:
-    """Draw what takes several clusters."""
+    """Take the screenshots that need several clusters."""
     sizes = {"billing": 3, "search": 1, "shop-eu": 3, "shop-us": 3}
     with ExitStack() as stack:
         clusters = {name: stack.enter_context(running(root / name, size)) for name, size in sizes.items()}
@@ -187,7 +187,7 @@ async def several(root: Path) -> None:
 
 
 def main() -> int:
-    """Start clusters of its own, draw, and leave nothing behind."""
+    """Start temporary clusters, take the screenshots and clean up."""
     root = Path("/tmp/etcdtui")  # the pictures show it  # noqa: S108
     root.mkdir()
     os.environ["XDG_STATE_HOME"] = str(root / "state")
