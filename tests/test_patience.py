@@ -25,12 +25,12 @@ print(patience(10))
 
 
 @pytest.mark.skipif(not Path("/proc/self/schedstat").exists(), reason="this kernel counts no waiting")
-def test_a_shared_processor_is_noticed_whatever_the_load_average_says() -> None:
+def test_cpu_contention_is_detected_despite_a_low_load_average() -> None:
     root = Path(__file__).parents[1]
     assert float(subprocess.check_output([sys.executable, "-c", CROWDED], cwd=root)) > 15
 
 
-def test_only_the_latest_work_counts(tmp_path: Path) -> None:
+def test_scale_factor_uses_only_recent_cpu_time(tmp_path: Path) -> None:
     counters = tmp_path / "schedstat"
     lateness = Lateness(counters)
 

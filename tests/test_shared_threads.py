@@ -9,7 +9,7 @@ from etcdtui.shared_threads import AT_ONCE, SharedThreads
 from tests.support.patience import patience
 
 
-def test_work_that_waits_holds_up_no_other() -> None:
+def test_blocked_tasks_do_not_delay_other_tasks() -> None:
     shared, release, done = SharedThreads(), threading.Event(), threading.Event()
     for _ in range(3 * AT_ONCE):
         shared.run(release.wait)
@@ -18,7 +18,7 @@ def test_work_that_waits_holds_up_no_other() -> None:
     release.set()
 
 
-def test_quick_work_shares_few_threads() -> None:
+def test_short_tasks_stay_within_the_thread_limit() -> None:
     shared, threads, left = SharedThreads(), set[int](), threading.Semaphore(0)
 
     def work() -> None:
@@ -32,7 +32,7 @@ def test_quick_work_shares_few_threads() -> None:
     assert len(threads) <= AT_ONCE
 
 
-def test_what_is_due_first_runs_first_and_never_early() -> None:
+def test_scheduled_tasks_run_in_order_and_never_early() -> None:
     shared, ran, done = SharedThreads(), list[float](), threading.Event()
     began = time.monotonic()
 
@@ -46,7 +46,7 @@ def test_what_is_due_first_runs_first_and_never_early() -> None:
     assert ran[0] >= 0.1 and ran[1] >= 0.3
 
 
-def test_work_that_fails_costs_no_thread() -> None:
+def test_failing_tasks_do_not_exhaust_the_pool() -> None:
     shared, done, failed = SharedThreads(), threading.Event(), threading.Semaphore(0)
     hook, threading.excepthook = threading.excepthook, lambda _: failed.release()
     try:

@@ -31,7 +31,7 @@ HERE = Path(__file__).parent
 # Always use the default theme, regardless of the terminal that runs this script.
 os.environ["TERM"] = "xterm-256color"
 SIZE = (110, 32)
-WRITES = 240
+WRITE_DURATION = 240
 """Duration in seconds of the write load shown in the charts."""
 
 
@@ -147,7 +147,7 @@ async def charts(cluster: EtcdCluster, root: Path) -> None:
     """Write for a few minutes, then capture the metrics."""
     provider = EndpointsProvider("shop", tuple(cluster.urls))
     session = Session(provider, profile="shop", refresh=0.5, audit=AuditLog(root / "audit.jsonl"))
-    app, end = EtcdtuiApp(session), time.monotonic() + WRITES
+    app, end = EtcdtuiApp(session), time.monotonic() + WRITE_DURATION
     try:
         async with app.run_test(size=SIZE) as pilot:
             while time.monotonic() < end:
