@@ -1,4 +1,4 @@
-"""Benchmarks: what was measured is kept, whatever the rest comes to."""
+"""Tests that benchmark results are saved even if other benchmarks fail or are skipped."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def broken(root: Path) -> Iterator[Row]:
 def test_each_row_is_kept_and_what_cannot_run_is_skipped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """ssh is the real one, on a machine without sshd."""
+    """Uses the real ssh benchmark, with sshd hidden."""
     monkeypatch.setattr(result, "RESULTS", tmp_path / "results.json")
     monkeypatch.setattr(result, "PAGE", tmp_path / "measurements.md")
     parts = {"first": well, "ssh": bench.PARTS["ssh"], "second": broken, "third": well}

@@ -1,4 +1,4 @@
-"""The documents hold: links lead somewhere, command lines run, recipes work, tables are complete."""
+"""Tests the documentation: links resolve, command lines run, recipes work and tables are complete."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ __all__ = ["cli", "demo"]
 
 ROOT = Path(__file__).parents[1]
 DOCS = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob(".github/**/*.md")])
-DOCS.remove(ROOT / "CHANGELOG.md")  # tells of commands that were renamed since
+DOCS.remove(ROOT / "CHANGELOG.md")  # it mentions commands that have been renamed since
 
 
 @dataclass(frozen=True)
 class Block:
-    """A fenced block of a document."""
+    """A fenced code block in a document."""
 
     file: str
     language: str
@@ -49,14 +49,14 @@ def blocks(*files: Path) -> Iterator[Block]:
 
 
 def commands() -> list[tuple[str, list[str]]]:
-    """Every command line of etcdtui in a block or between backticks, with the document it is in."""
+    """Return every etcdtui command line in a code block or backticks, with its document."""
     found = []
     for file in DOCS:
-        if file.name == "architecture.md":  # its command exists only once its recipe was followed
+        if file.name == "architecture.md":  # its command exists only after its recipe has been applied
             continue
         text = re.sub(r"^ *```.*?^ *```$", "", file.read_text(), flags=re.M | re.S)
         lines = [(str(file.relative_to(ROOT)), line) for line in re.findall(r"`(etcdtui [^`]+)`", text)]
-        # A command that is only mentioned need not have its arguments.
+        # A command that is only mentioned by name may omit its arguments.
         lines = [
             (name, f"{line} --help" if re.fullmatch(r"etcdtui [\w-]+", line) else line)
             for name, line in lines
@@ -120,7 +120,7 @@ def test_command_lines_are_valid() -> None:
             parser.parse_args(command_first(argv))
         except SystemExit as ended:  # --help and --version
             assert ended.code == 0
-        except Exception as error:  # noqa: BLE001  # all of them are reported together
+        except Exception as error:  # noqa: BLE001  # collect all errors and report them together
             wrong.append(f"{file}: etcdtui {shlex.join(argv)}: {error}")
     assert not wrong, "\n".join(wrong)
 
@@ -138,9 +138,9 @@ ELSEWHERE = {
     "auth-disable",
     "record",
 }
-"""Commands that need a terminal, hosts or Kubernetes, or that last until they are ended."""
+"""Commands that need a terminal, hosts or Kubernetes, or that run until they are stopped."""
 PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade", "free-space", "defrag"}
-"""Commands that need a plan, another release of etcd, or a full database."""
+"""Commands that need a stored plan, another etcd version, or a full database."""
 
 
 @pytest.mark.usefixtures("patched_etcd")
@@ -149,7 +149,7 @@ PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade",
 def test_command_lines_run_on_a_local_cluster(
     demo: Cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The profiles ``demo`` and ``prod`` are the same cluster; changes without ``--yes`` are dry runs."""
+    """The profiles ``demo`` and ``prod`` are the same cluster. Changes without ``--yes`` become dry runs."""
     demo.config(f"profiles: {{prod: {{kind: local, directory: {demo.demo}}}}}\n")
     monkeypatch.chdir(tmp_path)
     saved = demo("snapshot", "save", "demo", "--directory", str(tmp_path / "saved"))
@@ -166,16 +166,16 @@ def test_command_lines_run_on_a_local_cluster(
         args = parser.parse_args(command_first(argv))
         if args.command in ELSEWHERE | PREPARED or getattr(args, "profile", "demo") not in ("demo", "prod"):
             continue
-        # tests/ops/backups has object storage.
+        # Object storage is tested in tests/ops/backups.
         if any("s3://" in word for word in argv):
             continue
         if args.command == "start":
             assert demo("stop", args.node, "demo", "--yes").returncode == 0
         dry = ("--dry-run",) if hasattr(args, "action") and not args.yes and not args.dry_run else ()
-        # Whoever watches for ten seconds sees no more here than in one.
+        # Shorten ten-second observations to one second, which is enough here.
         done = demo(*("1s" if word == "10s" else word for word in argv), *dry)
         ran += 1
-        # A guard may refuse: a cluster that has its quorum needs no recovery.
+        # A guard may refuse, for example because a cluster with quorum needs no recovery.
         if done.returncode not in ((0, 3) if dry or "--dry-run" in argv else (0,)):
             wrong.append(f"{done.returncode}: etcdtui {shlex.join(argv)}: {done.stderr}")
         if args.command == "start":
@@ -185,7 +185,7 @@ def test_command_lines_run_on_a_local_cluster(
 
 
 def apply(recipe: Block, root: Path) -> None:
-    """Write a new file, or insert the added lines of a diff between its other lines."""
+    """Apply a recipe: write a new file, or apply a diff by matching its context lines."""
     if recipe.language == "python":
         path, _, text = recipe.text.partition("\n")
         (root / path.removeprefix("# ")).write_text(text)
@@ -205,7 +205,7 @@ def apply(recipe: Block, root: Path) -> None:
 @pytest.mark.slow
 def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     copy = tmp_path / "copy"
-    # With its bytecode: compiling all of it again takes longest.
+    # Copy the bytecode too, because recompiling would take most of the test's time.
     shutil.copytree(ROOT / "etcdtui", copy / "etcdtui")
     for block in blocks(ROOT / "docs/architecture.md"):
         if block.language in ("python", "diff"):

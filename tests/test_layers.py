@@ -1,4 +1,4 @@
-"""The shape of the source: what imports what, what is where, and where a reader finds that."""
+"""Tests the source layout: imports, the location of operation parts, and their documentation."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ print(json.dumps([name for name in {heavy!r} if name in sys.modules]), file=sys.
 
 
 def loaded(tmp_path: Path, body: str) -> set[str]:
-    """Which of the heavy packages are imported after `body` ran."""
+    """Return the heavy packages that are imported after running `body`."""
     env = {k: v for k, v in os.environ.items() if not k.startswith("ETCDCTL_")}
     env |= {f"XDG_{name}_HOME": str(tmp_path) for name in ("DATA", "STATE", "CONFIG")}
     done = subprocess.run(
@@ -69,7 +69,7 @@ def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
 
 
 def test_no_file_imports_itself_by_way_of_others() -> None:
-    """Who reads one file of a circle has to read them all; late imports and those for types close it, too."""
+    """Late imports and imports for type checking count too, because a cycle makes the code harder to read."""
     graph = grimp.build_graph("etcdtui", cache_dir=None)
     circles = (
         (module, *back)

@@ -1,4 +1,4 @@
-"""What is published: release notes, a wheel with everything in it, a container image's recipe."""
+"""Tests the published artifacts: release notes, the wheel and the Dockerfile."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_wheel_has_everything(tmp_path: Path) -> None:
 
 
 def test_dockerfile_copies_what_there_is() -> None:
-    """No image is built here; what is copied must not be left out of the context."""
+    """No image is built. This only checks that .dockerignore excludes nothing that the build needs."""
     text = (ROOT / "packaging/Dockerfile").read_text()
     assert re.findall(r"^(\w+)", text, re.MULTILINE)[0] == "FROM"
     left_out = (ROOT / ".dockerignore").read_text().split()

@@ -1,4 +1,4 @@
-"""Stored objects as JSON has them, and what decides whether one lasts."""
+"""Tests decoding stored Kubernetes objects into their JSON shape, and reading their identity."""
 
 from __future__ import annotations
 

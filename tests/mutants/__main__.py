@@ -1,7 +1,7 @@
-"""Puts small faults into the code that guards a cluster, and lists those that no quick test notices.
+"""Mutation testing for the safety-critical code: lists the mutations that no quick test detects.
 
-Why a runner of our own: three of four changes that mutmut makes are to sentences, and cosmic-ray starts
-pytest anew for each. Here the tests are collected once; every fault has a fork of that process.
+This is a custom runner because three of four mutmut mutations only change messages, and cosmic-ray restarts
+pytest for each one. Here the tests are collected once, and each mutation runs in a fork of that process.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ MODULES = (
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")
-"""Of these, all that start no process."""
+"""Only the tests in these folders that start no process are used."""
 SLOW = (
     "tests/model/test_untrusted.py", "tests/ops/test_no_plan_below_quorum.py",
     "tests/ops/engine/test_audit.py",
@@ -48,16 +48,16 @@ SLOW = (
     "tests/ops/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",
     "tests/ops/rolling/test_plans.py::test_no_planned_stop_breaks_the_quorum",
 )  # fmt: skip
-"""They take too long for each fault: most of them draw thousands of clusters."""
+"""Tests that are too slow to run for each mutation. Most of them generate thousands of clusters."""
 ANNOTATIONS = importlib.import_module("__future__").annotations.compiler_flag
 EQUIVALENT = Path(__file__).with_name("equivalent.txt")
 WANTED = 0.95
 LIMIT, REST = 20, 10
-"""Seconds of processor time, and seconds without any, after which the tests will not come to an end."""
+"""A mutant counts as hanging after `LIMIT` seconds of CPU time, or `REST` seconds without using the CPU."""
 
 
 class Mutants:
-    """The pytest plugin that does it all in place of an ordinary run."""
+    """A pytest plugin that runs the mutations instead of the normal test loop."""
 
     def __init__(self, modules: list[str], jobs: int, minutes: float) -> None:
         loaded = [importlib.import_module(f"etcdtui.{name}") for name in modules]
@@ -67,9 +67,11 @@ class Mutants:
         self.passed = True
         self.items: list[pytest.Item] = []
         self.noticed_by: dict[tuple[str, str], list[int]] = defaultdict(list)
-        """The tests that noticed faults in a function, the last one first: they will notice most others."""
+        """The tests that caught mutations in each function, latest first. They are likely to catch the
+        others.
+        """
         self.told = mmap.mmap(-1, mmap.PAGESIZE)
-        """Where each of the processes that run at the same time writes which test has noticed its fault."""
+        """Shared memory in which each parallel process records the test that caught its mutation."""
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self.passed &= report.passed
@@ -100,11 +102,11 @@ class Mutants:
         return True
 
     def _try_all(self, functions: dict[tuple[str, str], FunctionType]) -> tuple[Counter[str], Counter[str]]:
-        """Return how many faults each module had, and how many of them survived."""
+        """Return the number of mutations and the number of survivors, by module."""
         equivalent, named = _equivalent(), set()
         total, survived, running = Counter[str](), Counter[str](), dict[int, tuple[Fault, int]]()
         todo = [fault for path in self.modules for fault in faults(path, Path(path).read_text())]
-        # In no order, but in the same each time: whatever the time suffices for is a fair share of all.
+        # Shuffle deterministically, so that a time-limited run is a fair sample.
         Random(0).shuffle(todo)
         until = time.monotonic() + 60 * self.minutes
         while running or (todo and time.monotonic() < until):
@@ -136,7 +138,10 @@ class Mutants:
         return f"{self.modules[fault.file]}:{fault}"
 
     def _quick(self, items: list[pytest.Item]) -> list[pytest.Item]:
-        """Run every test once; return those that start no process, the quickest first; note their lines."""
+        """Run every test once, recording its covered lines.
+
+        Return the tests without processes, fastest first.
+        """
         found = []
         for item in items:
             lines: set[tuple[str, int]] = set()
@@ -164,14 +169,14 @@ class Mutants:
         return [item for _, item, _ in found]
 
     def _learn(self, fault: Fault, place: int) -> None:
-        """Begin with the test that has noticed this fault when the next one in its function is tried."""
+        """Run the test that caught this mutation first for the next mutation in the same function."""
         index = int.from_bytes(self.told[place * 4 : place * 4 + 4]) - 1
         known = self.noticed_by[fault.file, fault.function]
         if index >= 0:
             known[:] = [index, *(each for each in known if each != index)]
 
     def _fork(self, fault: Fault, functions: dict[tuple[str, str], FunctionType], place: int) -> int:
-        """Return the process that ends with 0 when no test notices the fault."""
+        """Fork a process that exits with 0 if no test catches the mutation, and return its PID."""
         self.told[place * 4 : place * 4 + 4] = bytes(4)
         pid = os.fork()
         if pid:
@@ -194,7 +199,7 @@ class Mutants:
                     self.told[place * 4 : place * 4 + 4] = (index + 1).to_bytes(4)
                     os._exit(1)
             os._exit(0)
-        except BaseException:  # noqa: BLE001  # whatever it is, the fault was noticed
+        except BaseException:  # noqa: BLE001  # any exception means that the mutation was caught
             os._exit(2)
 
 
@@ -203,7 +208,7 @@ def _no_process(*_args: object, **_more: object) -> NoReturn:
 
 
 def _end_when_idle() -> None:
-    """End this process once it waits for what will never come; one that others keep from running goes on."""
+    """Exit this process if it blocks without using the CPU. A merely CPU-starved process continues."""
     used = [0.0]
 
     def look(_signal: int, _frame: FrameType | None) -> None:
@@ -216,7 +221,7 @@ def _end_when_idle() -> None:
 
 
 def _install(fault: Fault, functions: dict[tuple[str, str], FunctionType], module: str) -> None:
-    """Put the fault into the functions that are loaded, or into every module that has the constant."""
+    """Apply a mutation to the loaded functions, or to every module that has imported the constant."""
     tree = ast.fix_missing_locations(ast.Module([fault.top], []))
     code = compile(tree, fault.file, "exec", flags=ANNOTATIONS, dont_inherit=True)
     if fault.function:
@@ -241,13 +246,13 @@ def _codes(code: CodeType) -> list[CodeType]:
 
 
 def _equivalent() -> dict[str, str]:
-    """Return the faults that change nothing anybody could notice, and why."""
+    """Return the mutations that have no observable effect, each with the reason."""
     lines = [line for line in EQUIVALENT.read_text().splitlines() if line and not line.startswith("#")]
     return {name: reason.strip() for name, reason in zip(lines[::2], lines[1::2], strict=True)}
 
 
 def main() -> int:
-    """Return 0 when enough faults are noticed."""
+    """Return 0 if enough mutations are caught."""
     parser = argparse.ArgumentParser(prog="python -m tests.mutants", description=__doc__)
     parser.add_argument("modules", nargs="*", default=MODULES, help="such as ops.engine.lock")
     parser.add_argument("--jobs", type=int, default=1)

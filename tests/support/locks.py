@@ -1,4 +1,4 @@
-"""Which locks are taken while others are held, seen on running code."""
+"""Records which locks are acquired while other locks are held, in running code."""
 
 from __future__ import annotations
 
@@ -11,24 +11,24 @@ from collections.abc import Iterator
 from typing import Any
 
 Edge = tuple[str, str]
-"""The lock that was held, and the one that was taken meanwhile."""
+"""A pair of the lock that was held and the lock that was acquired."""
 
 
 class Locks:
-    """What `watched_locks` has seen."""
+    """The lock nesting that `watched_locks` has recorded."""
 
     def __init__(self) -> None:
         self.inside: dict[Edge, str] = {}
-        """Where each pair was first seen, as ``file:line`` of the code that took the second."""
+        """The ``file:line`` at which the second lock of each pair was first acquired."""
         self._held = threading.local()
 
     def held(self) -> list[_Lock]:
-        """Return the locks of this thread, outermost first."""
+        """Return the locks that this thread holds, outermost first."""
         found: list[_Lock] = self._held.__dict__.setdefault("locks", [])
         return found
 
     def about_to_take(self, lock: _Lock) -> None:
-        """Note what it is taken inside of; before it is taken, so that a deadlock is seen too."""
+        """Record the locks held before acquiring `lock`, so that the nesting is seen even in a deadlock."""
         held = self.held()
         if lock in held or not held or _collects_garbage():
             return
@@ -37,11 +37,11 @@ class Locks:
                 self.inside[other.owner, lock.owner] = _place()
 
     def inside_of(self, owner: str) -> dict[str, str]:
-        """Return what was taken inside the locks of a class, and where."""
+        """Return the locks acquired while a lock of this class was held, with their locations."""
         return {b: at for (a, b), at in self.inside.items() if a.startswith(f"{owner}.")}
 
     def circles(self) -> list[Edge]:
-        """Return pairs of ours that lead back to their first lock: two threads may block each other."""
+        """Return etcdtui's lock pairs that are part of a cycle, and so could deadlock."""
         return [pair for pair in self.inside if "." in pair[0] and self._leads(pair[1], pair[0])]
 
     def _leads(self, start: str, end: str) -> bool:
@@ -57,7 +57,7 @@ class Locks:
 
 
 class _Lock:
-    """A lock that says when it is taken."""
+    """A lock wrapper that records each acquisition."""
 
     def __init__(self, inner: Any, owner: str, locks: Locks) -> None:
         self._inner, self.owner, self._locks = inner, owner, locks
@@ -72,7 +72,7 @@ class _Lock:
 
     def release(self) -> None:
         self._inner.release()
-        # A plain lock may be released by another thread than its holder.
+        # A plain lock may be released by a thread other than its holder.
         with contextlib.suppress(ValueError):
             self._locks.held().remove(self)
 
@@ -87,7 +87,7 @@ class _Lock:
 
 
 class _Reentrant(_Lock):
-    """The same with what `threading.Condition` asks of a reentrant lock to wait."""
+    """A reentrant lock wrapper with the private methods that `threading.Condition` uses to wait."""
 
     def _release_save(self) -> Any:
         held = self._locks.held()
@@ -113,7 +113,7 @@ def _place() -> str:
 
 
 def _collects_garbage() -> bool:
-    """Return whether a destructor runs: it may do so anywhere, in any thread."""
+    """Return whether a destructor is running, which can happen anywhere and in any thread."""
     frame: Any = sys._getframe(2)
     while frame is not None:
         if frame.f_code.co_name == "__del__":
@@ -126,9 +126,9 @@ _ASSIGNED = re.compile(r"(?:self\.)?(\w+)\b.*=")
 
 
 def _owner() -> str:
-    """Return class and attribute of a lock of ours, the package of any other."""
+    """Return the class and attribute name for an etcdtui lock, or the package name for any other lock."""
     if isinstance(sys._getframe(3).f_locals.get("self"), threading.Thread):
-        # What `Thread.start` waits for a moment with.
+        # The internal lock that `Thread.start` briefly waits on.
         return "threading"
     frame = _frame(__name__, "threading")
     module = str(frame.f_globals.get("__name__"))
@@ -141,7 +141,7 @@ def _owner() -> str:
 
 @contextlib.contextmanager
 def watched_locks() -> Iterator[Locks]:
-    """Watch every lock that is made meanwhile."""
+    """Record the use of every lock that is created within the block."""
     locks = Locks()
     plain, reentrant = threading.Lock, threading.RLock
     threading.Lock = lambda: _Lock(plain(), _owner(), locks)  # type: ignore[assignment,return-value]

@@ -1,9 +1,9 @@
-"""Stand-ins on this machine for the storage of Azure and of Google.
+"""Local stand-ins for Azure and Google Cloud storage.
 
-Azurite is Microsoft's own. Google's storage has no such server: MinIO is asked as Google's would be, by the
-XML API, which is nearly that of S3. It knows neither Google's credentials nor its conditions for a write.
+Azurite is Microsoft's own emulator. Google has none, so MinIO is used through Google's XML API, which is
+almost the same as S3. MinIO supports neither Google's credentials nor its write preconditions.
 
-Their tests run where they are there already. To get Azurite, which needs Node.js::
+The tests run only if these servers are already installed. To install Azurite, which needs Node.js::
 
     npm install --ignore-scripts --prefix ~/.cache/etcdtui/azurite azurite
 """
@@ -34,22 +34,22 @@ from tests.support.patience import patience
 
 _ACCOUNT = "devstoreaccount1"
 _KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="
-"""Azurite's own, in all of its installations."""
+"""Azurite's well-known development key, which is the same in every installation."""
 
 
 def _send(request: Request, not_yet: tuple[int, ...] = (503,)) -> None:
-    """Send a request until the server is ready for it."""
+    """Retry a request until the server is ready for it."""
     began = time.monotonic()
     while True:
         try:
             urlopen(request, timeout=patience(10)).close()
             return
         except (OSError, HTTPException) as error:
-            # One that is still starting refuses a request without reading all of it: whoever reads the answer
-            # half a second late finds the connection broken, which is no URLError.
+            # A starting server rejects a request without reading all of it. A client that reads the response
+            # late then gets a broken connection, which is not a URLError.
             if isinstance(error, HTTPError) and error.code not in not_yet:
                 if error.code == HTTPStatus.CONFLICT:
-                    # It was done, and the answer did not arrive.
+                    # An earlier attempt succeeded, but its response was lost.
                     return
                 raise
             if time.monotonic() > began + patience(30):
@@ -58,10 +58,10 @@ def _send(request: Request, not_yet: tuple[int, ...] = (503,)) -> None:
 
 
 class Azure:
-    """Azurite, once it is prepared with one empty container.
+    """An Azurite server. After `prepare`, it has one empty container.
 
     Attributes:
-        environ: what clients need.
+        environ: the environment variables that clients need.
     """
 
     address = f"az://{BUCKET}"
@@ -90,7 +90,7 @@ class Azure:
         )
 
     def prepare(self) -> None:
-        """Wait until it is ready, and make the container."""
+        """Wait until the server is ready, and create the container."""
         url = self.environ["AZURE_STORAGE_ENDPOINT"]
         headers = {"x-ms-date": formatdate(usegmt=True), "x-ms-version": "2021-12-02"}
         told = "".join(f"{name}:{value}\n" for name, value in headers.items())
@@ -100,13 +100,12 @@ class Azure:
         _send(Request(f"{url}/{BUCKET}?restype=container", method="PUT", headers=headers))
 
     def kill(self) -> None:
-        """End it."""
         self._process.kill()
         self._process.wait()
 
 
 class Google(ObjectStorage):
-    """MinIO, once it is prepared with a bucket in which everybody may do everything."""
+    """A MinIO server. After `prepare`, it has a bucket with full anonymous access."""
 
     address = f"gs://{BUCKET}"
 
@@ -119,7 +118,7 @@ class Google(ObjectStorage):
         }
 
     def prepare(self) -> None:
-        """Wait until it is ready, and permit everything to everybody."""
+        """Wait until the server is ready, and allow full anonymous access."""
         places = [f"arn:aws:s3:::{BUCKET}", f"arn:aws:s3:::{BUCKET}/*"]
         everybody = {"Effect": "Allow", "Principal": {"AWS": ["*"]}, "Action": ["s3:*"], "Resource": places}
         body = json.dumps({"Version": "2012-10-17", "Statement": [everybody]}).encode()
@@ -138,5 +137,5 @@ class Google(ObjectStorage):
             "Authorization": f"AWS4-HMAC-SHA256 {authorization}",
         }
         _send(Request(f"http://{host}/{BUCKET}?policy=", body, headers, method="PUT"))
-        # It may have been read before that.
+        # Wait until the policy is in effect, because the old one may be cached.
         _send(Request(f"http://{host}/{BUCKET}"), not_yet=(403, 503))

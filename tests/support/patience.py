@@ -1,4 +1,4 @@
-"""How long tests wait for what other processes do: the longer, the later the machine itself is."""
+"""Scales the tests' timeouts with the machine's load."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ import threading
 from pathlib import Path
 
 WORK = 500_000_000
-"""Nanoseconds on a processor over which lateness is measured: a single wake-up says nothing."""
+"""The CPU time in nanoseconds over which the slowdown is measured. A single wakeup is too noisy."""
 LATEST = 20.0
-"""Lateness counts up to this, so that a test that hangs still ends."""
+"""The maximum slowdown factor, so that a hanging test still times out."""
 
 
 class Lateness:
-    """How many times longer than on an idle machine the main thread's latest work took.
+    """Measures how many times slower the main thread recently ran than on an idle machine.
 
-    The kernel counts the time in which it could have run and did not. That shows a container's quota too,
-    and a load that has just begun; the load average knows of neither.
+    The kernel counts the time that the thread was runnable but not running. Unlike the load average, this
+    also reflects a container's CPU quota and a load that has just started.
     """
 
     def __init__(self, counters: Path = Path("/proc/self/schedstat")) -> None:
@@ -40,6 +40,6 @@ _LATENESS = Lateness()
 
 
 def patience(seconds: float) -> float:
-    """Return how long something may take now that must not take more than that on an idle machine."""
-    # A test that only waits for other processes measures nothing new: the load speaks for those.
+    """Scale a timeout for an idle machine by the current slowdown."""
+    # A test that only waits for other processes yields no new measurement, so also use the load average.
     return seconds * max(_LATENESS.factor(), os.getloadavg()[0] / (os.cpu_count() or 1))

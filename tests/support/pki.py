@@ -1,4 +1,4 @@
-"""A throw-away CA with server and client certificates for tests."""
+"""A throwaway CA with server and client certificates for tests."""
 
 from __future__ import annotations
 
@@ -43,13 +43,13 @@ def make_pki(
     days: float = 400,
     key_types: dict[str, str] | None = None,
 ) -> TlsFiles:
-    """CA, a server pair valid for `dns` and `ips`, and a client pair (common name ``root``).
+    """Create a CA, a server pair valid for `dns` and `ips`, and a client pair (common name ``root``).
 
-    Like many in the field the CA lacks extensions of RFC 5280, which programs in Go do not miss.
+    Like many real CAs, this one lacks some RFC 5280 extensions, which Go's TLS does not require.
 
     Args:
-        issued: have another CA, whose certificate nobody gets, sign that one.
-        days: how long all of them are valid.
+        issued: make the CA an intermediate, signed by a root whose certificate is not written.
+        days: the validity of all certificates.
         key_types: a name in `KEY_TYPES` for ``ca``, ``server`` or ``client``. The default is P-256.
     """
     key_types = {"ca": "p256", "server": "p256", "client": "p256", **(key_types or {})}

@@ -1,4 +1,4 @@
-"""A provider over the real processes of `EtcdCluster`, and a Context that reads them without a session."""
+"""Providers for the real processes of `EtcdCluster`, and a Context that polls them without a session."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ from etcdtui.providers.base import HasNodes, Provider
 from tests.support.etcd import EtcdCluster, Proc
 
 READ_TIMEOUT = 2.0
-"""Seconds until a member counts as down: on a busy machine one that is well may be silent for a while."""
+"""Seconds until a member counts as down. On a busy machine, a healthy member can be slow to respond."""
 
 
 class EndpointProvider:
-    """Reaches etcd and nothing more, as plain endpoints do."""
+    """A provider without capabilities, like plain endpoints."""
 
     kind = "endpoints"
 
@@ -42,11 +42,11 @@ class EndpointProvider:
         return dial(Target(url, url.split("://")[-1]))
 
     def close(self) -> None:
-        """Nothing is held."""
+        """Do nothing: there is no connection."""
 
 
 class ProcProvider(EndpointProvider):
-    """HasNodes, StartStop and Killable over real processes."""
+    """Implements HasNodes, StartStop and Killable for real processes."""
 
     kind = "processes"
 
@@ -116,16 +116,16 @@ def _node(proc: Proc) -> Node:
 
 @dataclass
 class DirectContext:
-    """`etcdtui.ops.engine.executors.Context` by calling the API directly: no lanes, no session.
+    """An `etcdtui.ops.engine.executors.Context` that calls the API directly, without a poller or session.
 
-    What was read before is kept, as a session keeps it: the member list and the last answers.
+    Like a session, it keeps the last member list and the last responses.
     """
 
     provider: Provider
     audit: AuditLog
     profile: str = "lab"
     read_timeout: float = READ_TIMEOUT
-    """Seconds of each call; short where a member is frozen and waited for every time."""
+    """The timeout of each request. Tests with a frozen member lower it, because every poll waits for it."""
     _apis: dict[str, EtcdWriter] = field(default_factory=dict)
     _latest: ClusterSnapshot = field(default_factory=lambda: ClusterSnapshot("lab"))
 

@@ -1,4 +1,4 @@
-"""A proxy on loopback, as between an operator and an API server: HTTP CONNECT or SOCKS 5, with a password."""
+"""A password-protected HTTP CONNECT or SOCKS 5 proxy on loopback."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class _Server(socketserver.ThreadingTCPServer):
 
 
 class Proxy:
-    """What came through: `asked` for each connection that was let in, `refused` for each that was not."""
+    """The proxy. `asked` lists the targets of accepted connections, and `refused` counts the rest."""
 
     def __init__(self, kind: str) -> None:
         self.asked: list[str] = []
@@ -49,7 +49,7 @@ class Proxy:
         self._through(near, host, int(port), b"HTTP/1.1 200 OK\r\n\r\n")
 
     def _socks(self, near: socket.socket) -> None:
-        """RFC 1928, with a password as in RFC 1929."""
+        """Handle SOCKS 5 (RFC 1928) with password authentication (RFC 1929)."""
         near.recv(near.recv(2)[1])
         near.sendall(b"\x05\x02")
         user = near.recv(near.recv(2)[1])
@@ -78,7 +78,7 @@ class Proxy:
 
 @contextlib.contextmanager
 def proxied(kind: str) -> Iterator[Proxy]:
-    """A proxy, ``http`` or ``socks5``, that runs meanwhile."""
+    """Run an ``http`` or ``socks5`` proxy within the block."""
     proxy = Proxy(kind)
     threading.Thread(target=proxy.server.serve_forever, daemon=True).start()
     try:

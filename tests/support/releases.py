@@ -1,8 +1,9 @@
-"""The releases of etcd that the tests run on, and getting them: ``make tools`` runs this file.
+"""Installs the etcd versions that the tests run on. ``make tools`` runs this file.
 
-Debian's is unpacked, the others are built by Go from its module proxy, whose sums stand in ``go/``. All go
-to the user's cache, where ``etcdtui demo`` finds them too. What cannot be had is said, and is no error:
-the tests run on what is there, and say at their end what that left out.
+Debian's version is unpacked from its package. The others are built by Go from its module proxy, with the
+checksums in ``go/``. All are installed in the user's cache, where ``etcdtui demo`` also finds them. An
+unavailable version is reported but is not an error: the tests run on the installed versions and list what
+they skipped.
 """
 
 from __future__ import annotations
@@ -17,25 +18,25 @@ from pathlib import Path
 from etcdtui import paths
 
 BUILT = {"3.5": "3.5.36", "3.6": "3.6.17", "3.7": "3.7.4"}
-"""By minor version; another patch release: change it here and in ``go/MINOR``, then ``go mod tidy`` there."""
+"""By minor version. To change a patch version, edit it here and in ``go/MINOR``, then run ``go mod tidy``."""
 DEBIAN = "3.4.23"
-"""The one of Debian 12."""
+"""The version in Debian 12."""
 PYPI = "3.5.1"
-"""The one that ``etcdtui[demo]`` brings: what the first embedded clusters ran."""
+"""The version that ``etcdtui[demo]`` installs, which the first demo clusters ran."""
 USUAL = "3.6"
-"""The minor version that the tests run on, unless ``make test ETCD=3.7`` asks for another."""
+"""The minor version that the tests run on, unless overridden as in ``make test ETCD=3.7``."""
 TOOLS = ("etcd", "etcdctl", "etcdutl")
 FOLDER = paths.cache_dir() / "etcd"
-"""``VERSION/etcd`` and the programs beside it."""
+"""Contains ``VERSION/etcd`` and the tools next to it."""
 GO = Path(__file__).parent / "go"
 GO_BUILD = ("go", "build", "-trimpath", "-gcflags=all=-dwarf=false")
-"""The linker's ``-w`` drops what a debugger needs, so the compiler need not make it. The code is the same."""
+"""Skips generating DWARF data, which the linker's ``-w`` drops anyway. The code is the same."""
 GO_VARIABLES = {"CGO_ENABLED": "0", "GOGC": "400"}
-"""A fifth of the compiler's time goes into tidying its memory; ``GOGC`` halves that."""
+"""The compiler spends a fifth of its time on garbage collection. ``GOGC`` halves that."""
 
 
 def main() -> None:
-    """Get what is missing."""
+    """Install the missing versions."""
     _get(DEBIAN, "needs apt-get and Debian 12", _unpack)
     for version in BUILT.values():
         _get(version, "needs Go 1.26, or 1.21 and newer, which fetches it (https://go.dev/dl)", _build)
@@ -45,7 +46,7 @@ def _get(version: str, needs: str, make: Callable[[str, Path], None]) -> None:
     if (FOLDER / version / "etcd").is_file():
         return
     FOLDER.mkdir(parents=True, exist_ok=True)
-    # Under another name until it is whole: somebody else may look, or do the same.
+    # Build under a temporary name, because another process may read or build the same version.
     with tempfile.TemporaryDirectory(prefix=f".{version}-", dir=FOLDER) as making:
         whole = Path(making) / "whole"
         whole.mkdir()
@@ -65,7 +66,7 @@ def _unpack(version: str, to: Path) -> None:
     try:
         _run(download, parts)
     except subprocess.CalledProcessError:
-        # Its lists may be missing or old; an ordinary user cannot renew them.
+        # apt's package lists may be missing or outdated. Updating them needs root.
         _run(["apt-get", "update"], parts)
         _run(download, parts)
     for package in parts.glob("*.deb"):

@@ -1,7 +1,7 @@
-"""Members in memory take as much of it as they write.
+"""Disables fallocate, so that etcd data in tmpfs uses only as much memory as is written.
 
-At each start etcd reserves 128 MB for its log. Memory is zeroed for that, which takes two thirds of the
-processor time of a start. Where the system cannot reserve anything, etcd's log is a sparse file.
+At each start, etcd preallocates 128 MB for its WAL. Zeroing that memory takes two thirds of the CPU time of a
+start. Without fallocate, the WAL is a sparse file.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ import platform
 import struct
 
 _FALLOCATE = {"x86_64": (0xC000003E, 285), "aarch64": (0xC00000B7, 47)}
-"""By machine: its architecture as the kernel's audit names it, and the number of the system call."""
+"""By machine type: the kernel's audit architecture ID and the fallocate system call number."""
 _LOAD, _EQUAL, _RETURN = 0x20, 0x15, 0x06
 _NUMBER, _ARCHITECTURE = 0, 4
 _ERRNO, _ALLOW = 0x00050000, 0x7FFF0000
@@ -20,9 +20,9 @@ _PR_SET_SECCOMP, _PR_SET_NO_NEW_PRIVS = 22, 38
 
 
 def reserve_nothing() -> None:
-    """Have ``fallocate`` fail as on a file system without it, here and in whatever is started from here.
+    """Make ``fallocate`` fail as unsupported in this process and all its children.
 
-    Nor does ``sudo`` work there any more. Where the system has no such filters nothing changes.
+    As a side effect, ``sudo`` stops working in them. Does nothing if the system has no seccomp filters.
     """
     if platform.machine() not in _FALLOCATE:
         return

@@ -1,4 +1,4 @@
-"""Real sshds of one's own on loopback, without any privilege: for tests of SSH that need no other host."""
+"""Real unprivileged sshds on loopback, for SSH tests that need no other host."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ USER = pwd.getpwuid(os.getuid()).pw_name
 
 
 def programs() -> str:
-    """Path of sshd; a skip with its reason where it or ssh-keygen is missing."""
+    """Return the path of sshd, or skip the test if it is missing."""
     sshd = shutil.which("sshd", path=f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/local/sbin")
     if sshd is None:
         missing("sshd", "apt-get install openssh-server")
@@ -35,7 +35,7 @@ def programs() -> str:
 
 
 def listens(path: Path) -> bool:
-    """Whether somebody takes connections on a unix socket: its file is there a moment before."""
+    """Return whether a Unix socket accepts connections. Its file exists slightly before it does."""
     with contextlib.suppress(OSError), socket.socket(socket.AF_UNIX) as sock:
         sock.connect(str(path))
         return True
@@ -43,10 +43,10 @@ def listens(path: Path) -> bool:
 
 
 def keygen(file: Path, passphrase: str = "", kind: str = "ed25519") -> Path:
-    """A new key pair; the private key's path."""
+    """Generate a key pair and return the private key's path."""
     if shutil.which("ssh-keygen") is None:
         missing("ssh-keygen", "apt-get install openssh-client")
-    # How long one of RSA takes is a matter of luck, and more so the larger it is.
+    # RSA key generation takes a random time that grows with the key size, so keep the keys small.
     size = ["-b", "2048"] if kind == "rsa" else []
     argv = ["ssh-keygen", "-q", "-t", kind, *size, "-N", passphrase, "-C", file.name, "-f", str(file)]
     subprocess.run(argv, check=True, timeout=60)
@@ -54,11 +54,11 @@ def keygen(file: Path, passphrase: str = "", kind: str = "ed25519") -> Path:
 
 
 def _end(process: psutil.Process) -> None:
-    """Kill an sshd and those below it. What a login has started does not belong to them."""
+    """Kill an sshd and its sshd descendants, but not the processes that a login started."""
     with contextlib.suppress(psutil.NoSuchProcess):
         if not process.name().startswith("sshd"):
             return
-        # It forks for a connection and again after the login: a child born meanwhile would outlive it.
+        # sshd forks per connection and again after login. Suspend it, so that no new child escapes the kill.
         process.suspend()
         while process.status() not in (psutil.STATUS_STOPPED, psutil.STATUS_ZOMBIE):
             time.sleep(0.001)
@@ -69,13 +69,13 @@ def _end(process: psutil.Process) -> None:
 
 @dataclass
 class Sshd:
-    """One server. Whoever holds the key of ``authorized_keys`` logs in as the user who runs the tests."""
+    """One sshd. Any key in ``authorized_keys`` logs in as the user who runs the tests."""
 
     root: Path
     port: int
     more: str = ""
     env: dict[str, str] = field(default_factory=dict)
-    """Of what runs there; its home is a directory of its own unless said otherwise."""
+    """The environment of remote commands. HOME defaults to the server's own directory."""
     process: subprocess.Popen[bytes] | None = None
 
     @property
@@ -84,7 +84,7 @@ class Sshd:
 
     @property
     def log(self) -> str:
-        """What it has logged since it was started."""
+        """The server's log since its last start."""
         return (self.root / "log").read_text()
 
     @property
@@ -107,7 +107,7 @@ class Sshd:
 
     def start(self) -> None:
         config = self.root / "sshd_config"
-        # The user's own .bashrc may start whatever it likes, and wait for it; sshd knows one such line alone.
+        # Set HOME to avoid the user's .bashrc, which may block. sshd honors only one SetEnv line.
         env = " ".join(f"{name}={value}" for name, value in {"HOME": self.root, **self.env}.items())
         config.write_text(
             f"Port {self.port}\nListenAddress 127.0.0.1\nHostKey {self.root / 'host_key'}\n"
@@ -126,13 +126,13 @@ class Sshd:
             time.sleep(0.02)
 
     def drop(self) -> None:
-        """End every connection through it; it takes new ones."""
+        """Close all connections. The server keeps accepting new ones."""
         assert self.process is not None
         for connection in psutil.Process(self.process.pid).children():
             _end(connection)
 
     def stop(self) -> None:
-        """End it and every connection through it."""
+        """Stop the server and close all its connections."""
         if self.process is None:
             return
         _end(psutil.Process(self.process.pid))
@@ -143,11 +143,11 @@ class Sshd:
 
 @contextlib.contextmanager
 def sshds(root: Path, count: int = 1, more: str = "", home: Path | None = None) -> Iterator[list[Sshd]]:
-    """Servers that are gone afterwards.
+    """Run sshds within the block.
 
     Args:
-        more: further lines of sshd_config.
-        home: of those who log in; the server's own directory when None.
+        more: additional sshd_config lines.
+        home: the home directory for logins; None for the server's own directory.
     """
     programs()
     servers = []
@@ -167,7 +167,7 @@ def sshds(root: Path, count: int = 1, more: str = "", home: Path | None = None) 
 
 
 def profile_of(server: Sshd, root: Path, **settings: Any) -> SshProfile:
-    """Return a profile of that one host, which accepts a new key in `root`."""
+    """Return a profile for this host, with a newly authorized key in `root`."""
     server.authorize(keygen(root / "id"))
     (root / "known_hosts").write_text(server.known_hosts_line)
     return SshProfile(

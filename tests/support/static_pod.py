@@ -1,4 +1,4 @@
-"""etcd as a static pod, as kubeadm leaves it on a node, for the Kubernetes lab."""
+"""A kubeadm-style etcd static pod for the Kubernetes lab."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ CERTS = "/etc/kubernetes/pki/etcd"
 
 
 def static_etcd(name: str, port: int, host: str, pki: Path, image: str) -> dict[str, Any]:
-    """A static pod as kubeadm writes it, on other ports: the lab's host is that of the tests.
+    """Return a static pod like kubeadm's, but on other ports, because it shares the host with the tests.
 
-    It is ready once its etcd is healthy; kubeadm's own probes tell that later.
+    It becomes ready as soon as etcd is healthy, sooner than with kubeadm's own probes.
     """
     own, peer = f"https://{host}", f"http://127.0.0.1:{port + 1}"
     flags = {
@@ -71,7 +71,7 @@ def static_etcd(name: str, port: int, host: str, pki: Path, image: str) -> dict[
 
 
 def as_kubeadm_names(made: TlsFiles) -> Path:
-    """Write the certificates by the names that kubeadm gives them; their folder."""
+    """Copy the certificates to kubeadm's file names and return their directory."""
     pki = made.ca.parent
     for name, source in (
         ("ca.crt", made.ca),
@@ -85,9 +85,9 @@ def as_kubeadm_names(made: TlsFiles) -> Path:
 
 
 def start(pod: dict[str, Any]) -> Path:
-    """Have the lab's kubelet run a static pod until the file is deleted that is returned."""
+    """Run a static pod on the lab's kubelet. Deleting the returned file stops it."""
     folder, name = settings.from_environment().static_pods, pod["metadata"]["name"]
-    # The kubelet looks at once, and should not find the half of it.
+    # Write atomically, because the kubelet reads a new file immediately.
     part = folder / f".{name}.yaml"
     part.write_text(json.dumps(pod))
     return part.rename(folder / f"{name}.yaml")

@@ -1,4 +1,4 @@
-"""A console in a terminal of tmux: its picture, its size in the system, and what a terminal can do to it."""
+"""Runs a console in tmux, to inspect its screen and resource use and to simulate terminal events."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ SIZES = ((80, 24), (120, 36), (200, 50))
 
 
 class Footprint(NamedTuple):
-    """What a process holds."""
+    """The resources that a process uses."""
 
     memory: int
     """Resident bytes."""
@@ -35,11 +35,11 @@ class Footprint(NamedTuple):
 
 
 class Console:
-    """``etcdtui`` with some arguments, in a tmux server of its own.
+    """Runs ``etcdtui`` with the given arguments in a separate tmux server.
 
     Args:
-        root: for the socket.
-        env: variables of the process, all of them.
+        root: the directory for the tmux socket.
+        env: the complete environment of the process.
     """
 
     def __init__(self, root: Path, name: str, args: list[str], env: Mapping[str, str]) -> None:
@@ -50,7 +50,7 @@ class Console:
         self._env = dict(env)
         command = shlex.join([sys.executable, "-m", "etcdtui", *args])
         width, height = SIZES[1]
-        # What it says last is still to be read when it has ended.
+        # Keep the pane after the process exits, so that its last output can be read.
         self._tmux("new-session", "-d", "-x", str(width), "-y", str(height), f"exec {command}", ";",
                    "set-option", "-g", "remain-on-exit", "on")  # fmt: skip
         server, console = self._tmux("display-message", "-p", "#{pid} #{pane_pid}").split()
@@ -68,21 +68,21 @@ class Console:
         return self._tmux("capture-pane", "-p")
 
     def lacking(self, truth: list[re.Pattern[str]]) -> str:
-        """Return what the screen should show and does not. Raises AssertionError when it has ended."""
+        """Return the first pattern that is not on the screen. Raises AssertionError if the console exited."""
         picture = self.picture
         missing = next((text.pattern for text in truth if not text.search(picture)), "")
         assert not (missing and self.ended), f"{self.name} has ended:\n{picture}"
         return missing
 
     def wait_for(self, pattern: str, timeout: float = 30) -> None:
-        """Until the screen shows it. The output alone may never have it: only changed cells are written."""
+        """Wait until the screen matches. The raw output may never match: only changed cells are written."""
         deadline = time.monotonic() + patience(timeout)
         while self.lacking([re.compile(pattern)]):
             assert time.monotonic() < deadline, f"{pattern!r} is not shown:\n{self.picture}"
             time.sleep(0.1)
 
     def wide_picture(self) -> str:
-        """The screen with the reasons, which a small one leaves out."""
+        """Enlarge the window and return the screen, including the reasons that a small window omits."""
         self.resize(*SIZES[-1])
         time.sleep(1)
         return self.picture
@@ -94,7 +94,7 @@ class Console:
             return Footprint(memory, self.process.num_threads(), self.process.num_fds())
 
     def temporary(self) -> list[Path]:
-        """Return its temporary directories."""
+        """Return the console's temporary directories."""
         links = [
             link.readlink() for link in Path(f"/proc/{self.process.pid}/fd").iterdir() if link.is_symlink()
         ]
@@ -102,7 +102,7 @@ class Console:
 
     @property
     def load(self) -> float:
-        """Share of a processor that it has taken since its launch."""
+        """The average CPU usage since the launch, as a fraction of one CPU."""
         used = self.process.cpu_times()
         return (used.user + used.system) / (time.time() - self.process.create_time())
 
@@ -111,9 +111,9 @@ class Console:
         return self._tmux("display-message", "-p", "#{pane_dead}").strip() == "1"
 
     def exit_code(self) -> int:
-        """Wait for the process, which ends later than its terminal; return its code, or minus its signal."""
+        """Wait for the process, which outlives its terminal. Return its exit code or negated signal."""
         deadline = time.monotonic() + patience(10)
-        # tmux may miss the signal of a child that ends: that of another one has it look for all.
+        # tmux can miss a SIGCHLD. Running another child makes it reap all of them.
         asked = ("run-shell", "true", ";", "display-message", "-p", "#{pane_dead_status}-#{pane_dead_signal}")
         while not (code := self._tmux(*asked).strip().rstrip("-")):
             assert time.monotonic() < deadline, f"{self.name} does not end"
@@ -125,7 +125,7 @@ class Console:
 
     @contextlib.contextmanager
     def blocked(self) -> Iterator[None]:
-        """The terminal takes no output, as when the connection to it hangs."""
+        """Make the terminal accept no output within the block, as if its connection hung."""
         os.kill(self._server, signal.SIGSTOP)
         try:
             yield
@@ -134,7 +134,7 @@ class Console:
 
     @contextlib.contextmanager
     def attached(self) -> Iterator[None]:
-        """Somebody looks at it from another terminal, and is gone again."""
+        """Attach a second terminal within the block."""
         pid, terminal = pty.fork()
         if pid == 0:
             argv = ["tmux", "-f", "/dev/null", "-S", str(self._socket), "attach-session"]
@@ -142,12 +142,12 @@ class Console:
         try:
             yield
         finally:
-            # The window closes: whoever was attached is detached.
+            # Closing the terminal detaches the client.
             os.close(terminal)
             os.waitpid(pid, 0)
 
     def quit(self) -> float:
-        """Press ``q``; return how many seconds it then takes. Raises AssertionError after a minute."""
+        """Press ``q`` and return the seconds until the exit. Raises AssertionError after a minute."""
         began = time.monotonic()
         self._tmux("send-keys", "q")
         while not self.ended:
@@ -156,6 +156,6 @@ class Console:
         return time.monotonic() - began
 
     def close(self) -> None:
-        """End terminal and console, whatever they do."""
+        """Kill the tmux server and the console, in any state."""
         with contextlib.suppress(subprocess.SubprocessError):
             self._tmux("kill-server")

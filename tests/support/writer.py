@@ -1,4 +1,4 @@
-"""A client that writes all the time, notes what etcd acknowledged, and checks all of it at the end."""
+"""A client that writes continuously, records the acknowledged writes, and verifies them at the end."""
 
 from __future__ import annotations
 
@@ -18,36 +18,38 @@ from tests.support.patience import patience
 
 PREFIX = b"writer/"
 PUT_TIMEOUT = 1.0
-"""Seconds until a put counts as not acknowledged; the same number is then tried at the next endpoint."""
+"""Timeout in seconds for a put. The same number is then retried at the next endpoint."""
 
 ELECTIONS = 8.0
-"""Seconds without an acknowledged write that elections explain, and no more: one takes 0.5 to 1 s here,
-a split vote or a busy machine as much again, and every put that met them is given up after `PUT_TIMEOUT`."""
+"""The longest gap in seconds between acknowledged writes that elections can explain.
+
+An election takes 0.5 to 1 s here, and twice that with a split vote or a busy machine. Each put that runs into
+one also waits for `PUT_TIMEOUT`.
+"""
 
 
 class Tally(NamedTuple):
-    """What became of the writes."""
+    """The result of verifying the writes."""
 
     acknowledged: int
     lost: tuple[int, ...]
-    """Numbers that were acknowledged and are not there, or not with a value that was written."""
+    """The acknowledged numbers that are missing or have the wrong value."""
     longest_gap: float
-    """Seconds of the longest stretch without an acknowledged write."""
+    """The longest time in seconds without an acknowledged write."""
 
 
 class Writer:
-    """Puts ``writer/NUMBER`` = ``NUMBER`` for rising numbers, each until it is acknowledged.
+    """Puts ``writer/NUMBER`` = ``NUMBER`` for increasing numbers, retrying each until it is acknowledged.
 
-    A number is acknowledged when some put of it returned; a put that failed may have happened and is
-    repeated with the same value, which changes nothing. Endpoints take turns after an error, so that a
-    dead one costs one timeout.
+    A failed put may still have been applied, but repeating it with the same value is harmless. After an error
+    the next endpoint is used, so a dead endpoint costs one timeout.
 
     Args:
-        urls: plain client URLs to begin with.
-        current: asked after an error for the endpoints as they are now, when members come and go.
-        reach: the API at a URL; dialed directly when None.
-        pause: seconds between two writes; 0 writes as fast as etcd answers.
-        prefix: of its keys.
+        urls: the initial plain-text client URLs.
+        current: returns the current endpoints; called after an error, to follow membership changes.
+        reach: returns the API for a URL; None to connect directly.
+        pause: seconds between writes; 0 writes as fast as etcd responds.
+        prefix: the key prefix.
     """
 
     def __init__(
@@ -73,7 +75,7 @@ class Writer:
         self._began = 0.0
         self._ended = 0.0
         self.errors: list[str] = []
-        """What failed puts said, for a message."""
+        """The errors of failed puts, for failure messages."""
 
     def __enter__(self) -> Writer:
         self.start()
@@ -85,29 +87,29 @@ class Writer:
         self.stop()
 
     def start(self) -> None:
-        """Begin; returns once the first write is acknowledged."""
+        """Start writing, and wait until the first write is acknowledged."""
         self.begin()
         self.wait_for(1)
 
     def begin(self) -> None:
-        """Begin, also while nobody answers."""
+        """Start writing without waiting, even if no endpoint responds."""
         self._began = time.monotonic()
         self._thread.start()
 
     @property
     def count(self) -> int:
-        """Writes acknowledged so far."""
+        """The number of writes acknowledged so far."""
         return len(self._acknowledged)
 
     def wait_for(self, more: int, timeout: float = 20.0) -> None:
-        """Until so many further writes are acknowledged. Raises TimeoutError."""
+        """Wait until `more` additional writes are acknowledged. Raises TimeoutError."""
         with self._progress:
             goal = self.count + more
             if not self._progress.wait_for(lambda: self.count >= goal, patience(timeout)):
                 raise TimeoutError(f"{more} writes not acknowledged in {timeout:g} s: {self.errors[-3:]}")
 
     def stop(self) -> None:
-        """End; may be called again."""
+        """Stop writing. Idempotent."""
         self._stop.set()
         if self._thread.ident is not None:
             self._thread.join(patience(10))
@@ -116,10 +118,10 @@ class Writer:
         self._apis.clear()
 
     def verify(self, urls: Sequence[str] | None = None, timeout: float = 10.0) -> Tally:
-        """Stop, and read back every acknowledged write from each of the endpoints, linearizably.
+        """Stop, and read back every acknowledged write from each endpoint with linearizable reads.
 
         Args:
-            urls: where to read; the endpoints as they are now when None. Each must answer.
+            urls: the endpoints to read from; None for the current ones. Each must respond.
         """
         self.stop()
         lost: set[int] = set()
@@ -131,7 +133,7 @@ class Writer:
         return Tally(len(self._acknowledged), tuple(sorted(lost)), max(gaps, default=0.0))
 
     def _read(self, url: str, timeout: float) -> dict[bytes, bytes]:
-        """What an endpoint holds. A read is repeated, as etcd's own client does: an election refuses it."""
+        """Return an endpoint's keys and values. Like etcd's own client, retry reads during an election."""
         api, deadline = self._reach(url), time.monotonic() + patience(timeout)
         try:
             while True:

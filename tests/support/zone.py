@@ -1,4 +1,4 @@
-"""A real nameserver for one zone of a test's own, over UDP and TCP: A and SRV records, nothing else."""
+"""A real nameserver for one test zone, over UDP and TCP. It serves only A and SRV records."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ def _name(text: str) -> bytes:
 
 
 class Zone:
-    """Records, which a test may change while it is asked."""
+    """The zone's records, which a test may change while they are being served."""
 
     def __init__(self) -> None:
         self.hosts: dict[str, str] = {}
         """Addresses by name."""
         self.services: dict[str, list[tuple[str, int]]] = {}
-        """Target and port by name."""
+        """SRV targets and ports by name."""
 
     def reply(self, query: bytes) -> bytes:
         identity, flags = struct.unpack_from("!HH", query)
@@ -46,7 +46,7 @@ class Zone:
 
 @contextlib.contextmanager
 def serving(address: str, records: Mapping[str, str], port: int = 53) -> Iterator[Zone]:
-    """A zone that is served at an address, with these hosts in it."""
+    """Serve a zone with these hosts at an address."""
     zone = Zone()
     zone.hosts.update(records)
 
