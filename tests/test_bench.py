@@ -23,7 +23,7 @@ def broken(root: Path) -> Iterator[Row]:
     raise TimeoutError("no snapshot")
 
 
-def test_each_row_is_kept_and_what_cannot_run_is_skipped(
+def test_results_are_saved_and_unavailable_benchmarks_are_skipped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Uses the real ssh benchmark, with sshd hidden."""

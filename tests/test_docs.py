@@ -79,7 +79,7 @@ def commands() -> list[tuple[str, list[str]]]:
     return found
 
 
-def test_links_lead_somewhere() -> None:
+def test_links_resolve() -> None:
     broken = []
     for file in DOCS:
         for link in re.findall(r"\]\(([^)\s]+)\)", file.read_text()):

@@ -46,11 +46,11 @@ def main(*args: str) -> str:
     return f"from etcdtui.cli import main\nmain({list(args)!r})"
 
 
-def test_the_command_line_itself_is_light(tmp_path: Path) -> None:
+def test_cli_package_imports_no_heavy_library(tmp_path: Path) -> None:
     assert loaded(tmp_path, "import etcdtui.cli") == set()
 
 
-def test_commands_without_a_cluster_are_light(tmp_path: Path) -> None:
+def test_offline_commands_import_no_heavy_library(tmp_path: Path) -> None:
     assert loaded(tmp_path, main("config", "check")) == set()
     assert loaded(tmp_path, main("themes")) == set()
     assert loaded(tmp_path, main("audit")) == set()
@@ -68,7 +68,7 @@ def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
     assert loaded(tmp_path, checked) == {"etcd3", "grpc", "google.protobuf"}
 
 
-def test_no_file_imports_itself_by_way_of_others() -> None:
+def test_there_are_no_import_cycles() -> None:
     """Late imports and imports for type checking count too, because a cycle makes the code harder to read."""
     graph = grimp.build_graph("etcdtui", cache_dir=None)
     circles = (
@@ -80,7 +80,7 @@ def test_no_file_imports_itself_by_way_of_others() -> None:
     assert not (smallest := min(circles, key=len, default=())), " -> ".join(smallest)
 
 
-def test_the_parts_of_an_operation_are_in_the_files_of_their_names() -> None:
+def test_operation_parts_are_in_their_designated_files() -> None:
     parts: dict[str, list[Any]] = {
         "actions": [action.plan for action in ACTIONS],
         "steps": [],
@@ -96,7 +96,7 @@ def test_the_parts_of_an_operation_are_in_the_files_of_their_names() -> None:
     assert not strangers
 
 
-def test_the_name_of_a_test_file_says_what_it_needs() -> None:
+def test_test_files_that_need_etcd_or_kubernetes_are_named_accordingly() -> None:
     def having(pattern: str, folder: str) -> list[Path]:
         return [file for file in (ROOT / folder).rglob("test_*.py") if re.search(pattern, file.read_text())]
 
@@ -105,7 +105,7 @@ def test_the_name_of_a_test_file_says_what_it_needs() -> None:
     assert {file.parent for file in having(r"pytest\.mark\.kube", "tests")} == {ROOT / "tests/labs/kube"}
 
 
-def test_every_file_is_shown_by_the_architecture_or_by_the_first_line_of_its_folder() -> None:
+def test_every_file_is_described_in_the_architecture_or_its_package_docstring() -> None:
     text, package = (ROOT / "docs/architecture.md").read_text(), ROOT / "etcdtui"
     folders = {file.parent for file in package.rglob("__init__.py") if file.read_text().startswith('"""')}
     files = [file for file in package.rglob("*.py") if not file.name.startswith("__")]

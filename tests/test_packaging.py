@@ -16,7 +16,7 @@ from tests.support.tools import missing
 ROOT = Path(__file__).parents[1]
 
 
-def test_release_notes_are_the_changelogs() -> None:
+def test_release_notes_come_from_the_changelog() -> None:
     notes = subprocess.run([ROOT / "packaging/notes"], capture_output=True, text=True, check=True).stdout
     assert "### Added" in notes
     assert "## Unreleased" not in notes
@@ -25,7 +25,7 @@ def test_release_notes_are_the_changelogs() -> None:
     assert "99.0" in unknown.stderr
 
 
-def test_wheel_has_everything(tmp_path: Path) -> None:
+def test_wheel_contains_data_files_and_entry_points(tmp_path: Path) -> None:
     pytest.importorskip("hatchling")
     argv = [sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", str(tmp_path)]
     subprocess.run(argv, cwd=ROOT, capture_output=True, check=True)
@@ -43,7 +43,7 @@ def test_wheel_has_everything(tmp_path: Path) -> None:
     ]  # fmt: skip
 
 
-def test_dockerfile_copies_what_there_is() -> None:
+def test_docker_context_contains_the_needed_files() -> None:
     """No image is built. This only checks that .dockerignore excludes nothing that the build needs."""
     text = (ROOT / "packaging/Dockerfile").read_text()
     assert re.findall(r"^(\w+)", text, re.MULTILINE)[0] == "FROM"
@@ -54,7 +54,7 @@ def test_dockerfile_copies_what_there_is() -> None:
 
 
 @pytest.mark.parametrize("file", ["packaging/standalone", "packaging/standalone.sh", "packaging/notes"])
-def test_scripts_are_clean(file: str) -> None:
+def test_packaging_scripts_pass_shellcheck(file: str) -> None:
     if not (tool := shutil.which("shellcheck")):
         missing("shellcheck", "apt-get install shellcheck")
     subprocess.run([tool, ROOT / file], check=True)

@@ -9,7 +9,7 @@ from tests.etcd.test_newer_fields import number, text
 from tests.model.test_stored_values import metadata, stored
 
 
-def test_fields_that_json_has_one_level_higher() -> None:
+def test_inlined_fields_are_moved_up_as_in_json() -> None:
     volume = text(1, b"data") + text(2, text(19, text(1, text(1, b"web"))))
     probe = text(1, text(1, text(1, b"true"))) + number(2, 5)
     container = text(1, b"app") + text(10, probe)
@@ -23,7 +23,7 @@ def test_fields_that_json_has_one_level_higher() -> None:
     }
 
 
-def test_identity_of_both_forms() -> None:
+def test_identity_is_read_from_protobuf_and_json() -> None:
     owner = Owner("apps/v1", "ReplicaSet", "web-1", "o")
     reference = text(13, text(1, b"ReplicaSet") + text(3, b"web-1") + text(4, b"o") + text(5, b"apps/v1"))
     deletion = text(9, number(1, 1000))
@@ -51,7 +51,7 @@ def test_identity_of_both_forms() -> None:
         assert identity(other) is None
 
 
-def test_a_status_moves_on_by_itself() -> None:
+def test_status_only_changes_are_detected() -> None:
     def deployment(replicas: int, ready: int, generation: int, revision: bytes, label: bytes = b"a") -> bytes:
         count, manager = number(7, generation), text(17, text(1, b"kubelet") + text(2, revision))
         labels = text(11, text(1, b"app") + text(2, label))
