@@ -44,7 +44,7 @@ SLOW = (
     "tests/model/test_untrusted.py", "tests/ops/test_no_plan_below_quorum.py",
     "tests/ops/engine/test_audit.py",
     "tests/ops/engine/test_guards.py::test_no_accepted_plan_breaks_quorum",
-    "tests/ops/engine/test_guards.py::test_with_a_clear_view_the_guard_is_exact",
+    "tests/ops/engine/test_guards.py::test_quorum_guard_is_exact_when_all_states_are_known",
     "tests/ops/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",
     "tests/ops/rolling/test_plans.py::test_no_planned_stop_breaks_the_quorum",
 )  # fmt: skip

@@ -16,7 +16,7 @@ _ARITHMETIC: dict[type[ast.operator], type[ast.operator]] = {
     ast.BitAnd: ast.BitOr, ast.BitOr: ast.BitAnd,
 }  # fmt: skip
 _NAMES = {"min": "max", "max": "min", "any": "all", "all": "any"}
-_TEXT = ("sanitize", "plural", "_and")
+_TEXT = ("sanitize", "plural", "_join_with_and")
 """Functions that only format messages, so their arguments are not mutated."""
 AROUND = 50
 """The number of context characters shown before and after a change."""

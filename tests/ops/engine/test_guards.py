@@ -68,7 +68,7 @@ def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.D
 
 @settings(max_examples=200, deadline=None)
 @given(st.integers(1, 7), st.data())
-def test_with_a_clear_view_the_guard_is_exact(count: int, data: st.DataObject) -> None:
+def test_quorum_guard_is_exact_when_all_states_are_known(count: int, data: st.DataObject) -> None:
     """It refuses exactly if quorum would be lost, or a live member is stopped after quorum is lost."""
     numbers = list(range(1, count + 1))
     down = data.draw(st.sets(st.sampled_from(numbers)))
