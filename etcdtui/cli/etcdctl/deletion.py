@@ -207,7 +207,7 @@ class _SavedCopy:
         """The ranges in the file, and the revision at which they were read."""
         self._count = 0
         self.problem = ""
-        """Why the last attempt to save failed."""
+        """The error of the last attempt to save; empty after a success."""
 
     def save(self, ranges: Sequence[KeyRange], revision: int = 0) -> None:
         """Write the file, or set `problem`. Raises only if the cluster cannot be reached at all."""

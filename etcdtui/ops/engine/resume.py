@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterSnapshot
@@ -111,7 +112,7 @@ def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[Inte
             except StoreError as error:
                 store.problems.append(str(error))
         elif is_ours:
-            plans.append(InterruptedPlan(entry, _why(entry)))
+            plans.append(InterruptedPlan(_with_current_node_names(entry, snapshot), _why(entry)))
     return tuple(plans)
 
 
@@ -144,6 +145,26 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
         return True
     done = InterruptedPlan(entry, "").done
     return any(step.verify is not None and step.verify.name == "cluster-founded" for step in done)
+
+
+def _with_current_node_names(entry: StoredPlan, snapshot: ClusterSnapshot) -> StoredPlan:
+    """Rename discovered hosts in a plan. Earlier versions named them by address, not after their members."""
+    names = {address: node.name for node in snapshot.nodes if (address := dict(node.details).get("address"))}
+
+    def rename(value: Any) -> Any:
+        if isinstance(value, dict):
+            return {names.get(key, key): rename(item) for key, item in value.items()}
+        if isinstance(value, list | tuple):
+            return [rename(item) for item in value]
+        return names.get(value, value) if isinstance(value, str) else value
+
+    def renamed(plan: Plan) -> Plan:
+        return replace(plan, steps=Plan.from_json(rename(plan.to_json())).steps)
+
+    if not names:
+        return entry
+    before = renamed(replace(entry.plan, steps=entry.before)).steps
+    return replace(entry, plan=renamed(entry.plan), before=before)
 
 
 def _same_cluster(plan: Plan, snapshot: ClusterSnapshot) -> bool:

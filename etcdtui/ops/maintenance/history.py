@@ -29,7 +29,7 @@ _OWN_PREFIX = b"/etcdtui/"
 
 @dataclass(frozen=True, slots=True)
 class DiscardedHistory:
-    """What a compaction to some revision discards."""
+    """The part of the history that a compaction discards."""
 
     compacted_revision: int = 0
     """The oldest revision that can be read now; 0 if unknown."""
@@ -39,7 +39,7 @@ class DiscardedHistory:
     size: int | None = None
     """Approximate bytes; None if the history was only sampled, in which case `deleted_keys` is a minimum."""
     problem: str = ""
-    """Why the history could not be read."""
+    """The error, if the history could not be read."""
 
     @property
     def may_lose_keys(self) -> bool:
@@ -59,7 +59,7 @@ class DiscardedHistory:
 
 
 def measure(api: EtcdReader, status: EndpointStatus, revision: int) -> DiscardedHistory:
-    """Return what a compaction to `revision` discards on the member with this status. Does not raise."""
+    """Measure the history before `revision` on the member with this status. Does not raise."""
     first = 0
     try:
         first = _oldest_revision(api, status.revision)
