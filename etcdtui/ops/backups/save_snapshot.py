@@ -33,7 +33,7 @@ def source(snapshot: ClusterSnapshot) -> EndpointRow:
     """
     answering = [row for row in snapshot.voters if row.reading.answered]
     if not answering:
-        raise ProviderError(f"{sanitize(snapshot.name)}: cannot save a snapshot: no voter answers")
+        raise ProviderError(f"{sanitize(snapshot.name)}: no voter answers, so no snapshot can be saved")
 
     def rank(row: EndpointRow) -> tuple[bool, int, bool, str]:
         healthy = is_healthy_voter(snapshot, row)
