@@ -128,3 +128,46 @@ def _listed(place: Place, expected: set[tuple[str, str, str]]) -> bool:
     except RuntimeError:
         # The API server does not serve the custom resource yet.
         return False
+
+
+def test_namespace_comes_back_without_earlier_deletions(place, etcd, tmp_path, capsys):
+    pod = {"restartPolicy": "Never", "containers": [{"name": "app", "image": place.kube.image()}]}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "spec": {"parallelism": 0, "template": {"spec": pod}}}
+    place.run("create", "rolebinding", "revoked", "--clusterrole=admin", "--user=eve")
+    place.apply([
+        {**job, "metadata": {"name": "cancelled"}},
+        {**job, "metadata": {"name": "unfinished"}},
+        {
+            "apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"},
+            "imagePullSecrets": [{"name": "registry"}],
+        },
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "bare"}, "spec": pod},
+        {
+            "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "manual"},
+            "addressType": "IPv4", "endpoints": [{"addresses": ["192.0.2.1"]}],
+        },
+        {
+            "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "leader"},
+            "spec": {"renewTime": "2026-12-24T05:00:00.120000Z"},
+        },
+    ])  # fmt: skip
+    place.wait_ready(1)
+    place.run("delete", "job/cancelled", "rolebinding/revoked")
+    place.run("delete", "namespace", place.name, timeout=150)
+    undelete = ("undelete", "/registry/", "--in-namespace", place.name, "--endpoints", etcd.target.url)
+    assert run(*undelete, "--short-lived", "--except", "events", "--to-files", str(tmp_path / "files")) == 0
+    capsys.readouterr()
+    assert run(*undelete, "--yes") == 0
+    output = capsys.readouterr().out
+    assert f"RISK: Jobs that will run again: jobs {place.name}/unfinished\n" in output
+    assert f"jobs {place.name}/cancelled" in output
+    assert f"rolebindings {place.name}/revoked" in output
+    place.wait_ready(1)
+    expected = {"job.batch/unfinished", "pod/bare", "endpointslice.discovery.k8s.io/manual"}
+    assert set(place.run("get", "jobs,rolebindings,pods,endpointslices", "-o", "name").split()) == expected
+    assert place.get("serviceaccount", "default")["imagePullSecrets"] == [{"name": "registry"}]
+
+    place.run("delete", "jobs,pods,endpointslices", "--all")
+    place.run("apply", "-R", "-f", str(tmp_path / "files"))
+    assert set(place.run("get", "jobs,rolebindings,pods,endpointslices", "-o", "name").split()) == expected
+    assert place.get("lease", "leader")["spec"]["renewTime"] == "2026-12-24T05:00:00.120000Z"
