@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import argparse
+import re
 import shlex
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from etcdtui.cli.arguments import Subparsers, add_command, add_decision, add_several, add_target
+from etcdtui.cli.target import TARGET_ARGUMENTS
+from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.health import Finding
@@ -61,17 +65,51 @@ def _add_option(group: Any, field: Field) -> None:
         group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
 
 
-def remedy_line(finding: Finding, snapshot: ClusterSnapshot, profile: str | None) -> str:
-    """Return the command that runs the remedy of a finding; empty if it has none."""
-    action = next((each for each in ACTIONS if each.id == finding.remedy), None)
+def remedy_line(finding: Finding, snapshot: ClusterSnapshot, target: Sequence[str]) -> str:
+    """Return the command that runs the planned remedy of a finding; empty if there is none.
+
+    Args:
+        target: the arguments that select the cluster; see `target_arguments`.
+    """
+    action = next((action for action in ACTIONS if action.id == finding.remedy), None)
     if action is None:
         return ""
-    row = next((row for row in snapshot.rows if finding.row and row.key == finding.row), None)
-    needed = [_metavar(field) for field in action.fields if field.required and field.kind is not Kind.SECRET]
-    node = [row.name or row.endpoint if row else "NODE"] if action.scope is Scope.NODE else []
-    command = action.id.replace("-", " ") if action.id in OWN_COMMAND else action.id.removesuffix("-node")
-    words = ["etcdtui", *command.split(), *node, *needed, *filter(None, [profile])]
-    return sanitize(shlex.join(words))
+    remedy = finding.remedies[0]
+    words = action.id.split("-") if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
+    if action.scope is Scope.NODE and (row := snapshot.row_by_key(remedy.row)) is not None:
+        # A member's name is untrusted: it may be ambiguous, unprintable, or look like a flag.
+        usable = snapshot.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)
+        words.append(row.name if usable else row.key.removeprefix("node:"))
+    given, flags = dict(remedy.options), []
+    for field in (field for field in action.fields if field.name in given):
+        if field.required:
+            words.append(given[field.name])
+        elif field.kind is Kind.BOOL:
+            flags.append(_flag(field) if given[field.name] == "yes" else f"--no-{_flag(field)[2:]}")
+        else:
+            flags.append(f"{_flag(field)}={given[field.name]}")
+    if remedy.override:
+        flags.append(f"--override={snapshot.name}")
+    return sanitize(shlex.join(["etcdtui", *words, *target, *flags]), 4000)
+
+
+def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
+    """Return the arguments that select the same cluster again. A password is left out.
+
+    Args:
+        profile: the cluster, if `args` selects several.
+    """
+    words = [profile or args.profile] if profile or args.profile else []
+    for name in ("config", *TARGET_ARGUMENTS, "timeout"):
+        value = getattr(args, name, None)
+        flag = "-J" if name == "jump" else f"--{name.replace('_', '-')}"
+        if value is True:
+            words.append(flag)
+        elif isinstance(value, tuple):
+            words += [flag, ",".join(value)]
+        elif value:
+            words += [flag, split_user(value)[0] if name == "user" else str(value)]
+    return words
 
 
 def options(args: argparse.Namespace) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""The command `diagnose`, which says what is wrong with a cluster, the most urgent first, and what to do."""
+"""The command `diagnose`: lists the problems of a cluster, the most urgent first, and how to fix them."""
 
 from __future__ import annotations
 
@@ -8,23 +8,34 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import exit_codes
-from etcdtui.cli.action_arguments import remedy_line
+from etcdtui.cli.action_arguments import remedy_line, target_arguments
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.rules import Rule, cause_of, ranked, rule_of
-from etcdtui.model.health import Finding, HealthReport
+from etcdtui.model.findings.rules import Rule, cause_of, manual_of, ranked, rule_of, unchecked
+from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
     from etcdtui.runtime.session import Session
 
-EVERY = 0.5
-"""Seconds between two readings of the metrics; their difference shows what a disk does."""
+METRICS_INTERVAL = 0.5
+"""Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
+
+
+class _Diagnosis(NamedTuple):
+    """The result for one cluster."""
+
+    findings: tuple[Finding, ...]
+    """Problems by urgency, then requested checks that passed, then checks that could not run."""
+    exit_code: int
+    summary: str
+    """The line to print if there is no problem; otherwise empty."""
+    snapshot: ClusterSnapshot
 
 
 def diagnose(args: argparse.Namespace) -> int:
@@ -35,86 +46,80 @@ def diagnose(args: argparse.Namespace) -> int:
 
         return run_on_each(profiles, args, partial(_reply, args))
     with opened(args, config) as (session, timeout):
-        found = _diagnose(args, session, timeout)
+        result = _diagnose(args, session, timeout)
+    target = target_arguments(args)
     if args.output == "json":
-        print_json([_object(finding) for finding in found.shown])
-    elif found.shown:
-        for finding in found.shown:
-            print("\n".join(_lines(finding, remedy_line(finding, found.snapshot, args.profile))))
-    else:
-        print(found.well)
-    return found.code
+        print_json([_object(finding, result.snapshot, target) for finding in result.findings])
+        return result.exit_code
+    if result.summary:
+        print(result.summary)
+    for finding in result.findings:
+        print("\n".join(_lines(finding, remedy_line(finding, result.snapshot, target))))
+    return result.exit_code
 
 
-class _Found(NamedTuple):
-    """What is wrong with a cluster."""
-
-    shown: tuple[Finding, ...]
-    """The most urgent first; requested checks are among them even if nothing is wrong."""
-    code: int
-    well: str
-    """What to say if nothing is wrong."""
-    snapshot: ClusterSnapshot
-
-
-def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Found:
-    session.read_metrics(EVERY)
+def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Diagnosis:
+    session.read_metrics(METRICS_INTERVAL)
     wait_for_snapshot(session, timeout)
     time.sleep(args.watch)
-    report = session.diagnose()
-    asked = [session.compare_data()] if args.data else []
+    report = session.diagnose(compare_data=args.data)
+    findings, snapshot = list(report.findings), session.snapshot()
     if args.writes:
         from etcdtui.runtime.writes import find_most_written
 
-        asked.append(find_most_written(session, args.writes))
-    found = ranked((*_unanswered(report), *report.findings, *asked))
-    code = exit_codes.WARNINGS if found else 0
-    if any(finding.severity is Severity.CRITICAL for finding in found):
-        code = exit_codes.NO_QUORUM if is_out_of_service(session.snapshot()) else exit_codes.FAILED
-    well = f"nothing is wrong: {plural(len(report.endpoints), 'endpoint')} checked"
-    shown = (*found, *(each for each in asked if each.severity is Severity.OK))
-    return _Found(shown, code, well, session.snapshot())
+        findings.append(find_most_written(session, args.writes))
+    problems, skipped = ranked(findings), unchecked(findings)
+    exit_code = exit_codes.WARNINGS if problems else 0
+    if any(finding.severity is Severity.CRITICAL for finding in problems):
+        exit_code = exit_codes.NO_QUORUM if is_out_of_service(snapshot) else exit_codes.FAILED
+    passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes")]
+    checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
+    summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
+    return _Diagnosis(
+        (*problems, *passed, *skipped), exit_code, "" if problems or passed else summary, snapshot
+    )
 
 
 def _reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
-    """Return what is wrong with one of several clusters."""
+    """Return the diagnosis of one of several clusters."""
     from etcdtui.cli.fleet import Reply
 
-    found = _diagnose(args, session, timeout)
-    first = next((f"{f.severity.value}: {f.check}: {f.message}" for f in found.shown), found.well)
-    more = f" (and {len(found.shown) - 1} more)" if len(found.shown) > 1 else ""
-    return Reply(found.code, f"{first}{more}", {"findings": [_object(finding) for finding in found.shown]})
-
-
-def _unanswered(report: HealthReport) -> list[Finding]:
-    """Return a finding for each endpoint that serves no linearizable read and is in no other finding."""
-    known = " ".join(finding.message for finding in ranked(report.findings))
-    unhealthy = ((sanitize(e.name or e.endpoint, 60), e.error) for e in report.endpoints if e.health is False)
-    return [
-        Finding("members", Severity.CRITICAL, f"{name}: {sanitize(error)}")
-        for name, error in unhealthy
-        if name not in known
-    ]
+    result = _diagnose(args, session, timeout)
+    skipped = unchecked(result.findings)
+    shown = [finding for finding in result.findings if finding not in skipped]
+    text = _headline(shown[0]) if shown else result.summary
+    if len(shown) > 1:
+        text += f" (and {len(shown) - 1} more)"
+    if skipped:
+        text += f"; not checked: {', '.join(dict.fromkeys(finding.check for finding in skipped))}"
+    target = target_arguments(args, session.profile)
+    objects = [_object(finding, result.snapshot, target) for finding in result.findings]
+    return Reply(result.exit_code, text, {"findings": objects})
 
 
 def _rule(finding: Finding) -> Rule | None:
-    """Return the rule of a finding, with its usual cause; None if it is OK."""
-    return None if finding.severity is Severity.OK else rule_of(finding)
+    return rule_of(finding) if finding.is_problem else None
+
+
+def _headline(finding: Finding) -> str:
+    return f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
 
 
 def _lines(finding: Finding, fix: str) -> list[str]:
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
-    out = [f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"]
+    lines = [_headline(finding)]
     if rule := _rule(finding):
-        out.append(f"  {sanitize(cause_of(finding))} {rule.link}")
+        lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
     if fix:
-        out.append(f"  fix: {fix}")
-    return out
+        lines.append(f"  fix: {fix}")
+    elif manual := manual_of(finding):
+        lines.append(f"  manual: {sanitize(manual)}")
+    return lines
 
 
-def _object(finding: Finding) -> dict[str, str | None]:
-    rule = _rule(finding)
+def _object(finding: Finding, snapshot: ClusterSnapshot, target: list[str]) -> dict[str, object]:
+    rule, fix = _rule(finding), remedy_line(finding, snapshot, target)
     return {
         "severity": finding.severity.value,
         "check": finding.check,
@@ -123,4 +128,7 @@ def _object(finding: Finding) -> dict[str, str | None]:
         "follows": finding.follows or None,
         "link": rule.link if rule else None,
         "remedy": finding.remedy or None,
+        "fix": fix or None,
+        "manual": None if fix else sanitize(manual_of(finding)) or None,
+        "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
     }

@@ -17,7 +17,7 @@ from etcdtui.model.charts import CHARTS, Values, sparkline
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Event
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.tables import status_columns, status_objects
@@ -72,6 +72,8 @@ class Report:
         self._now = now
         self._since = since
         self._events = history.events(now.wall_time, since)
+        evidence = tuple(evidence)
+        self._unchecked = unchecked((*findings(now), *evidence))
         self._findings = _over_time([*history.changes(since, now.wall_time), now], evidence)
         self._charts = {
             sanitize(row.name, 60): history.charts(
@@ -90,9 +92,11 @@ class Report:
             "endpoints": list(status_objects(self._now)),
             "findings": [
                 {"severity": s.finding.severity.value, "check": s.finding.check,
-                 "message": sanitize(s.finding.message), "first": _clock(s.first), "last": _clock(s.last)}
+                 "message": sanitize(s.finding.message), "details": list(map(sanitize, s.finding.details)),
+                 "first": _clock(s.first), "last": _clock(s.last)}
                 for s in self._findings
             ],
+            "not_checked": [{"check": f.check, "message": f.message} for f in self._unchecked],
             "events": [
                 {"time": _clock(e.wall_time), "severity": e.severity.value, "kind": e.kind, "text": e.text}
                 for e in self._events
@@ -119,6 +123,9 @@ class Report:
             )
         else:
             yield "None."
+        if self._unchecked:
+            yield from ("", "Not checked:", "")
+            yield from (f"- {_escape(f.check)}: {_escape(f.message)}" for f in self._unchecked)
         yield from ("", "## Timeline", "")
         yield from _table(("time", "severity", "event"), map(_event, self._events))
         yield from ("", "## Metrics", "")

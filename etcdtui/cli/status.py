@@ -16,6 +16,8 @@ from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
+from etcdtui.model.findings import combine
+from etcdtui.model.findings.rules import manual_of, unchecked
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.tables import MEMBER_TITLES, member_cells, member_objects, printed_columns, status_objects
 from etcdtui.model.text import sanitize
@@ -63,7 +65,7 @@ def members(args: argparse.Namespace) -> int:
     elif snapshot.members_known:
         print(table(MEMBER_TITLES, [member_cells(snapshot, member) for member in snapshot.members]))
         print(quorum_status(snapshot).sentence())
-    return 0 if snapshot.members_known else _verdict(problems(snapshot), snapshot)
+    return 0 if snapshot.members_known else _verdict(problems(snapshot) or [snapshot.members_error], snapshot)
 
 
 def health(args: argparse.Namespace) -> int:
@@ -75,23 +77,31 @@ def health(args: argparse.Namespace) -> int:
         return run_on_each(profiles, args, partial(_health_reply, args))
     with opened(args, config) as (session, timeout):
         snapshot = wait_for_snapshot(session, timeout)
-        report = session.check_health(snapshot, args.timeout)
+        report = _check_health(session, snapshot, args.timeout)
     if args.output == "json":
         print_json(report.objects())
     elif args.output == "report":
         print_json(_report(report))
     else:
-        from etcdtui.cli.action_arguments import remedy_line
+        from etcdtui.cli.action_arguments import remedy_line, target_arguments
 
         print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
         for finding in report.findings:
-            fix = remedy_line(finding, snapshot, args.profile)
+            fix = remedy_line(finding, snapshot, target_arguments(args)) or sanitize(manual_of(finding))
             text = f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
             print(f"{text} ({fix})" if fix else text)
     warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
     if args.output == "json" and warnings:
         print_error("warning: " + "; ".join(warnings))
+    if args.output == "json" and (skipped := unchecked(report.findings)):
+        print_error("not checked: " + "; ".join(f"{f.check}: {f.message}" for f in skipped))
     return _verdict(_unhealthy(report), snapshot)
+
+
+def _check_health(session: Session, snapshot: ClusterSnapshot, timeout: float | None) -> HealthReport:
+    report = session.check_health(snapshot, timeout)
+    findings = session.plan_remedies(combine(snapshot, report.findings), snapshot)
+    return dataclasses.replace(report, findings=findings)
 
 
 def _unhealthy(report: HealthReport) -> list[str]:
@@ -110,7 +120,7 @@ def _health_reply(args: argparse.Namespace, session: Session, timeout: float) ->
     from etcdtui.cli.fleet import Reply
 
     snapshot = wait_for_snapshot(session, timeout)
-    report = session.check_health(snapshot, args.timeout)
+    report = _check_health(session, snapshot, args.timeout)
     found = _unhealthy(report)
     text = f"unhealthy: {'; '.join(found)}" if found else "healthy"
     return Reply(exit_code(found, snapshot), text, _report(report))
@@ -135,7 +145,18 @@ def _report(report: HealthReport) -> dict[str, object]:
         "healthy": report.healthy,
         "wall_time": report.wall_time,
         "endpoints": report.objects(),
-        "findings": [{**dataclasses.asdict(f), "message": sanitize(f.message)} for f in report.findings],
+        "findings": [
+            {
+                **{
+                    name: getattr(finding, name)
+                    for name in ("check", "severity", "remedy", "row", "cause", "follows")
+                },
+                "message": sanitize(finding.message),
+                "manual": sanitize(manual_of(finding)),
+                "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+            }
+            for finding in report.findings
+        ],
     }
 
 

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from etcdtui.config.etcdctl_environment import EtcdctlEnvironment
     from etcdtui.config.remote import KubeProfile, SshProfile
 
-_ONE = (
+TARGET_ARGUMENTS = (
     "local", "dir", "ssh", "jump", "endpoints", "context", "namespace", "statefulset", "static_pods",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
@@ -198,7 +198,7 @@ def choose_several(
         # Lines in etcdctl's form select one.
         return None
     word, profiles = args.profile, all_profiles(config) if by_default else tuple(config.profiles.values())
-    others = [getattr(args, name) for name in _ONE]
+    others = [getattr(args, name) for name in TARGET_ARGUMENTS]
     if args.all:
         if word or any(others):
             raise UsageError("--all cannot be combined with another cluster")

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from etcdtui import exit_codes
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterSnapshot, Route, State
+from etcdtui.model.findings.consistency import identity, revisions
 from etcdtui.model.quorum import cut_off, quorum_status, views
 from etcdtui.model.text import sanitize
 
@@ -16,6 +17,8 @@ def problems(snapshot: ClusterSnapshot) -> list[str]:
     quorum = quorum_status(snapshot)
     if not snapshot.rows:
         found.append("no endpoints")
+    elif snapshot.behind_proxy:
+        found += [] if quorum.confirmed else ["a linearizable read through the gRPC proxy failed"]
     elif not snapshot.members_known:
         reason = sanitize(snapshot.members_error)
         found.append("cannot read the member list" + (f": {reason}" if reason else ""))
@@ -26,8 +29,9 @@ def problems(snapshot: ClusterSnapshot) -> list[str]:
     found += [
         f"{sanitize(row.name)} is {row.state.value} ({sanitize(row.reading.reason)})"
         for row in snapshot.rows
-        if row.state in _BAD and (row.member or row.endpoint)
+        if row.state in _BAD and (row.member or row.endpoint) and row.reading.route is not Route.HIDDEN
     ]
+    found += [f.message for check in (identity, revisions) for f in check(snapshot) if f.is_problem]
     found += [
         f"alarm {sanitize(a.kind)} on {sanitize(snapshot.label(a.member_id))}" for a in snapshot.alarms or ()
     ]
@@ -39,6 +43,8 @@ def problems(snapshot: ClusterSnapshot) -> list[str]:
 def is_out_of_service(snapshot: ClusterSnapshot) -> bool:
     """Return whether quorum is lost or, if the voters are unknown, whether every endpoint is down."""
     quorum = quorum_status(snapshot)
+    if snapshot.behind_proxy and snapshot.answers:
+        return not quorum.confirmed
     if quorum.known and quorum.voters:
         return not quorum.has_quorum and not quorum.is_uncertain
     asked = [row.state for row in snapshot.rows if row.endpoint]

@@ -29,11 +29,11 @@ _PAUSE = 0.3
 
 def _without_quorum(snapshot: ClusterSnapshot) -> list[str]:
     quorum = quorum_status(snapshot)
-    return [] if quorum.known and quorum.has_quorum else [quorum.sentence()]
+    return [] if quorum.confirmed or (quorum.known and quorum.has_quorum) else [quorum.sentence()]
 
 
 def _without_leader(snapshot: ClusterSnapshot) -> list[str]:
-    led = any(row.state is State.LEADER for row in snapshot.rows)
+    led = snapshot.quorum_confirmed or any(row.state is State.LEADER for row in snapshot.rows)
     return [] if led else [sanitize(snapshot.provider_error) or "no leader"]
 
 

@@ -67,6 +67,18 @@ GLYPHS: Mapping[State, str] = {
 """One glyph a state, so that color is never the only sign."""
 
 
+class Route(StrEnum):
+    """How an endpoint relates to the members of the cluster."""
+
+    DIRECT = "direct"
+    HIDDEN = "hidden"
+    """The member's advertised URL has never been reachable, but the cluster has quorum (load balancer)."""
+    PROXY = "proxy"
+    """An etcd gRPC proxy: any member may answer a request."""
+    CLONE = "clone"
+    """A second process with the member ID of another endpoint."""
+
+
 class RunState(StrEnum):
     """State of a node's etcd process, according to its service manager."""
 
@@ -164,6 +176,7 @@ class Reading:
     """What may help where there is no answer."""
     pending: bool = False
     """Whether the missing answer says nothing about the member, and may come a moment later."""
+    route: Route = Route.DIRECT
 
     @property
     def shown_rtt(self) -> float | None:
@@ -290,6 +303,8 @@ class EndpointRow:
     @property
     def key(self) -> str:
         """Identity of the row: the member's ID in hex, else the node or the endpoint."""
+        if self.reading.route in (Route.PROXY, Route.CLONE):
+            return self.endpoint
         if (member_id := self.member_id) is not None:
             return f"{member_id:x}"
         return self.endpoint or (f"node:{self.node.name}" if self.node else "?")
@@ -322,6 +337,17 @@ class EndpointRow:
 
 NO_ANSWER = "no endpoint answers"
 """A `members_error`: nobody could be asked for the member list."""
+
+
+class RevisionGap(NamedTuple):
+    """Proof that two members have different revisions after applying the same raft entries."""
+
+    behind: int
+    """ID of the member with the lower revision."""
+    ahead: int
+    revision: int
+    expected: int
+    """The revision of the member that is ahead."""
 
 
 class BackupState(NamedTuple):
@@ -374,6 +400,18 @@ class ClusterSnapshot:
     """Performance figures by endpoint, of the members whose metrics are read."""
     backups: BackupState | None = None
     """None where no snapshots are saved at their times, or nothing is known of them."""
+    metrics_errors: Mapping[str, str] = field(default_factory=dict)
+    """Why the metrics could not be read, by endpoint."""
+    quorum_confirmed: bool = False
+    """Whether a linearizable read succeeded. It is only tried if too few voters respond."""
+    revision_gaps: tuple[RevisionGap, ...] = ()
+    refused_remedies: frozenset[str] = frozenset()
+    """`Remedy.key` of the remedies that the planner refuses now. Only a console asks the planner."""
+
+    @property
+    def behind_proxy(self) -> bool:
+        """Whether the cluster is reached only through a gRPC proxy, which hides the member list."""
+        return not self.members_known and any(row.reading.route is Route.PROXY for row in self.rows)
 
     @cached_property
     def cluster_id(self) -> int | None:
@@ -393,7 +431,8 @@ class ClusterSnapshot:
     @cached_property
     def answering(self) -> tuple[tuple[EndpointRow, EndpointStatus], ...]:
         """The rows that answered this time and belong to this cluster, each with its status."""
-        answers = ((row, row.reading.answer) for row in self.rows)
+        duplicates = (Route.CLONE, Route.PROXY) if self.members_known else (Route.CLONE,)
+        answers = ((row, row.reading.answer) for row in self.rows if row.reading.route not in duplicates)
         return tuple((row, status) for row, status in answers if status is not None and self.is_ours(status))
 
     @cached_property
@@ -496,4 +535,5 @@ class ClusterSnapshot:
         if not member_id:
             return "-"
         row = self.row_of_member(member_id)
-        return row.name if row is not None and row.name else f"{member_id:x}"
+        named = row is not None and row.name and row.reading.route is not Route.PROXY
+        return row.name if row is not None and named else f"{member_id:x}"

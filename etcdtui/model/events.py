@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-from etcdtui.model.cluster import NO_ANSWER, ClusterSnapshot, EndpointRow, RunState, State
+from etcdtui.model.cluster import NO_ANSWER, ClusterSnapshot, EndpointRow, Route, RunState, State
 from etcdtui.model.quorum import cut_off, is_healthy_voter, quorum_status, views
 from etcdtui.model.text import duration, sanitize
 
@@ -192,7 +192,11 @@ def initial_event(snapshot: ClusterSnapshot) -> Event | None:
     if snapshot.answers and not snapshot.members_known and snapshot.members_error in ("", NO_ANSWER):
         # Nobody had answered yet when the member list was last asked for.
         return None
-    out = [sanitize(r.name) for r in snapshot.rows if not r.reading.answered]
+    out = [
+        sanitize(r.name)
+        for r in snapshot.rows
+        if not r.reading.answered and r.reading.route is not Route.HIDDEN
+    ]
     if all(row.state in (State.DOWN, State.UNKNOWN) for row in snapshot.rows):
         return Event(snapshot.wall_time, "provider", Severity.CRITICAL, f"{NO_ANSWER}: {', '.join(out)}")
     total = quorum_status(snapshot)

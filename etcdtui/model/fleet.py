@@ -9,7 +9,7 @@ from enum import StrEnum
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.tables import Cell, ColumnLayout, Sheet
 from etcdtui.model.text import has_words, sanitize, si_bytes
@@ -97,8 +97,10 @@ def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summar
         return Summary(name, Condition.UNREACHABLE if why else Condition.CONNECTING, finding=why)
     quorum = quorum_status(snapshot)
     found = ranked(findings(snapshot))
-    finding = found[0].message if found else ""
-    if quorum.known and not quorum.has_quorum and not quorum.is_uncertain:
+    skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(snapshot))))
+    finding = found[0].message if found else f"not checked: {skipped}" if skipped else ""
+    lost_behind_proxy = snapshot.behind_proxy and answers and not quorum.confirmed
+    if lost_behind_proxy or (quorum.known and not quorum.has_quorum and not quorum.is_uncertain):
         condition = Condition.NO_QUORUM
     elif not answers:
         condition = Condition.UNREACHABLE

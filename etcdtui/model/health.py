@@ -17,12 +17,12 @@ class EndpointHealth:
     endpoint: str
     name: str
     health: bool | None
-    """None for a learner: it cannot be asked for a linearizable read, and that is no fault."""
+    """None if it was not checked: a learner serves no linearizable reads, or a load balancer hides it."""
     took: float | None = None
     """Seconds the linearizable read took."""
     error: str = ""
     note: str = ""
-    """What an operator should know though it is no error, such as ``learner``."""
+    """Additional information that is not an error, such as ``learner``."""
 
 
 class Remedy(NamedTuple):
@@ -31,9 +31,16 @@ class Remedy(NamedTuple):
     action: str
     """`Action.id`, such as ``replace-member``."""
     row: str = ""
-    """`EndpointRow.key` of the target; empty for an action on the whole cluster."""
+    """`EndpointRow.key` or node name of the target; empty for an action on the whole cluster."""
     options: tuple[tuple[str, str], ...] = ()
     """Names of the action's fields and their values, as an operator would type them."""
+    override: bool = False
+    """Whether it may be offered with ``--override``. After planning: whether it needs that."""
+
+    @property
+    def key(self) -> str:
+        """Identifies the action and its target."""
+        return f"{self.action} {self.row}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +66,13 @@ class Finding:
     """The command or instruction to show if no candidate can be planned."""
     details: tuple[str, ...] = ()
     """More lines, shown behind Enter in the console and included in JSON."""
+    refusals: tuple[str, ...] = ()
+    """Why the planner refused each candidate, if it refused all of them."""
+
+    @property
+    def remedies(self) -> tuple[Remedy, ...]:
+        """The candidates. A finding that has only `remedy` and `row` has that one candidate."""
+        return self.candidates or ((Remedy(self.remedy, self.row),) if self.remedy else ())
 
     @property
     def is_problem(self) -> bool:
@@ -68,7 +82,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class HealthReport:
-    """What one run of the health checks found."""
+    """The result of one run of the health checks."""
 
     endpoints: tuple[EndpointHealth, ...]
     findings: tuple[Finding, ...]

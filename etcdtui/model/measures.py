@@ -19,6 +19,8 @@ class Measures:
 
     at: float
     """Monotonic seconds."""
+    member: str = ""
+    """Hex ID of the member that served the metrics. Behind a load balancer it can be any member."""
     started: float | None = None
     """Unix seconds when its process started."""
     seconds: float = 0.0

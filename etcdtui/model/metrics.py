@@ -25,11 +25,13 @@ SEND_FAILURES = "etcd_network_peer_sent_failures_total"
 LEADER_CHANGES = "etcd_server_leader_changes_seen_total"
 HANDLED = "grpc_server_handled_total"
 STARTED = "process_start_time_seconds"
+SERVER_ID = "etcd_server_id"
 
 _WANTED = tuple(
     sorted(
         (
             *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
+            SERVER_ID,
             "etcd_debugging_mvcc_slow_watcher_total",
             "etcd_debugging_mvcc_watcher_total",
             "etcd_mvcc_db_total_size_in_bytes",
@@ -189,11 +191,12 @@ _FAILURES = frozenset(
 def measure(scrapes: Sequence[Scrape]) -> Measures:
     """Return how a member does, from its scrapes of the last quarter of an hour, oldest first."""
     last = scrapes[-1]
-    run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED)]
+    run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
     minute = Period(_since(run, last.at - MINUTE), last)
     quarter = Period(run[0], last)
     levels = Measures(
         last.at,
+        member=_member(last),
         started=last.value(STARTED),
         size=last.value("etcd_mvcc_db_total_size_in_bytes"),
         in_use=last.value("etcd_mvcc_db_total_size_in_use_in_bytes"),
@@ -259,6 +262,10 @@ def _growth(period: Period) -> float | None:
 def _own_memory(scrape: Scrape) -> float | None:
     taken = scrape.value("go_memstats_sys_bytes")
     return None if taken is None else taken - (scrape.value("go_memstats_heap_released_bytes") or 0.0)
+
+
+def _member(scrape: Scrape) -> str:
+    return next((key[-1] for key in scrape.families.get(SERVER_ID, {})), "")
 
 
 def _active_peers(scrape: Scrape) -> frozenset[str] | None:

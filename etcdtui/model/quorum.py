@@ -1,4 +1,4 @@
-"""The quorum budget: how many voters are healthy, how many more may fail, what a loss would mean."""
+"""Quorum arithmetic: how many voters are healthy, how many more may fail, and the effect of a failure."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
 from etcdtui.model.advertised import advertises_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Route, State
 
 
 def quorum_of(voters: int) -> int:
@@ -24,6 +24,8 @@ class QuorumStatus:
     """False when the member list was never read, so that `voters` may be too few."""
     unknown: int = field(default=0, compare=False)
     """Voters of unknown state: there is no route to them, or no permission to ask."""
+    confirmed: bool = False
+    """Whether a linearizable read proves a quorum although too few healthy voters can be reached."""
 
     @property
     def quorum(self) -> int:
@@ -33,7 +35,7 @@ class QuorumStatus:
     @property
     def has_quorum(self) -> bool:
         """Whether enough voters are healthy."""
-        return self.voters > 0 and self.healthy >= self.quorum
+        return self.confirmed or (self.voters > 0 and self.healthy >= self.quorum)
 
     @property
     def is_uncertain(self) -> bool:
@@ -46,7 +48,12 @@ class QuorumStatus:
         return max(0, self.healthy - self.quorum)
 
     def sentence(self) -> str:
-        """Return the budget in words, for a header or a guard's reason."""
+        """Return the status in words, for a header or a guard's reason."""
+        if self.confirmed:
+            reachable = (
+                f"{self.healthy} of {self.voters} voters reachable" if self.known else "voters unknown"
+            )
+            return f"quorum confirmed by a linearizable read, {reachable}"
         if self.voters == 0 or not self.known:
             return "voters unknown"
         text = f"{self.healthy} of {self.voters} voters healthy, quorum {self.quorum}"
@@ -61,7 +68,7 @@ def is_healthy_voter(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
     """Return whether a row is a voter that answered, knows the agreed leader and is in its term.
 
     A member cut off from its peers still answers: it then knows no leader, or one of an older term.
-    An answer by another member, as behind a shared URL, says nothing of this one.
+    A response from another member, as behind a shared URL, does not count.
     """
     status = row.reading.status
     if not row.is_voter or status is None or not is_responding(row):
@@ -89,12 +96,12 @@ def too_few_run(snapshot: ClusterSnapshot) -> bool:
 
 
 def waits_for_peers(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether a member is silent as too few run: a started etcd serves nobody without a leader."""
+    """Return whether a member runs but cannot respond yet: a restarted etcd first needs a leader."""
     return row.state is State.DOWN and runs(row) and too_few_run(snapshot)
 
 
 def unhealthy_reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
-    """Return why `is_healthy_voter` does not hold of a voter, such as ``is down``; empty when it does."""
+    """Return why a voter is not healthy, such as ``is down``; empty if it is healthy."""
     status = row.reading.status
     if is_healthy_voter(snapshot, row):
         return ""
@@ -143,43 +150,46 @@ TRANSFER_LAG = 1000
 
 def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
     """Return how many raft entries a member is behind the leader; 0 unless both have answered."""
-    mine, its = row.reading.status, leader.reading.status if leader is not None else None
-    return max(0, its.raft_index - mine.raft_index) if mine is not None and its is not None else 0
+    own, leading = row.reading.status, leader.reading.status if leader is not None else None
+    return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
 
 
 def transferee(snapshot: ClusterSnapshot, prefer: Collection[int | None] = ()) -> EndpointRow | None:
     """Return the healthy voter to lead next, None if no other voter can.
 
-    Those that lag too far to lead at once come last. Then members in `prefer` (IDs) come first, then those
-    with the smallest raft lag, then the order of names.
+    Members that lag too far come last. Otherwise the order is: members in `prefer` (IDs), the smallest raft
+    lag, the name.
     """
     leader = snapshot.leader_row
 
-    def merit(row: EndpointRow) -> tuple[bool, bool, int, str, str]:
+    def rank(row: EndpointRow) -> tuple[bool, bool, int, str, str]:
         lag = raft_lag(row, leader)
         return lag > TRANSFER_LAG, row.member_id not in prefer, lag, row.name, row.key
 
-    able = (r for r in snapshot.voters if r.member_id != snapshot.leader_id and is_healthy_voter(snapshot, r))
-    return min(able, key=merit, default=None)
+    candidates = (
+        r for r in snapshot.voters if r.member_id != snapshot.leader_id and is_healthy_voter(snapshot, r)
+    )
+    return min(candidates, key=rank, default=None)
 
 
 def quorum_status(snapshot: ClusterSnapshot) -> QuorumStatus:
-    """Return the quorum budget of a snapshot."""
+    """Return the quorum status of a snapshot."""
     voters = snapshot.voters
     healthy = sum(1 for row in voters if is_healthy_voter(snapshot, row))
-    return QuorumStatus(len(voters), healthy, snapshot.members_known, sum(is_unknown(row) for row in voters))
+    unknown = sum(is_unknown(row) for row in voters)
+    return QuorumStatus(len(voters), healthy, snapshot.members_known, unknown, snapshot.quorum_confirmed)
 
 
 def is_unknown(row: EndpointRow) -> bool:
     """Return whether the state of a row's member is unknown: not read yet, or not readable from here."""
     if row.state is State.UNKNOWN:
-        # Without an endpoint it has never started, or the one that it advertises leads to another member.
-        return bool(row.endpoint) or advertises_loopback(row.member)
+        # A member without an endpoint has never started, unless its URL leads to another member.
+        return bool(row.endpoint) or row.reading.route is Route.HIDDEN or advertises_loopback(row.member)
     return row.state is State.NOT_PERMITTED
 
 
 def after_losing(snapshot: ClusterSnapshot, rows: Iterable[EndpointRow]) -> QuorumStatus:
-    """Return the budget once the members of these rows no longer answer; the voter count stays."""
+    """Return the quorum status if these members stop responding but remain voters."""
     lost = {row.key for row in rows}
     voters = snapshot.voters
     healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(snapshot, row))
@@ -215,6 +225,8 @@ def loss_sentence(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
         )
     after = after_losing(snapshot, [row])
     left = f"{after.healthy} of {after.voters} voters healthy"
+    if now.confirmed:
+        return f"If {name} fails, the effect is unknown: the other voters cannot be reached from here"
     if now.is_uncertain:
         return f"Quorum unknown, and so is the effect if {name} fails"
     if not now.has_quorum:

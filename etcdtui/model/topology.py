@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
 from etcdtui.model.advertised import is_elsewhere, is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Node, Reading, State
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Node, Reading, Route, State
 
 
 def _shares(a: Iterable[str], b: Iterable[str]) -> bool:
@@ -42,7 +42,7 @@ def _is_of_another_cluster(
 
 
 _BY_NAME = 2
-"""The last evidence of `_evidence`, which other clusters may share."""
+"""The index of the name match in `_evidence`. It is weak, because other clusters may use the same names."""
 
 
 def _nodes_of(
@@ -70,8 +70,8 @@ def _urls_of(
 ) -> tuple[list[str], str]:
     """Return the URLs a member is read at, the best first, and why there is none.
 
-    A URL that another listed member answers is not its own, whatever it advertises: members that all
-    advertise ``http://localhost:2379`` are common.
+    A URL at which another listed member responds is skipped even if this member advertises it. It is common
+    that all members advertise ``http://localhost:2379``.
     """
 
     def answers_as(url: str) -> int | None:
@@ -97,7 +97,7 @@ def join_rows(
     """Join members, nodes and readings into the table's rows.
 
     Every member has a row, in the member list's order by name; then the endpoints that no member
-    claims (before the member list is known, or foreign ones); then nodes that belong to nobody.
+    claims (before the member list is known, or foreign ones); then nodes without a member.
 
     Args:
         readings: by endpoint URL.
@@ -106,6 +106,7 @@ def join_rows(
     nodes = tuple(nodes)
     members = tuple(sorted(members, key=lambda m: (not m.name, m.name, m.id)))
     listed = {m.id for m in members}
+    all_readings, readings = readings, {u: r for u, r in readings.items() if r.route is Route.DIRECT}
     node_by_id = _nodes_of(members, nodes, readings, listed)
     used_endpoints: set[str] = set()
     used_nodes = {n.name for n in node_by_id.values()}
@@ -125,7 +126,31 @@ def join_rows(
         if node is not None:
             used_nodes.add(node.name)
         rows.append(EndpointRow(urls[0] if urls else "", reading, member, node))
-    return tuple(rows + _unclaimed(nodes, readings, used_endpoints, used_nodes))
+    return tuple(rows + _unclaimed(nodes, all_readings, used_endpoints, used_nodes))
+
+
+def mark_unreachable(rows: Iterable[EndpointRow], seeds: Collection[str]) -> tuple[EndpointRow, ...]:
+    """Return the rows of a cluster with a confirmed quorum: its silent members are unknown, not down.
+
+    Args:
+        seeds: the endpoints that the operator named. They are expected to respond, so they are never hidden.
+    """
+
+    def mark(row: EndpointRow) -> EndpointRow:
+        stopped = row.node is not None and row.node.run_state.cannot_answer
+        silent = row.state is State.DOWN or not row.endpoint
+        if row.member is None or not row.member.started or stopped or not silent:
+            return row
+        hidden = row.endpoint not in seeds and row.node is None and row.reading.status is None
+        reading = replace(
+            row.reading,
+            outcome=State.UNKNOWN,
+            reason=f"unreachable from here: {row.reading.reason}",
+            route=Route.HIDDEN if hidden else Route.DIRECT,
+        )
+        return replace(row, reading=reading)
+
+    return tuple(map(mark, rows))
 
 
 def _unclaimed(

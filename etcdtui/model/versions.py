@@ -164,6 +164,13 @@ def known_issues(version: Version) -> tuple[str, ...]:
     )
 
 
+def first_fixed(version: Version) -> Version:
+    """Return the oldest version without known issues that is not older than this one."""
+    while fixes := [fixed for issue in _ISSUES if (fixed := issue.fixed(version)) is not None]:
+        version = max(fixes)
+    return version
+
+
 def known_defect(version: Version) -> str:
     """Return the worst of the known issues of a release; empty if it has none."""
     return next(iter(known_issues(version)), "")

@@ -1,26 +1,32 @@
-"""Findings that only `etcdtui diagnose` looks for: in logs, data, peer certificates and earlier revisions."""
+"""The checks that need more than a poll: logs, data directories, member lists, earlier revisions."""
 
 from __future__ import annotations
 
 import contextlib
 import json
+import time
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import not_checked
+from etcdtui.model.findings import combine
+from etcdtui.model.findings.base import critical, not_checked, warning
 from etcdtui.model.findings.certificates import expiry
-from etcdtui.model.health import Finding
+from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
+from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
+from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.log_findings import LINES, complaints
 from etcdtui.runtime.metrics import end_of
+from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
 
 if TYPE_CHECKING:
@@ -29,6 +35,8 @@ if TYPE_CHECKING:
 DIAGNOSIS_TIMEOUT = 5.0
 """Seconds for all sources together. A source that takes longer is reported as not checked."""
 _CONNECT_TIMEOUT = 2.0
+_MEMBER_CHANGE_TIMEOUT = 1.0
+_LAST_LINES = 20
 _DAY = 86_400.0
 
 
@@ -40,6 +48,52 @@ class Source(NamedTuple):
     read: Callable[..., Iterable[Finding]]
     """Takes the session, the snapshot and, with `per_row`, a row. May block and raise EtcdtuiError."""
     per_row: bool = True
+
+
+def complete(
+    session: OpenCluster, snapshot: ClusterSnapshot, report: HealthReport, *, with_hashes: bool = False
+) -> tuple[Finding, ...]:
+    """Return the findings of a health report together with those of all sources."""
+    findings = [*report.findings, *gather(session, snapshot)]
+    corrupt = any(alarm.kind == "CORRUPT" for alarm in snapshot.alarms or ())
+    if with_hashes or corrupt:
+        data = compare_data(session)
+        # The alarm does not always name the right member. The hashes do.
+        if data.severity is Severity.CRITICAL:
+            findings = [
+                replace(finding, follows="data", remedy="", row="", candidates=(), manual="")
+                if finding.check == "alarms" and finding.message.startswith("CORRUPT")
+                else finding
+                for finding in findings
+            ]
+        if with_hashes or data.severity is Severity.CRITICAL:
+            findings.append(data)
+    return combine(snapshot, (*_failed_reads(snapshot, report, findings), *findings))
+
+
+def _failed_reads(
+    snapshot: ClusterSnapshot, report: HealthReport, findings: list[Finding]
+) -> Iterable[Finding]:
+    """Report endpoints that fail a linearizable read, unless another finding explains it."""
+    causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
+    if snapshot.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
+        return
+    explained = " ".join(finding.message for finding in causes)
+    for endpoint in report.endpoints:
+        name = sanitize(endpoint.name or endpoint.endpoint, 60)
+        if endpoint.health is False and name not in explained:
+            yield critical("members", f"{name}: {sanitize(endpoint.error)}")
+
+
+def compare_data(session: OpenCluster) -> Finding:
+    """Compare the hashes of all voters. If that fails, the result is a warning, because it was requested."""
+    try:
+        if session.snapshot().behind_proxy:
+            raise UsageError(session.snapshot().members_error)
+        revision, hashes = hash_data(session)
+    except EtcdtuiError as error:
+        return warning("data", f"not checked: {error}", cause="The data could not be compared.")
+    return compare_hashes(session.snapshot(), revision, hashes)
 
 
 def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
@@ -67,7 +121,7 @@ def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ..
 
 
 def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
-    """Find out whether a stopped node has what its member had; in Kubernetes that would take a pod."""
+    """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
     node, stranger = row.node, snapshot.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or isinstance(session.provider, Orchestrated):
         return
@@ -76,6 +130,51 @@ def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> 
         serves = quorum_status(snapshot).has_quorum
         severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
         yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(check.hint))
+
+
+def _hanging(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
+    """Find out why a member that runs does not answer: it has no file descriptors left, or it is blocked."""
+    stopped = row.node is not None and row.node.run_state.cannot_answer
+    if row.state is not State.DOWN or stopped or row.member is None or snapshot.leader_id is None:
+        return
+    name, hint = (
+        sanitize(row.name, 60),
+        "stop the client that leaks connections, or raise the limit (LimitNOFILE)",
+    )
+    log = session.logs.log_tail(row.node.name, _LAST_LINES) if session.logs and row.node else ()
+    if any("too many open files" in line for line in log):
+        yield critical("open files", f"{name} has no file descriptors left", row=row.key, manual=hint)
+        return
+    try:
+        reader = session.reader(row.endpoint)
+        metrics = reader.metrics(_CONNECT_TIMEOUT).metrics
+    except EtcdtuiError:
+        # It is down, which is reported already.
+        return
+    if b"\netcd_disk_defrag_inflight 1" in metrics:
+        text, cause = f"{name} is being defragmented", "A member answers no requests during defragmentation."
+        yield critical("stuck member", text, row=row.key, cause=cause, manual="wait; do not restart it")
+        return
+    try:
+        reader.status(_CONNECT_TIMEOUT)
+    except DeadlineExceeded:
+        text = f"{name} is stuck: it serves its metrics, but status requests time out"
+        yield critical("stuck member", text, row=row.key, manual="check its disk (dmesg, iostat -x)")
+
+
+def _member_lists(session: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
+    """Compare the member lists of all endpoints. A difference must persist: a change may be in progress."""
+    rows = [row for row, _ in snapshot.answering]
+    if len(rows) < 2 or not snapshot.members_known:
+        return ()
+    differences: tuple[Finding, ...] = ()
+    for pause in (0.0, _MEMBER_CHANGE_TIMEOUT):
+        time.sleep(pause)
+        lists = {row.name: session.reader(row.endpoint).member_list(_CONNECT_TIMEOUT) for row in rows}
+        lists = {name: members for name, members in lists.items() if not is_proxy_list(members)}
+        if not (differences := tuple(compare_member_lists(snapshot, lists))):
+            break
+    return differences
 
 
 def _log(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
@@ -97,9 +196,9 @@ def _peer_certificate(session: OpenCluster, snapshot: ClusterSnapshot, row: Endp
 
 
 def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
-    """Compare the revision with the highest one of the last day, and remember it.
+    """Compare the revision with the highest one of the last day, and store it for the next run.
 
-    The raft index goes back, too, where a snapshot was restored; a leader that has just started only lags.
+    A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
     """
     leader = snapshot.leader_row
     status = leader.reading.answer if leader is not None else None
@@ -124,5 +223,7 @@ SOURCES = (
     Source("logs", _log),
     Source("lost data", _data),
     Source("certificates", _peer_certificate),
+    Source("stuck member", _hanging),
+    Source("membership", _member_lists, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),
 )

@@ -9,26 +9,30 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied, is_transient
-from etcdtui.model.cluster import Alarm, ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import Alarm, ClusterSnapshot, EndpointRow, Route
 from etcdtui.model.findings import findings
-from etcdtui.model.health import EndpointHealth, HealthReport
+from etcdtui.model.findings.base import not_checked
+from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import parse_version
+from etcdtui.providers.base import Inspected, Provider
 from etcdtui.runtime.worker import run_all
 
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
+HIDDEN_NOTE = "not checked: unreachable from here"
 _NO_LEARNER = "rpc not supported for learner"
-_REDIAL = 0.1
+_REDIAL_INTERVAL = 0.1
 """Seconds between two attempts while the endpoint is not connected."""
-_REPEAT = 0.025
+_RETRY_INTERVAL = 0.025
 """Seconds between two attempts while there is no leader, etcd's client's back-off."""
 _DEADLINE = "context deadline exceeded"
-"""etcdctl's words for a call that was not answered in time."""
+"""etcdctl's message for a request that timed out."""
 
 
 def check(
@@ -44,7 +48,7 @@ def check(
 
     Args:
         reader_of: the connection to an endpoint, by its URL as the rows have it; may raise EtcdtuiError.
-        dial_timeout: seconds to go on trying while an endpoint refuses the connection.
+        dial_timeout: seconds to retry while an endpoint refuses the connection.
         timeout: seconds for the reads of one endpoint, etcdctl's --command-timeout.
         wall_time: Unix seconds to stamp the report with.
         told: called with the result of each endpoint as it comes, from another thread.
@@ -53,8 +57,8 @@ def check(
     results: dict[str, EndpointHealth] = {}
 
     def run(row: EndpointRow) -> None:
-        results[row.endpoint] = found = _check_row(row, snapshot, reader_of, dial_timeout, timeout)
-        told(found)
+        results[row.endpoint] = result = _check_row(row, snapshot, reader_of, dial_timeout, timeout)
+        told(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
     endpoints = tuple(
@@ -64,6 +68,24 @@ def check(
     return HealthReport(endpoints, findings(snapshot), wall_time)
 
 
+def add_provider_findings(
+    polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterSnapshot
+) -> tuple[Finding, ...]:
+    """Return the findings together with those of the provider. Known issues stay one finding."""
+    try:
+        own = provider.findings(snapshot) if isinstance(provider, Inspected) else ()
+    except EtcdtuiError as error:
+        own = (not_checked("nodes", str(error)),)
+    issues = [finding for finding in (*polled, *own) if finding.check == "known issues"]
+    if len(issues) < 2:
+        return (*polled, *own)
+    # The provider knows which versions are installed.
+    general, installed = issues[0], issues[-1]
+    details = (*general.details, installed.message)
+    merged = replace(general, remedy=installed.remedy, candidates=installed.remedies, details=details)
+    return (*(finding for finding in (*polled, *own) if finding not in issues), merged)
+
+
 def _check_row(
     row: EndpointRow,
     snapshot: ClusterSnapshot,
@@ -71,11 +93,13 @@ def _check_row(
     dial_timeout: float,
     timeout: float,
 ) -> EndpointHealth:
+    if row.reading.route is Route.HIDDEN:
+        return EndpointHealth(row.endpoint, row.name, None, note=HIDDEN_NOTE)
     try:
         reader = reader_of(row.endpoint)
     except EtcdtuiError as exc:
         return EndpointHealth(row.endpoint, row.name, False, error=str(exc))
-    took, error = _patiently(lambda left: reader.get(b"health", left), dial_timeout, timeout)
+    took, error = _with_retries(lambda left: reader.get(b"health", left), dial_timeout, timeout)
     if error is not None and not is_permission_denied(error):
         if _NO_LEARNER in error.details:
             return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE)
@@ -85,28 +109,28 @@ def _check_row(
     return EndpointHealth(row.endpoint, row.name, not alarm, took, alarm, note)
 
 
-def _patiently(
-    ask: Callable[[float], object], dial_timeout: float, timeout: float
+def _with_retries(
+    read: Callable[[float], object], dial_timeout: float, timeout: float
 ) -> tuple[float, EtcdError | None]:
     """Return the duration of a read, and its error.
 
-    As etcd's own client does (``client/v3/retry.go``), a read that meets an election is repeated until the
-    deadline, and a refused connection for a while; the seconds cover all of it.
+    As etcd's own client does (``client/v3/retry.go``), a read is retried until the timeout during an
+    election, and until the dial timeout if the connection is refused. The duration includes the retries.
 
     Args:
-        ask: reads within so many seconds.
+        read: performs the read; takes the timeout in seconds.
     """
     began = time.monotonic()
     while True:
         left = began + timeout - time.monotonic()
         try:
-            ask(max(left, 0.001))
+            read(max(left, 0.001))
         except EtcdError as exc:
             took = time.monotonic() - began
             if isinstance(exc, Unreachable):
-                pause, until = _REDIAL, dial_timeout
+                pause, until = _REDIAL_INTERVAL, dial_timeout
             elif is_transient(exc):
-                pause, until = _REPEAT, timeout
+                pause, until = _RETRY_INTERVAL, timeout
             else:
                 return took, exc
             if took + pause >= until:
@@ -126,7 +150,7 @@ def _lists_alarms(row: EndpointRow, snapshot: ClusterSnapshot) -> bool:
 def _alarm_error(reader: EtcdReader, timeout: float) -> str:
     """Return etcdctl's message about active alarms; empty if there are none."""
     alarms: list[Alarm] = []
-    _, error = _patiently(lambda left: alarms.extend(reader.alarms(left)), 0, timeout)
+    _, error = _with_retries(lambda left: alarms.extend(reader.alarms(left)), 0, timeout)
     if error is not None:
         return "Unable to fetch the alarm list"
     return "Active Alarm(s): " + "".join(f"{sanitize(alarm.kind)} " for alarm in alarms) if alarms else ""

@@ -29,6 +29,8 @@ class MetricsReader:
         self._scrapes: dict[str, tuple[Scrape, ...]] = {}
         self._measures: dict[str, Measures] = {}
         self._due: dict[str, float] = {}
+        self.errors: dict[str, str] = {}
+        """Why the metrics could not be read, by endpoint."""
 
     def measures(self) -> Mapping[str, Measures]:
         """Return the latest measures by endpoint."""
@@ -43,9 +45,13 @@ class MetricsReader:
             published = reader.metrics(timeout)
             answered = time.time()
             scrape = parse(published.metrics, now)
-        except (EtcdtuiError, ValueError):
-            self._due[url] = now + AGAIN
+        except (EtcdtuiError, ValueError) as error:
+            self._due[url], self.errors[url] = now + AGAIN, str(error)
             return
+        if scrape.families:
+            self.errors.pop(url, None)
+        else:
+            self.errors[url] = "/metrics has no etcd metrics"
         # A tick may come a little early.
         self._due[url] = now + 0.9 * self.every
         self._scrapes[url] = scrapes = keep(self._scrapes.get(url, ()), scrape)

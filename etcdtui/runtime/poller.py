@@ -13,6 +13,7 @@ import random
 import threading
 import time
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
@@ -35,19 +36,23 @@ from etcdtui.model.cluster import (
     Node,
     Reading,
     RevisionHistory,
+    Route,
     State,
     with_revision,
 )
-from etcdtui.model.topology import join_rows
+from etcdtui.model.topology import join_rows, mark_unreachable
 from etcdtui.providers.base import HasNodes, Inspected, Placed, Provider, Watching
+from etcdtui.runtime import cross_checks
 from etcdtui.runtime.lateness import Lateness, processor_wait
 from etcdtui.runtime.readings import (
+    PROXY_HIDES_MEMBERS,
     Known,
     alarms_in,
     answered,
     applied_last,
     before_3_4,
     current_revision,
+    is_proxy_list,
     lost,
     unsettled,
     wanted_urls,
@@ -70,6 +75,8 @@ GRACE = 0.3
 DEADLINES_PER_READING = 4
 """Deadlines that a reading may last, a lost route included, before its endpoint counts as unknown."""
 TOO_BUSY = "this machine is too busy to read it in time"
+_ON_DEMAND = ("alarms", "cross")
+"""Side workers that do not run with every poll."""
 _NEVER, _FOREVER = float("-inf"), float("inf")
 _T = TypeVar("_T")
 
@@ -119,6 +126,10 @@ class Poller:
         self._unsettled_since: float | None = None
         self._applied: tuple[int, int] = (-1, -1)
         self._members_woken = _NEVER
+        self._held_until: float | None = None
+        """Until when publishing waits for the cross-checks."""
+        self._compare_all = False
+        self.refused_remedies: frozenset[str] = frozenset()
         self._seq = 0
         self._revisions: RevisionHistory = ()
         self._waiting = 0
@@ -133,7 +144,7 @@ class Poller:
     def start(self) -> None:
         """Start reading; does not block."""
         with self._cv:
-            work = {"members": self._read_members, "alarms": self._read_alarms}
+            work = {"members": self._read_members, "alarms": self._read_alarms, "cross": self._cross_check}
             if isinstance(self.provider, HasNodes):
                 work["nodes"] = self._read_nodes
             for name, read in work.items():
@@ -175,10 +186,13 @@ class Poller:
             self._next_tick = _NEVER
             self._due(time.monotonic())
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float, *, compare_all: bool = False) -> ClusterSnapshot:
         """Return a snapshot whose readings all started after this call.
 
         Blocks for at most `timeout` seconds; what has not been read again by then is unknown in it.
+
+        Args:
+            compare_all: whether to compare the revisions of all members even if they look consistent.
         """
         asked = time.monotonic()
         deadline = asked + timeout
@@ -190,8 +204,12 @@ class Poller:
                 late = [
                     n
                     for n, worker in {**self._workers, **self._side}.items()
-                    if worker.began < asked and n != "alarms"
+                    if worker.began < asked and n not in _ON_DEMAND
                 ]
+                if not late and compare_all:
+                    self._compare_all, compare_all = True, False
+                if not late and self._start_cross_checks(asked):
+                    late = ["cross"]
                 if not late or self._closed or time.monotonic() >= deadline:
                     break
                 self._cv.wait(deadline - time.monotonic())
@@ -228,7 +246,13 @@ class Poller:
                     self._tick(now)
                 if self._publish_at is None or now < self._publish_at:
                     return
-                self._publish_at = None
+                if not self.paused and self._start_cross_checks(self._tick_began):
+                    # Without their result, a cluster behind a load balancer would look down for a moment.
+                    self._held_until = self._held_until or now + GRACE
+                    if now < self._held_until:
+                        self._publish_at = self._held_until
+                        return
+                self._publish_at = self._held_until = None
                 snapshot = self._snapshot(self._hanging(now - self.patience), self.patience)
             self._publish(snapshot)
         finally:
@@ -266,7 +290,7 @@ class Poller:
         self._due(now + GRACE)
 
     def _pace(self, now: float) -> float:
-        if not unsettled(self._known.readings.values()):
+        if self._known.cross.quorum_confirmed or not unsettled(self._known.readings.values()):
             self._unsettled_since = None
             return self.refresh
         if self._unsettled_since is None:
@@ -282,7 +306,7 @@ class Poller:
         for worker in self._workers.values():
             worker.wake(again=again)
         for name, worker in self._side.items():
-            if name != "alarms":
+            if name not in _ON_DEMAND:
                 worker.wake(again=again)
         self._members_woken = time.monotonic()
         self._next_tick = self._members_woken + self._pace(self._members_woken)
@@ -325,7 +349,15 @@ class Poller:
 
     def _match_workers(self) -> None:
         """Start and stop workers to match the endpoints to read. Requires the lock."""
-        wanted = wanted_urls(self.provider.seeds(), self._known.members, self._known.readings)
+        known = self._known
+        # An endpoint is dropped as a duplicate only once it is known to be the same process.
+        keep = {
+            *known.proxies,
+            *known.cross.clones,
+            *(url for _, url in cross_checks.unresolved_twins(known)),
+        }
+        direct = {url: reading for url, reading in known.readings.items() if url not in keep}
+        wanted = (*wanted_urls(self.provider.seeds(), known.members, direct), *(keep & known.readings.keys()))
         for url in [u for u in self._workers if u not in wanted]:
             self._workers.pop(url).close()
             self._known.readings.pop(url, None)
@@ -407,6 +439,13 @@ class Poller:
             changed = old.state is not new.state or (
                 old.status is not None and new.status is not None and old.status.leader != new.status.leader
             )
+            if (
+                old.status is not None
+                and new.status is not None
+                and old.status.member_id != new.status.member_id
+            ):
+                # A load balancer has switched to another member.
+                self._match_workers()
             if changed:
                 # Show it without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)
@@ -427,37 +466,73 @@ class Poller:
                 self._applied = seen
                 self._wake_members(time.monotonic())
 
-    def _ask(self, call: Callable[[EtcdReader], _T]) -> tuple[_T | None, EtcdtuiError | None]:
-        """Call the most up-to-date endpoint; return its answer, or the reason why there is none.
+    def _ask(self, call: Callable[[EtcdReader], _T]) -> tuple[_T | None, EtcdtuiError | None, str]:
+        """Call the most up-to-date endpoint; return its answer or the error, and its URL.
 
         Some releases refuse the status to a user who may read the member list.
         """
         with self._cv:
-            readings = dict(self._known.readings)
+            known = self._known
+            readings = {u: r for u, r in known.readings.items() if u not in known.cross.clones}
+            if readings.keys() - known.proxies:
+                readings = {u: r for u, r in readings.items() if u not in known.proxies}
         live = [(u, r.answer) for u, r in readings.items() if r.answer is not None]
         live.sort(key=lambda x: (x[1].raft_applied_index or x[1].raft_index, x[1].is_leader), reverse=True)
         refusing = [u for u, r in readings.items() if r.state is State.NOT_PERMITTED]
         error: EtcdtuiError = Unreachable(NO_ANSWER)
         for url in [*(url for url, _ in live), *refusing][:3]:
             try:
-                return self._call(url, "members", call), None
+                return self._call(url, "members", call), None, url
             except NotPermitted as refusal:
-                return None, refusal
+                return None, refusal, url
             except EtcdtuiError as problem:
                 error = problem
-        return None, error
+        return None, error, ""
 
     def _read_members(self) -> None:
-        members, error = self._ask(lambda api: api.member_list(self.timeout))
+        members, error, url = self._ask(lambda api: api.member_list(self.timeout))
         with self._cv:
+            if members is not None and is_proxy_list(members):
+                if url not in self._known.proxies:
+                    self._known.proxies |= {url}
+                    self._wake_members(time.monotonic())
+                members, error = None, NotPermitted(PROXY_HIDES_MEMBERS)
             self._known.members_error = error.message if error is not None else ""
             self._known.members_denied = isinstance(error, NotPermitted)
             if members is not None:
                 self._known.members, self._known.members_known = members, True
                 self._match_workers()
 
+    def _start_cross_checks(self, since: float) -> bool:
+        """Start the cross-checks if results are needed that are newer than `since`. Requires the lock."""
+        known, worker = self._known, self._side.get("cross")
+        known.cross = cross_checks.without_outdated(known)
+        if worker is None:
+            return False
+        read = known.cross.quorum_read_at < since and cross_checks.quorum_in_doubt(known)
+        compare = self._compare_all or (worker.began < since and cross_checks.needs_comparison(known))
+        if read or compare:
+            worker.wake()
+        return read or compare
+
+    def _cross_check(self) -> None:
+        with self._cv:
+            known, compare_all = replace(self._known, readings=dict(self._known.readings)), self._compare_all
+        # If the requests raise an unexpected error, they are not repeated before the next poll.
+        results = replace(known.cross, quorum_confirmed=False, quorum_read_at=time.monotonic())
+        try:
+            results = cross_checks.run(known, self.api, self.timeout, compare_all=compare_all)
+        finally:
+            with self._cv:
+                self._compare_all = self._compare_all and not compare_all
+                self._known.proxies |= known.proxies
+                self._known.cross = results
+                if results.clones != known.cross.clones:
+                    self._wake_members(time.monotonic())
+                self._match_workers()
+
     def _read_alarms(self) -> None:
-        alarms, error = self._ask(lambda api: api.alarms(self.timeout))
+        alarms, error, _ = self._ask(lambda api: api.alarms(self.timeout))
         with self._cv:
             self._known.alarms, self._known.alarms_error = alarms, error.message if error is not None else ""
 
@@ -484,6 +559,12 @@ class Poller:
         for url in late & readings.keys():
             error = ProviderError(f"no fresh answer within {waited:g} s")
             readings[url] = lost(readings[url], error, time.monotonic())
+        for urls, route in ((known.proxies, Route.PROXY), (known.cross.clones, Route.CLONE)):
+            readings |= {url: replace(readings[url], route=route) for url in urls & readings.keys()}
+        rows = join_rows(known.members, known.nodes, readings)
+        confirmed = (
+            known.cross.quorum_confirmed and "cross" not in late and cross_checks.quorum_in_doubt(known)
+        )
         alarms = alarms_in(readings.values())
         if known.alarms and alarms is not None:
             alarms = tuple(dict.fromkeys([*alarms, *known.alarms]))
@@ -492,7 +573,7 @@ class Poller:
             self._revisions = with_revision(self._revisions, *current)
         return ClusterSnapshot(
             name=self.provider.name,
-            rows=join_rows(known.members, known.nodes, readings),
+            rows=mark_unreachable(rows, self.provider.seeds()) if confirmed else rows,
             members=known.members,
             members_known=known.members_known and "members" not in late,
             members_error=known.members_error,
@@ -512,4 +593,8 @@ class Poller:
             place=self.provider.place() if isinstance(self.provider, Placed) else "",
             measures=self.metrics.measures() if self.metrics is not None else {},
             backups=self.backups,
+            metrics_errors=dict(self.metrics.errors) if self.metrics is not None else {},
+            quorum_confirmed=confirmed,
+            revision_gaps=known.cross.gaps,
+            refused_remedies=self.refused_remedies,
         )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from etcdtui.errors import (
@@ -16,8 +16,24 @@ from etcdtui.errors import (
     NotYet,
     ProviderError,
 )
-from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Node, Reading, State
+from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Node, Reading, RevisionGap, State
 from etcdtui.model.text import rtt_step
+
+PROXY_HIDES_MEMBERS = "the endpoint is an etcd gRPC proxy, which hides the members"
+
+
+@dataclass(frozen=True)
+class CrossCheckResults:
+    """The results of `etcdtui.runtime.cross_checks`."""
+
+    quorum_confirmed: bool = False
+    quorum_read_at: float = float("-inf")
+    """When the last linearizable read began, in monotonic seconds."""
+    gaps: tuple[RevisionGap, ...] = ()
+    clones: frozenset[str] = frozenset()
+    """URLs of processes that have the member ID of another endpoint."""
+    aliases: frozenset[frozenset[str]] = frozenset()
+    """Pairs of URLs that lead to the same process."""
 
 
 @dataclass
@@ -33,6 +49,14 @@ class Known:
     alarms_error: str = ""
     nodes: tuple[Node, ...] = ()
     provider_error: str = ""
+    proxies: frozenset[str] = frozenset()
+    """URLs of etcd gRPC proxies."""
+    cross: CrossCheckResults = CrossCheckResults()
+
+
+def is_proxy_list(members: Collection[Member]) -> bool:
+    """Return whether a member list comes from a gRPC proxy, which lists proxies without IDs instead."""
+    return bool(members) and not any(member.id for member in members)
 
 
 def answered(previous: Reading, status: EndpointStatus, began: float, ended: float) -> Reading:

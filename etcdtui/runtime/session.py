@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.backups import Backups
     from etcdtui.runtime.history import History
     from etcdtui.runtime.poller import Poller
+    from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 
 TIMELINE = 2000
 """Events kept."""
@@ -79,6 +80,9 @@ class Session:
         """Without write access in a read-only session."""
         self.profile = profile
         self.read_only = read_only
+        self.changes_forbidden = read_only
+        """Whether the operator forbids changes. A command such as `diagnose` is read-only on its own."""
+        self._remedies: RemedyWatcher | None = None
         self.far = hasattr(provider, "connect")
         """Whether the provider has to connect first (`etcdtui.providers.base.Connectable`)."""
         self._audit = audit
@@ -122,6 +126,7 @@ class Session:
             change_lock=profile.change_lock,
             prometheus=profile.prometheus,
         )
+        made.changes_forbidden = settings.read_only
         made.snapshots, made.on_finding = profile.snapshots, profile.on_finding
         return made
 
@@ -155,6 +160,8 @@ class Session:
         self._remember(self._latest)
         for each in self._attending:
             each.close()
+        if self._remedies is not None:
+            self._remedies.close()
         if self._reading is not None:
             self._reading.close()
         if self.history is not None:
@@ -419,7 +426,8 @@ class Session:
         """Return write access to a member. Raises Unreachable or UsageError."""
         if self.read_only:
             raise UsageError("read-only mode", "restart without --read-only")
-        row = self._latest.row_of_member(member_id)
+        snapshot = self._latest
+        row = snapshot.rows[0] if snapshot.behind_proxy else snapshot.row_of_member(member_id)
         if row is None or not row.endpoint:
             raise Unreachable(f"member {member_id:x} has no endpoint")
         return cast("EtcdWriter", self._poller.api(row.endpoint))
@@ -437,45 +445,71 @@ class Session:
             timeout: seconds that an endpoint has to answer; etcdctl's by default, up to seven.
             told: called with the result of each endpoint as it comes, from another thread.
         """
-        from etcdtui.providers.base import Inspected
         from etcdtui.runtime import health
 
         snapshot = snapshot or self.fresh(self._poller.timeout * 2)
         limits = {} if timeout is None else {"dial_timeout": min(timeout, 2.0), "timeout": timeout}
         report = health.check(snapshot, self.reader, wall_time=time.time(), told=told, **limits)
-        if not isinstance(self.provider, Inspected):
-            return report
-        return replace(report, findings=(*report.findings, *self.provider.findings(snapshot)))
+        return replace(
+            report, findings=health.add_provider_findings(report.findings, self.provider, snapshot)
+        )
 
-    def diagnose(self, told: Callable[[EndpointHealth], object] = bool) -> HealthReport:
-        """Check the health, and also logs, peer certificates and earlier revisions.
+    def diagnose(
+        self, told: Callable[[EndpointHealth], object] = bool, *, compare_data: bool = False
+    ) -> HealthReport:
+        """Check the health, read all other sources of facts, and plan the remedies.
 
         Args:
             told: see `check_health`.
+            compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
-        from etcdtui.model.findings.rules import link_causes
-        from etcdtui.runtime.diagnosis import gather
+        from etcdtui.runtime.diagnosis import complete
 
         patience = self._poller.patience
         deadline = time.monotonic() + patience
-        snapshot = self.fresh(patience)
+        snapshot = self._poller.fresh(patience, compare_all=True)
+        self._keep_latest(snapshot)
         # Right after hosts were connected to, the addresses of their members are still guesses.
         while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
             snapshot = self.fresh(patience)
         report = self.check_health(snapshot, told=told)
-        return replace(report, findings=link_causes((*report.findings, *gather(self, snapshot))))
+        findings = complete(self, snapshot, report, with_hashes=compare_data)
+        return replace(report, findings=self.plan_remedies(findings, snapshot))
 
     def compare_data(self) -> Finding:
-        """Compare the data of all voters, whose whole databases are read for it."""
-        from etcdtui.model.findings.consistency import compared
-        from etcdtui.model.health import Finding
-        from etcdtui.ops.maintenance.compare import hash_data
+        """Compare the data of all voters. This reads their whole databases."""
+        from etcdtui.runtime.diagnosis import compare_data
 
-        try:
-            return compared(self.snapshot(), *hash_data(self))
-        except EtcdtuiError as error:
-            return Finding("data", Severity.WARNING, f"the data could not be compared: {error}")
+        return self.plan_remedies([compare_data(self)], self.snapshot())[0]
+
+    def plan_remedies(self, findings: Sequence[Finding], snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+        """Return the findings, each with the first remedy that can be planned now, or with none."""
+        if not any(finding.remedies for finding in findings):
+            return tuple(findings)
+        return self._remedy_planner(snapshot).choose_all(findings)
+
+    def watch_remedies(self) -> None:
+        """Keep `ClusterSnapshot.refused_remedies` up to date from now on. Call it once."""
+
+        def publish(refused: frozenset[str]) -> None:
+            self._poller.refused_remedies = refused
+            self._poller.changed()
+
+        def update(snapshot: ClusterSnapshot) -> None:
+            if self._remedies is None:
+                # Imported here, in the poller's thread, so that the first frame does not wait for it.
+                from etcdtui.runtime.remedies import RemedyWatcher
+
+                self._remedies = RemedyWatcher(self._remedy_planner, publish)
+            self._remedies.update(snapshot)
+
+        self.subscribe(update)
+
+    def _remedy_planner(self, snapshot: ClusterSnapshot) -> RemedyPlanner:
+        from etcdtui.runtime.remedies import RemedyPlanner
+
+        return RemedyPlanner(snapshot, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
 
     # -- actions ---------------------------------------------------------------------------
 

@@ -219,6 +219,7 @@ class EtcdtuiApp(AppActions):
         if session.history is None:
             session.keep_history()
             session.attend()
+            session.watch_remedies()
         session.start()
 
     def on_unmount(self) -> None:

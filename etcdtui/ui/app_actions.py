@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
     from etcdtui.config.profiles import UiSettings
     from etcdtui.model.choice import ColumnChoice
+    from etcdtui.model.cluster import EndpointRow
     from etcdtui.model.fleet import Summary
     from etcdtui.model.health import Finding, HealthReport
     from etcdtui.ops.engine.action import Action
@@ -107,29 +108,43 @@ class AppActions(Console):
     def busy(self) -> bool:
         return self.flow.busy
 
-    def action_perform(self, action_id: str, row: str = "") -> None:
-        """Start an action on the cluster, or on the row with the given key (default: the selected row)."""
+    def action_perform(self, action_id: str, row: str = "", finding: Finding | None = None) -> None:
+        """Start an action on the cluster, or on the row with the given key (default: the selected row).
+
+        Args:
+            finding: supplies the options of its remedy; by default the findings of the displayed state do.
+        """
         if self.past.at is not None:
             self.say("You are viewing history; press Esc to return to the live view", "warning")
             return
         for action in self.actions:
             if action.id == action_id:
-                if row := row or self._row_to_start(action_id):
+                if row := row or self._row_to_fix(action_id):
                     self.main.endpoints.move_to(row)
-                self.flow.begin(action, self.main.snapshot.row_by_key(row) if row else self.main.selected)
+                target = self.main.snapshot.row_by_key(row) if row else self.main.selected
+                self.flow.begin(action, target, self._remedy_options(action_id, target, finding))
                 return
         reason = "in read-only mode" if self.session.read_only else "for this cluster"
         self.say(f"{_title(action_id)} is not available {reason}", "warning")
 
-    def _row_to_start(self, action_id: str) -> str:
-        """Return the stopped row named in the header, if the user starts a node while a running one is
-        selected.
-        """
+    def _row_to_fix(self, action_id: str) -> str:
+        """Return the row named in the header if the action is its remedy and the selected node runs."""
         worst, selected = self.main.worst, self.main.selected
-        if action_id != "start-node" or worst is None or worst.remedy != action_id:
+        if worst is None or worst.remedy != action_id:
             return ""
         runs = selected is None or selected.node is None or selected.node.run_state is RunState.RUNNING
-        return worst.row if runs else ""
+        # Other actions are also valid for the selected member, and the operator may mean that one.
+        return worst.row if runs and action_id in ("start-node", "replace-member") else ""
+
+    def _remedy_options(
+        self, action_id: str, row: EndpointRow | None, finding: Finding | None
+    ) -> dict[str, str]:
+        """Return the options with which a finding offers this action for this row; empty if none does."""
+        from etcdtui.model.findings import findings
+
+        offered = (r for f in ([finding] if finding else findings(self.main.snapshot)) for r in f.remedies)
+        targets = ("", row.key if row else "")
+        return next((dict(r.options) for r in offered if r.action == action_id and r.row in targets), {})
 
     def on_row(self, key: str, row: str) -> Callable[[], object] | None:
         keys = {f"perform('{action.id}')": self.bound.get(action.id, "") for action in self.actions}
@@ -161,7 +176,7 @@ class AppActions(Console):
 
         def fix(finding: Finding | None) -> None:
             if finding is not None:
-                self.action_perform(finding.remedy, finding.row)
+                self.action_perform(finding.remedy, finding.row, finding)
 
         def compare() -> None:
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))

@@ -5,23 +5,29 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.rules import cause_of, in_brief, ranked
+from etcdtui.model.findings.rules import cause_of, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.render import SIGN
 from etcdtui.ui.spans import Line, Span, cut, fitted
 
+_INDENT = " " * 12
 
-def finding_lines(findings: Iterable[Finding], remedies: Mapping[str, str]) -> Iterator[Line]:
-    """Yield the problems by urgency, each with its cause and consequences, followed by the passed checks.
+
+def finding_lines(
+    findings: Iterable[Finding], remedies: Mapping[str, str], *, details: bool = False
+) -> Iterator[Line]:
+    """Yield the problems by urgency, then the checks that could not run, then the checks that passed.
 
     Args:
         remedies: the title and key of every available action, by ID.
+        details: whether to include the details of each finding.
     """
-    all_findings, previous = tuple(findings), ""
-    for finding in (*ranked(all_findings), *(item for item in all_findings if item.severity is Severity.OK)):
+    findings, previous = tuple(findings), ""
+    passed = (finding for finding in findings if finding.severity is Severity.OK)
+    for finding in (*ranked(findings), *unchecked(findings), *passed):
         if finding.follows:
-            yield (Span(f"{'':<12}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
+            yield (Span(f"{_INDENT}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
             continue
         glyph, tone = SIGN[finding.severity]
         yield (
@@ -31,17 +37,21 @@ def finding_lines(findings: Iterable[Finding], remedies: Mapping[str, str]) -> I
             Span(f"  → {remedies[finding.remedy]}" if finding.remedy in remedies else "", "key"),
         )
         if (cause := cause_of(finding)) and cause != previous:
-            yield (Span(f"{'':<12}{sanitize(cause)}", "dim"),)
+            yield (Span(f"{_INDENT}{sanitize(cause)}", "dim"),)
         previous = cause
+        if manual := manual_of(finding):
+            yield (Span(f"{_INDENT}Manual: ", "dim"), Span(sanitize(manual)))
+        if details:
+            yield from (
+                (Span(f"{_INDENT}- {sanitize(line)}"),) for line in (*finding.details, *finding.refusals)
+            )
 
 
 def first_lines(
     findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int
 ) -> list[Line]:
     """Return as many finding lines as fit on the screen. The last line shows how many were left out."""
-    all_findings = tuple(findings)
-    brief = (*in_brief(all_findings), *(item for item in all_findings if item.severity is Severity.OK))
-    lines = [(Span(" "), *fitted(line, width - 2)) for line in finding_lines(brief, remedies)]
+    lines = [(Span(" "), *fitted(line, width - 2)) for line in finding_lines(findings, remedies)]
     if len(lines) <= height:
         return lines
     missing = plural(len(lines) - height + 1, "more line")

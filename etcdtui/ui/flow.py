@@ -47,8 +47,14 @@ class ActionFlow:
         """Return whether a plan is being created, reviewed or run."""
         return self._busy
 
-    def begin(self, action: Action, row: EndpointRow | None) -> None:
-        """Plan an action for a row (None for the cluster) and open the review."""
+    def begin(
+        self, action: Action, row: EndpointRow | None, options: Mapping[str, str] | None = None
+    ) -> None:
+        """Plan an action for a row (None for the cluster) and open the review.
+
+        Args:
+            options: initial values of the action's fields, from the remedy of a finding.
+        """
         if self._busy:
             self._app.say("Another operation is in progress", "warning")
             return
@@ -59,9 +65,9 @@ class ActionFlow:
         self._busy, self._on_result = True, None
         target = row if needs_row else None
         if any(field.required for field in action.fields):
-            self._ask(action, target)
+            self._ask(action, target, options)
         else:
-            self._plan(action, target, {})
+            self._plan(action, target, options or {})
 
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         """Review and run a plan that does not belong to an action.
@@ -98,14 +104,16 @@ class ActionFlow:
         self._prepare(action.title, lambda: self._session.prompts(action.id, row, typed), show, self._refused)
 
     def _plan(self, action: Action, row: EndpointRow | None, typed: Mapping[str, str]) -> None:
+        has_form = any(field.in_form for field in action.fields)
+
         def failed(error: EtcdtuiError) -> None:
             # Reopen the form for invalid values. Other errors cannot be corrected there.
-            if action.fields and isinstance(error, UsageError):
+            if has_form and isinstance(error, UsageError):
                 self._ask(action, row, typed, str(error))
             else:
                 self._refused(error)
 
-        options = partial(self._ask, action, row, typed) if action.fields else None
+        options = partial(self._ask, action, row, typed) if has_form else None
         self._review_plan(action.title, lambda: self._session.prepare(action.id, row, typed), failed, options)
 
     def _prepare(

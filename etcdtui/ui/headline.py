@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
+
+if TYPE_CHECKING:
+    from etcdtui.model.health import Finding
 
 CHECKS_IMPLIED_BY_DOWN_MEMBERS = frozenset({"quorum", "members", "leader agreement"})
 """Checks whose findings are skipped while members are down, because the headline already covers them."""
@@ -52,32 +55,24 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
     quorum = quorum_status(snapshot)
     if not snapshot.answers:
         return _stopped_nodes_headline(snapshot)
-    if not quorum.known or quorum.is_uncertain:
+    if not quorum.confirmed and (not quorum.known or quorum.is_uncertain):
         return None
     down = [row for row in snapshot.rows if row.member is not None and row.state is State.DOWN]
     if not quorum.has_quorum:
         detail = f": {_describe_rows(down, 'down')}" if down else ""
-        return _headline_with_start(down, f"writes are rejected{detail}", Severity.CRITICAL)
+        return _headline_with_remedy(snapshot, down, f"writes are rejected{detail}", Severity.CRITICAL)
     if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
-        return Headline("writes rejected: database full", Severity.CRITICAL, "free-space")
-    # Imported late, because the first frame has no findings yet.
-    from etcdtui.model.findings import findings
-    from etcdtui.model.findings.rules import in_brief
-
-    candidates = [
-        f for f in in_brief(findings(snapshot)) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS
-    ]
+        remedy = next((f.remedy for f in _problems(snapshot) if f.message.startswith("NOSPACE")), "")
+        return Headline("writes rejected: database full", Severity.CRITICAL, remedy)
+    candidates = [f for f in _problems(snapshot) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
     if demo:
         candidates = [f for f in candidates if f.check != "known issues"]
     if down and not any(f.severity is Severity.CRITICAL for f in candidates):
         frozen = [row for row in down if row.node is not None and row.node.run_state is RunState.FROZEN]
-        return _headline_with_start(
-            down, _describe_rows(down, "frozen" if frozen == down else "down"), Severity.WARNING
+        return _headline_with_remedy(
+            snapshot, down, _describe_rows(down, "frozen" if frozen == down else "down"), Severity.WARNING
         )
-    unread = snapshot.alarms is None and not snapshot.alarms_error
-    worst = next(
-        (f for f in candidates if f.check != "quorum" and not (unread and f.check == "alarms")), None
-    )
+    worst = next((f for f in candidates if f.check != "quorum"), None)
     if worst is None:
         return None
     text = f"Alarm {worst.message}" if worst.check == "alarms" and snapshot.alarms else worst.message
@@ -89,18 +84,30 @@ def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
     read = any(row.reading.read_at for row in snapshot.rows)
     return (
-        _headline_with_start(ended, _describe_rows(ended, "down"), Severity.CRITICAL)
+        _headline_with_remedy(snapshot, ended, _describe_rows(ended, "down"), Severity.CRITICAL)
         if ended and read
         else None
     )
 
 
-def _headline_with_start(down: Sequence[EndpointRow], text: str, severity: Severity) -> Headline:
-    """Return a headline whose remedy is to start these members, if their nodes are stopped."""
-    ended = [row for row in down if row.node is not None and row.node.run_state.has_ended]
-    if len(ended) == 1:
-        return Headline(text, severity, "start-node", ended[0].key)
-    return Headline(text, severity, "start-all" if ended else "")
+def _problems(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    # Imported late, because the first frame has no findings yet.
+    from etcdtui.model.findings import findings
+    from etcdtui.model.findings.rules import ranked
+
+    return ranked(findings(snapshot))
+
+
+def _headline_with_remedy(
+    snapshot: ClusterSnapshot, down: Sequence[EndpointRow], text: str, severity: Severity
+) -> Headline:
+    """Return a headline with the most urgent remedy for the quorum or for the members that are down."""
+    keys = {row.key for row in down}
+    for finding in _problems(snapshot):
+        if finding.remedy and (finding.check == "quorum" or finding.row in keys):
+            row = next(remedy.row for remedy in finding.remedies if remedy.action == finding.remedy)
+            return Headline(text, severity, finding.remedy, row)
+    return Headline(text, severity)
 
 
 def _describe_rows(rows: Sequence[EndpointRow], state: str) -> str:

@@ -157,6 +157,8 @@ def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
     """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
     now, markers = quorum_status(snapshot), _voter_markers(snapshot)
     tail: Line = (DOT, Span("c", "key", "app.health"))
+    if now.confirmed:
+        return ()
     if now.voters == 0 or not now.known:
         if not any(r.reading.read_at for r in snapshot.rows):
             return (Span("Connecting", "dim"),)
@@ -178,6 +180,10 @@ def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
 
 def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
     """Return the voter health and failure tolerance in several variants, from longest to shortest."""
+    if now.confirmed:
+        confirmed = Span("Quorum confirmed", "strong")
+        reachable = f"{now.healthy} of {now.voters} voters reachable" if now.known else "behind a gRPC proxy"
+        return (confirmed, Span(f" by a read · {reachable}")), (confirmed,), ()
     healthy, quorum = f"{now.healthy} of {now.voters} voters healthy", f" · quorum {now.quorum}"
     if not now.has_quorum:
         return (Span(healthy + quorum, "bad"),), (Span(healthy, "bad"),), ()

@@ -1,24 +1,27 @@
-"""More incidents on real members: the first finding names the cause, and its remedy mends it."""
+"""Stages the incident table of docs/diagnosis.md on real etcd; see `tests.cli.incidents`."""
 
 from __future__ import annotations
 
+import ast
+import contextlib
 import json
 import os
 import re
+import resource
 import shutil
+import signal
+import socket
 import subprocess
 from pathlib import Path
 
 import pytest
 
-from etcdtui.exit_codes import FAILED
-from etcdtui.model.findings import metrics as metric_findings
-from tests.cli.command import Cli
-from tests.cli.test_diagnose import diagnosed, urls
+from etcdtui.model.findings import metrics
+from etcdtui.providers.local.demo import open_demo
+from tests.cli.incidents import incident_table, problems, resolve_incident, run_in_terminal
 from tests.providers.local.support import wait_until
-from tests.support.etcd import Proc, etcdctl, free_ports, make_cluster, running
-from tests.support.links import Links, linked
-from tests.support.pki import make_pki
+from tests.support.etcd import change_members, etcdctl, free_ports, freeze, make_cluster, raise_alarm, running
+from tests.support.links import linked
 from tests.support.tools import etcd, missing
 from tests.support.writer import Writer
 
@@ -26,54 +29,364 @@ pytestmark = pytest.mark.usefixtures("patched_etcd")
 
 
 @pytest.fixture(autouse=True)
-def impatient(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Do not wait for members that have just started to be connected: here they are."""
-    monkeypatch.setattr(metric_findings, "SETTLED", 0.0)
+def no_settling_time(monkeypatch):
+    """The members are known to be connected, although they have only just started."""
+    monkeypatch.setattr(metrics, "SETTLED", 0.0)
 
 
-def cut_until_first(cli: Cli, links: Links, message: str, *, leading: bool) -> str:
-    """Keep two members from reaching each other until diagnose says so first; return the finding's check.
+def test_every_row_of_the_table_has_a_scenario():
+    staged = {
+        node.args[0].value
+        for file in Path(__file__).parents[1].rglob("test_*.py")
+        if "resolve_incident(" in (source := file.read_text(encoding="utf-8"))
+        for node in ast.walk(ast.parse(source))
+        if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "resolve_incident"
+    }
+    assert staged and staged == incident_table().keys()
 
-    Args:
-        message: how the finding begins; END stands for the name of either member.
-        leading: whether one of them is the leader. When another is elected, two others are chosen.
-    """
-    cluster, ends, checks = links.cluster, list[Proc](), set[str]()
 
-    def first() -> bool:
+def endpoints(cluster):
+    return "--endpoints", ",".join(cluster.urls)
+
+
+def row_of(demo, name):
+    return next(row for row in demo.rows() if row["name"] == name)
+
+
+def leader_and_followers(demo):
+    return sorted(demo.rows(), key=lambda row: not row["is_leader"])
+
+
+def succeed(cli, *args):
+    done = cli(*args, "--yes")
+    assert done.returncode == 0, done
+
+
+def add_member(demo, *flags):
+    """Add a member whose process never starts."""
+    urls = [row["endpoint"] for row in demo.rows() if row["endpoint"]]
+    peer_url = f"--peer-urls=http://127.0.0.1:{free_ports(1)[0]}"
+    change_members(lambda *args: etcdctl(urls, *args), "add", "n9", peer_url, *flags)
+
+
+@contextlib.contextmanager
+def faulty_disk(pid, fault):
+    """Inject a fault into every fdatasync of a process."""
+    strace = shutil.which("strace") or missing("strace", "apt-get install strace")
+    argv = [strace, "-f", "-q", "-o", os.devnull, "-p", str(pid), "-e", f"inject=fdatasync:{fault}"]
+    with subprocess.Popen(argv) as tracer:
+        try:
+            yield tracer
+        finally:
+            tracer.kill()
+
+
+# -- members and quorum --------------------------------------------------------------------
+
+
+@pytest.mark.slow
+def test_crashed_member(demo):
+    os.kill(row_of(demo, "n2")["pid"], signal.SIGKILL)
+    resolve_incident("A member has crashed.", demo, "demo", message="n2 is down")
+
+
+@pytest.mark.slow
+def test_frozen_member(demo):
+    pid = row_of(demo, "n2")["pid"]
+    freeze(pid)
+    try:
+        resolve_incident(
+            "A member is frozen.", demo, "demo",
+            message="n2 is frozen", manual=lambda finding: run_in_terminal(demo, finding["manual"]),
+        )  # fmt: skip
+    finally:
+        os.kill(pid, signal.SIGCONT)
+
+
+@pytest.mark.slow
+def test_majority_is_down(demo):
+    for row in demo.rows()[1:]:
+        os.kill(row["pid"], signal.SIGKILL)
+    resolve_incident(
+        "Most members are down.", demo, "--local", "--dir", str(demo.demo), message="quorum lost"
+    )
+
+
+def test_majority_is_down_on_plain_endpoints(cli, tmp_path):
+    with running(tmp_path / "c") as cluster:
+        for proc in cluster.procs[1:]:
+            proc.kill()
+        done = cli("diagnose", "--watch", "0.6s", *endpoints(cluster))
+    assert done.returncode == 5
+    assert done.stdout.startswith("critical: quorum: ") and "  manual: start n2, n3." in done.stdout
+    assert "fix:" not in done.stdout
+
+
+@pytest.mark.slow
+def test_second_member_never_started(cli, tmp_path):
+
+    provider = open_demo(cli.demo, nodes=1, binary=etcd())
+    try:
+        etcdctl(provider.seeds(), "put", "kept", "yes")
+        add_member(cli)
+        resolve_incident(
+            "A second member was added with a wrong address.", cli, "demo", message="quorum lost"
+        )
+        assert etcdctl(provider.seeds(), "get", "kept", "--print-value-only") == "yes\n"
+    finally:
+        provider.shutdown(everything=True)
+
+
+@pytest.mark.slow
+def test_member_is_down_and_an_added_one_never_started(demo):
+    """https://github.com/etcd-io/etcd/issues/6103: two of four voters are no quorum."""
+    add_member(demo)
+    os.kill(row_of(demo, "n2")["pid"], signal.SIGKILL)
+    wait_until(lambda: problems(demo, "demo")[0]["check"] == "quorum", "the quorum is lost")
+    first = problems(demo, "demo")[0]
+    assert first["fix"] == "etcdtui start n2 demo"
+    run_in_terminal(demo, first["fix"])
+    resolve_incident("A voter was added and never started.", demo, "demo", message="never started")
+
+
+@pytest.mark.slow
+def test_learner_never_started(demo):
+    add_member(demo, "--learner")
+    target = "--endpoints", demo.rows()[0]["endpoint"]
+    resolve_incident("A learner was added and never started.", demo, *target, message="never started")
+
+
+@pytest.mark.slow
+def test_removed_member(demo):
+    leader, follower, _ = leader_and_followers(demo)
+    change_members(lambda *args: etcdctl([leader["endpoint"]], *args), "remove", follower["id"])
+    resolve_incident("A node runs a member that was removed.", demo, "demo", message=follower["name"])
+
+
+@pytest.mark.slow
+def test_changed_peer_address(demo):
+    succeed(demo, "stop", "n2", "demo")
+    file = demo.demo / "cluster.json"
+    cluster = json.loads(file.read_text())
+    cluster["nodes"][1]["peer_url"] = new = f"http://127.0.0.1:{free_ports(1)[0]}"
+    file.write_text(json.dumps(cluster))
+    demo("start", "n2", "demo", "--yes")
+    resolve_incident("The address of a member has changed.", demo, "demo", message=f"n2 has moved to {new}")
+
+
+@pytest.mark.slow
+def test_client_uses_up_all_file_descriptors(demo):
+    """https://github.com/etcd-io/etcd/issues/2928"""
+    _, follower, _ = leader_and_followers(demo)
+    limit = len(list(Path(f"/proc/{follower['pid']}/fd").iterdir())) + 60
+    resource.prlimit(follower["pid"], resource.RLIMIT_NOFILE, (limit, limit))
+    address = "127.0.0.1", int(follower["endpoint"].rpartition(":")[2])
+    with contextlib.ExitStack() as clients:
+        for _ in range(100):
+            clients.enter_context(socket.create_connection(address))
+
+        def stop_the_client(_finding):
+            clients.close()
+            # etcd exits if its periodic cleanup of WAL files finds no file descriptor.
+            succeed(demo, "start-all", "demo")
+
+        resolve_incident(
+            "A client leaks connections until a member has no file descriptors left.", demo, "demo",
+            message=follower["name"], manual=stop_the_client,
+        )  # fmt: skip
+
+
+# -- network -------------------------------------------------------------------------------
+
+
+def cut_link(cli, links, *, leading):
+    """Cut a link to the leader or between the followers, again if that causes an election."""
+    cluster, ends = links.cluster, []
+
+    def is_cut():
         leader = cluster.leader()
-        if not ends or (leader in ends) is not leading:
-            links.mend()
-            one, other = (proc for proc in cluster.procs if proc is not leader)
-            ends[:] = leader if leading else one, other
-            links.cut(*ends)
-        code, found = diagnosed(cli, *urls(cluster))
-        pattern = message.replace("END", f"({'|'.join(proc.name for proc in ends)})")
-        if code != FAILED or not re.match(pattern, found[0]["message"]):
-            return False
-        checks.add(found[0]["check"])
-        return True
-
-    wait_until(first, f"{message!r} is the first finding", 30)
-    return checks.pop()
-
-
-def test_two_followers_that_do_not_reach_each_other(cli: Cli, tmp_path: Path) -> None:
-    """The cluster works, and has lost its tolerance for the end of the leader."""
-    with linked(tmp_path / "c") as links:
-        said = "END is not connected to END, though both respond"
-        assert cut_until_first(cli, links, said, leading=False) == "network"
+        if ends and (leader in ends) is leading:
+            return bool(problems(cli, *endpoints(cluster)))
         links.mend()
-        wait_until(lambda: not diagnosed(cli, *urls(links.cluster))[0], "nothing is wrong any more", 30)
+        one, other = (proc for proc in cluster.procs if proc is not leader)
+        ends[:] = leader if leading else one, other
+        links.cut(*ends)
+        return False
+
+    wait_until(is_cut, "the link is cut", 30)
 
 
-def test_a_follower_that_does_not_reach_the_leader(cli: Cli, tmp_path: Path) -> None:
+def test_link_between_followers(cli, tmp_path):
     with linked(tmp_path / "c") as links:
-        cut_until_first(cli, links, "END cut off from the leader", leading=True)
+        cut_link(cli, links, leading=False)
+        resolve_incident(
+            "Two followers cannot reach each other.", cli, *endpoints(links.cluster),
+            message="is not connected to", manual=lambda _: links.mend(),
+        )  # fmt: skip
 
 
-def test_a_restore_that_turned_time_back(cli: Cli, tmp_path: Path) -> None:
-    """With a revision as high as that of before nobody who watches the cluster misses anything."""
+@pytest.mark.slow
+def test_link_to_the_leader(cli, tmp_path):
+    with linked(tmp_path / "c") as links:
+        cut_link(cli, links, leading=True)
+        resolve_incident(
+            "A follower cannot reach the leader.", cli, *endpoints(links.cluster),
+            message="cut off from the leader", manual=lambda _: links.mend(),
+        )  # fmt: skip
+
+
+# -- disks and alarms ----------------------------------------------------------------------
+
+
+@pytest.mark.long
+def test_slow_disk(cli, tmp_path):
+    with running(tmp_path / "c") as cluster:
+        # The leader's disk would slow down the writer.
+        follower = next(proc for proc in cluster.procs if proc is not cluster.leader())
+        with Writer(cluster.urls) as writer, faulty_disk(follower.pid, "delay_exit=700000") as tracer:
+            writer.wait_for(100)
+            resolve_incident(
+                "A disk takes 0.7 s for each write.", cli, *endpoints(cluster), "--watch", "4s",
+                message=f"{follower.name} has a slow disk", manual=lambda _: tracer.kill(),
+            )  # fmt: skip
+
+
+@pytest.mark.slow
+def test_hanging_disk_of_the_leader(cli, tmp_path):
+    """https://github.com/etcd-io/etcd/issues/15247"""
+    with running(tmp_path / "c") as cluster:
+        leader = cluster.leader()
+        others = [url for url in cluster.urls if url != leader.client_url]
+        with Writer(others), faulty_disk(leader.pid, "delay_exit=600000000") as tracer:
+            resolve_incident(
+                "The disk of the leader hangs.", cli, *endpoints(cluster),
+                message=f"^{leader.name} is stuck", manual=lambda _: tracer.kill(),
+            )  # fmt: skip
+
+
+@pytest.mark.slow
+def test_full_disk(demo):
+    leader, follower, _ = leader_and_followers(demo)
+    with faulty_disk(follower["pid"], "error=ENOSPC") as tracer:
+
+        def has_exited():
+            # strace may not be attached yet at the first write.
+            etcdctl([leader["endpoint"]], "put", "key", "value")
+            return tracer.poll() is not None
+
+        wait_until(has_exited, "the follower exits", 30)
+    resolve_incident(
+        "A disk has no space left.", demo, "demo",
+        message=follower["name"], manual=lambda _: succeed(demo, "start", follower["name"], "demo"),
+    )  # fmt: skip
+
+
+@pytest.mark.slow
+def test_full_database(cli, tmp_path):
+    with running(tmp_path / "c", 1, extra=["--quota-backend-bytes=1000000"]) as cluster:
+        with pytest.raises(subprocess.CalledProcessError) as refusal:
+            for _ in range(60):
+                cluster.etcdctl("put", "key", "x" * 100_000)
+        assert "space exceeded" in refusal.value.stderr
+        resolve_incident("The database reaches its quota.", cli, *endpoints(cluster), message="NOSPACE")
+
+
+@pytest.mark.slow
+def test_alarm_outlives_its_member(demo):
+    """https://github.com/etcd-io/etcd/issues/14379"""
+    url = demo.rows()[0]["endpoint"]
+    raise_alarm(url, 0xDEAD, "NOSPACE")
+    resolve_incident("A NOSPACE alarm remains for a member that was removed.", demo, "demo", message="dead")
+    etcdctl([url], "put", "key", "value")
+
+
+@pytest.mark.slow
+def test_flood_of_writes(cli, tmp_path, monkeypatch):
+    # How fast the writer is depends on the machine.
+    monkeypatch.setattr("etcdtui.runtime.writes.MANY", 1)
+    with running(tmp_path / "c", 1) as cluster, contextlib.ExitStack() as writer:
+        writer.enter_context(Writer(cluster.urls, pause=0))
+        resolve_incident(
+            "One client floods the store.", cli, *endpoints(cluster), "--writes", "0.5s",
+            message="100 % are below writer/", manual=lambda _: writer.close(),
+        )  # fmt: skip
+
+
+# -- data ----------------------------------------------------------------------------------
+
+
+def edit_database(demo, name, edit):
+    """Stop a member, replace the content of its database by `edit(content)`, and start it again."""
+    succeed(demo, "stop", name, "demo")
+    database = demo.demo / name / "member" / "snap" / "db"
+    database.write_bytes(edit(database.read_bytes()))
+    succeed(demo, "start", name, "demo")
+
+
+def change_a_value(demo):
+    """etcd's database has no checksums for values."""
+    etcdctl([row_of(demo, "n2")["endpoint"]], "put", "key", "a value that every member has")
+    edit_database(demo, "n2", lambda data: data.replace(b"a value that every", b"a value that never"))
+
+
+@pytest.mark.slow
+def test_changed_byte(demo):
+    change_a_value(demo)
+    resolve_incident("A byte in a database has changed.", demo, "demo", "--data", message="^n2 has different")
+
+
+@pytest.mark.slow
+def test_corrupt_alarm_that_names_the_wrong_member(demo):
+    change_a_value(demo)
+    first = row_of(demo, "n1")
+    raise_alarm(first["endpoint"], int(first["id"], 16), "CORRUPT")
+    refused = demo("replace-member", "n1", "demo", "--diverged", "--yes")
+    assert refused.returncode and "differs" in refused.stdout + refused.stderr, refused
+    assert row_of(demo, "n1")["id"] == first["id"]
+    resolve_incident("etcd raises the alarm CORRUPT.", demo, "demo", message="^n2 has different")
+
+
+@pytest.mark.slow
+def test_skipped_writes(demo):
+    """The old keys with the new consistent index, as etcd 3.5.0 to 3.5.2 left them after a crash."""
+    url, copies = row_of(demo, "n2")["endpoint"], []
+    edit_database(demo, "n2", lambda data: copies.append(data) or data)
+    for key in "abcde":
+        etcdctl([url], "put", key, "x")
+    index = re.compile(rb"(?<=consistent_index)\0{4}.{4}", re.DOTALL)
+    edit_database(demo, "n2", lambda data: index.sub(lambda _: max(index.findall(data)), copies[0]))
+    assert not etcdctl([url], "get", "e")
+    for command in (["status"], ["health"], ["diagnose", "--data"], ["report"]):
+        done = demo(*command, "demo")
+        assert "n2 has lost writes" in done.stdout + done.stderr and "the same data" not in done.stdout, done
+    with Writer([row_of(demo, "n1")["endpoint"]], pause=0.05):
+        assert problems(demo, "demo")[0]["check"] == "data"
+    resolve_incident("A member has skipped writes.", demo, "demo", message="^n2 has lost writes")
+    assert etcdctl([url], "get", "e")
+
+
+@pytest.mark.slow
+def test_damaged_log(demo):
+    succeed(demo, "stop", "n2", "demo")
+    log = next((demo.demo / "n2" / "member" / "wal").glob("*.wal"))
+    data = bytearray(log.read_bytes())
+    data[200:260] = bytes(60)
+    log.write_bytes(data)
+    assert demo("start", "n2", "demo", "--yes").returncode == 3
+    demo("start", "n2", "demo", "--yes", "--override", "demo")
+    resolve_incident("The WAL of a member is damaged.", demo, "demo", message="n2")
+
+
+@pytest.mark.slow
+def test_emptied_disk(demo):
+    succeed(demo, "stop", "n2", "demo")
+    shutil.rmtree(demo.demo / "n2")
+    assert "start-node" not in [finding["remedy"] for finding in problems(demo, "demo")]
+    resolve_incident("The data directory of a member is gone.", demo, "demo", message="n2")
+
+
+@pytest.mark.slow
+def test_older_snapshot_restored(cli, tmp_path):
     saved = tmp_path / "saved.db"
     with running(tmp_path / "c", 1) as cluster:
         (member,) = cluster.procs
@@ -81,17 +394,12 @@ def test_a_restore_that_turned_time_back(cli: Cli, tmp_path: Path) -> None:
         cluster.etcdctl("snapshot", "save", str(saved))
         for number in range(20):
             cluster.etcdctl("put", "key", f"{number}")
-        assert diagnosed(cli, *urls(cluster)) == (0, [])
+        assert problems(cli, *endpoints(cluster)) == []
 
-        def restore(*more: str) -> None:
+        def restore(*more):
             member.kill()
-            member.data_dir.rename(member.data_dir.with_name(f"old{len(more)}"))
-            flags = (
-                "--name",
-                "--initial-cluster",
-                "--initial-cluster-token",
-                "--initial-advertise-peer-urls",
-            )
+            shutil.rmtree(member.data_dir)
+            flags = "--name", "--initial-cluster", "--initial-cluster-token", "--initial-advertise-peer-urls"
             given = [word for flag in flags for word in (flag, member.argv[member.argv.index(flag) + 1])]
             command = [str(etcd(tool="etcdutl")), "snapshot", "restore", str(saved), *given, *more]
             subprocess.run([*command, "--data-dir", str(member.data_dir)], check=True, capture_output=True)
@@ -99,86 +407,70 @@ def test_a_restore_that_turned_time_back(cli: Cli, tmp_path: Path) -> None:
             cluster.wait_healthy()
 
         restore()
-        code, found = diagnosed(cli, *urls(cluster))
-        assert (code, found[0]["check"]) == (6, "restored data")
-        assert "the revision is 2, and was 22" in found[0]["message"]
-        restore("--bump-revision", "1000", "--mark-compacted")
-        assert diagnosed(cli, *urls(cluster)) == (0, [])
-
-
-def test_a_flood_of_keys_below_one_prefix(cli: Cli, tmp_path: Path) -> None:
-    """Whether it is a finding depends on how fast the machine writes."""
-    with running(tmp_path / "c", 1) as cluster, Writer(cluster.urls, pause=0):
-        done = cli("diagnose", *urls(cluster), "--watch", "0.6s", "--writes", "1s", "-o", "json")
-    found = json.loads(done.stdout)
-    assert [each["check"] for each in found] == ["writes"]
-    assert "100 % are below writer/, " in found[0]["message"]
-
-
-def test_a_certificate_that_has_expired(cli: Cli, tmp_path: Path) -> None:
-    pki = make_pki(tmp_path / "pki", days=-0.02)
-    cluster = make_cluster(tmp_path / "c", 1, tls=pki)
-    files = ("--cacert", str(pki.ca), "--cert", str(pki.client_cert), "--key", str(pki.client_key))
-    try:
-        cluster.start()
-        wait_until(lambda: b"ready to serve" in cluster.procs[0].log.read_bytes(), "it serves")
-        done = cli("diagnose", *urls(cluster), *files, "-o", "json")
-    finally:
-        cluster.close()
-    found = json.loads(done.stdout)
-    assert (found[0]["severity"], found[0]["check"]) == ("critical", "certificates")
-
-
-def test_most_members_are_gone(cli: Cli, tmp_path: Path) -> None:
-    with running(tmp_path / "c") as cluster:
-        for proc in cluster.procs[1:]:
-            proc.kill()
-        done = cli("diagnose", *urls(cluster), "-o", "json")
-        found = json.loads(done.stdout)
-        assert done.returncode == 5
-        assert (found[0]["severity"], found[0]["check"]) == ("critical", "quorum")
-        for proc in cluster.procs[1:]:
-            proc.start()
-        cluster.wait_healthy()
-        wait_until(lambda: diagnosed(cli, *urls(cluster)) == (0, []), "nothing is wrong any more", 30)
-
-
-def test_a_disk_without_space(demo: Cli) -> None:
-    """The kernel cannot write what a follower has put into its log."""
-    strace = shutil.which("strace") or missing("strace", "apt-get install strace")
-    rows = demo.json("status", "demo", "-o", "json")
-    follower = next(row for row in rows if not row["is_leader"])
-    refuse = "inject=fdatasync:error=ENOSPC"
-    argv = [strace, "-f", "-q", "-o", os.devnull, "-p", str(follower["pid"]), "-e", refuse]
-    with subprocess.Popen(argv) as full:
-        leader = next(row for row in rows if row["is_leader"])
-
-        def ended() -> bool:
-            # strace may not be there yet at the first write.
-            etcdctl([leader["endpoint"]], "put", "key", "value")
-            return full.poll() is not None
-
-        wait_until(ended, "the follower ends", 30)
-    code, found = diagnosed(demo, "demo")
-    assert (code, found[0]["check"]) == (1, "disk space")
-    assert follower["name"] in found[0]["message"]
-    assert demo("start", follower["name"], "demo", "--yes").returncode == 0
-    wait_until(lambda: diagnosed(demo, "demo") == (0, []), "nothing is wrong any more", 30)
+        resolve_incident(
+            "An older snapshot was restored.", cli, *endpoints(cluster), message="is 2, and was 22",
+            manual=lambda _: restore("--bump-revision", "1000", "--mark-compacted"),
+        )  # fmt: skip
 
 
 @pytest.mark.slow
-def test_a_member_whose_address_has_changed(demo: Cli) -> None:
-    """Its peers still look for it where the member list says, as after a new lease of a machine's address."""
-    assert demo("stop", "n2", "demo", "--yes").returncode == 0
-    file = demo.demo / "cluster.json"
-    known = json.loads(file.read_text())
-    old, new = known["nodes"][1]["peer_url"], f"http://127.0.0.1:{free_ports(1)[0]}"
-    known["nodes"][1]["peer_url"] = new
-    file.write_text(json.dumps(known))
-    demo("start", "n2", "demo", "--yes")
-    code, found = diagnosed(demo, "demo")
-    assert (code, found[0]["check"], found[0]["remedy"]) == (1, "peer URLs", "update-peer-urls"), found
-    assert found[0]["message"] == f"n2 has moved to {new}, and the member list has {old}"
-    done = demo("update-peer-urls", "n2", new, "demo", "--yes")
-    assert done.returncode == 0, done
-    wait_until(lambda: diagnosed(demo, "demo") == (0, []), "nothing is wrong any more", 30)
+def test_split_brain(cli, tmp_path):
+    """https://github.com/gardener/etcd-druid/issues/1022: two leaders, and member lists that differ."""
+    with running(tmp_path / "c") as cluster:
+        odd = cluster.procs[2]
+        odd.kill()
+        # The others would stop once it tells them that they were removed.
+        odd.argv[odd.argv.index("--listen-peer-urls") + 1] = f"http://127.0.0.1:{free_ports(1)[0]}"
+        odd.argv.append("--force-new-cluster")
+        odd.start()
+        cluster.wait_healthy()
+
+        def rejoin(_finding):
+            odd.kill()
+            members = json.loads(cluster.etcdctl("member", "list", "-w", "json", endpoints=cluster.urls[:1]))
+            cluster.change(
+                "remove", next(f"{m['ID']:x}" for m in members["members"] if m["name"] == odd.name)
+            )
+            cluster.change("add", odd.name, f"--peer-urls={odd.peer_url}")
+            shutil.rmtree(odd.data_dir)
+            odd.argv[-1:] = "--initial-cluster-state=existing", f"--listen-peer-urls={odd.peer_url}"
+            odd.start()
+
+        resolve_incident(
+            "One member was restarted with `--force-new-cluster`.", cli, *endpoints(cluster),
+            message="n3", manual=rejoin,
+        )  # fmt: skip
+
+
+def test_separate_processes_with_the_same_identity(cli, tmp_path):
+    """Members that are started with the default peer URL all get the same cluster ID and member ID."""
+    first, second = (make_cluster(tmp_path / side / "c", 1) for side in "ab")
+    (original,), (clone,) = first.procs, second.procs
+    clone.argv += [
+        f"--initial-advertise-peer-urls={original.peer_url}",
+        f"--initial-cluster=n1={original.peer_url}",
+    ]
+    target = ["--endpoints", f"{original.client_url},{clone.client_url}"]
+    try:
+        for cluster in (first, second):
+            cluster.start()
+            cluster.wait_healthy()
+        status = cli("status", *target, "-o", "json")
+        assert (status.returncode, len(json.loads(status.stdout))) == (1, 2), status
+
+        def keep_one(_finding):
+            # The address now leads to the member that is kept.
+            clone.kill()
+            original.kill()
+            original.argv.append(f"--listen-client-urls={original.client_url},{clone.client_url}")
+            original.start()
+            first.wait_healthy()
+
+        resolve_incident(
+            "Two machines run separate clusters with the same IDs.", cli, *target,
+            message="different etcd processes with the same member ID", manual=keep_one,
+        )  # fmt: skip
+        assert len(cli.json("status", *target, "-o", "json")) == 1
+    finally:
+        first.close()
+        second.close()

@@ -8,6 +8,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from itertools import product
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.model.versions import Version, known_defect, parse_version
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
+from tests.support.balancer import behind
 from tests.support.etcd import EtcdCluster, running
 from tests.support.pki import make_pki
 from tests.support.sshd import keygen, sshds
@@ -84,7 +86,20 @@ def local(root: Path, size: int, version: str) -> Iterator[Staged]:
         provider.shutdown(everything=True)
 
 
-WAYS = {"endpoints": endpoints, "tls": tls, "ssh": ssh, "local": local}
+@contextmanager
+def proxied(kind: str, root: Path, size: int, version: str) -> Iterator[Staged]:
+    with behind(kind, root, size, version) as (cluster, url):
+        yield cluster.urls, None, ("--endpoints", url)
+
+
+WAYS = {
+    "endpoints": endpoints,
+    "gateway": partial(proxied, "gateway"),
+    "grpc-proxy": partial(proxied, "grpc-proxy"),
+    "tls": tls,
+    "ssh": ssh,
+    "local": local,
+}
 
 
 def main() -> int:

@@ -133,8 +133,7 @@ def test_members_that_are_down_or_never_started() -> None:
     assert [f.severity for f in found] == [Severity.WARNING] * 2
     assert "n2 is down: refused" in {f.message for f in found}
     assert any(
-        "member ff (http://h9:2380) was added but never started: it counts for quorum all the same; start "
-        "its node, or remove the member" in f.message
+        "member ff (http://h9:2380) was added but never started, and it counts for quorum" in f.message
         for f in found
     )
 
@@ -162,7 +161,7 @@ def test_a_learner_waits() -> None:
     learner = Member(9, "n9", ("http://h9:2380",), (), is_learner=True)
     assert one(snapshot(also=[learner]), "learners") == (
         Severity.WARNING,
-        "n9 is a learner that was not promoted: start its node, or remove it",
+        "n9 is a learner that was not promoted: it does not respond",
     )
 
 
@@ -188,15 +187,18 @@ def test_a_node_without_a_member() -> None:
     assert one(with_nodes(*nodes), "nodes") == (Severity.OK, "a member runs on each of 3 nodes")
     severity, text = one(with_nodes(*nodes, Node("n4", RunState.STOPPED)), "nodes")
     assert severity is Severity.WARNING
-    assert text.startswith("n4 is stopped and no member of this cluster runs on it: replace it")
+    assert text.startswith("n4 is stopped and no member of this cluster runs on it")
 
 
 def test_alarms() -> None:
     assert one(snapshot(alarms=(Alarm(2, "NOSPACE"),)), "alarms") == (Severity.CRITICAL, "NOSPACE on n2")
     raised = of(snapshot(alarms=(Alarm(1, "CORRUPT"), Alarm(2, "NOSPACE"))), "alarms")
-    assert [finding.remedy for finding in raised] == ["disarm-alarm", "free-space"]
+    assert [finding.remedy for finding in raised] == ["replace-member", "free-space"]
+    of_removed_members = of(snapshot(alarms=(Alarm(9, "CORRUPT"), Alarm(9, "NOSPACE"))), "alarms")
+    assert [finding.remedy for finding in of_removed_members] == ["disarm-alarm"] * 2
+    assert [finding.remedy for finding in of(snapshot(alarms=(Alarm(0, "CORRUPT"),)), "alarms")] == [""]
     found = one(snapshot(alarms=None, alarms_error="not permitted"), "alarms")
-    assert found == (Severity.WARNING, "the alarms could not be read: not permitted")
+    assert found == (Severity.NOT_CHECKED, "not permitted")
 
 
 def test_a_foreign_endpoint() -> None:

@@ -5,13 +5,11 @@ from __future__ import annotations
 import pytest
 
 from etcdtui.model.bootstrap import KubeBootstrap, planned_version, problems
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.rules import in_brief
-from etcdtui.model.health import Finding
 from etcdtui.model.upgrade import upgrade_notes
 from etcdtui.model.versions import (
     Version,
+    first_fixed,
     forces_soundly,
     known_defect,
     known_issues,
@@ -59,17 +57,22 @@ def test_everything_about_a_release_is_shown() -> None:
     expected = known_issues(version)
     assert len(expected) > 10 and known_defect(version) == expected[0]
     found = [f for f in findings(running("3.5.5", "3.5.5", "3.6.17")) if f.check == "known issues"]
-    assert [f.message for f in found] == [f"etcd 3.5.5 (n1, n2) {issue}" for issue in expected]
+    (finding,) = found
+    assert (
+        finding.message == f"etcd 3.5.5 (n1, n2) has {len(expected)} known issues: upgrade to 3.6.17 or newer"
+    )
+    assert finding.details == tuple(f"etcd 3.5.5 {issue}" for issue in expected)
     line = f"etcd 3.5.5 {'; '.join(expected)}"
     assert upgrade_notes(running("3.5.4"), version) == (line,)
     assert [problem.text for problem in problems(KubeBootstrap(version="3.5.5"))] == [line]
 
 
-def test_a_line_with_little_room_sums_them_up() -> None:
-    skew = Finding("version skew", Severity.WARNING, "a")
-    one, two = (Finding("known issues", Severity.WARNING, text) for text in "bc")
-    assert in_brief([skew, one]) == (one, skew)
-    assert [f.message for f in in_brief([skew, one, two])] == ["2 known issues of the releases in use", "a"]
+@pytest.mark.parametrize(
+    ("version", "target"),
+    [("3.4.23", "3.5.33"), ("3.5.1", "3.5.33"), ("3.6.0", "3.6.14"), ("3.7.4", "3.7.4")],
+)
+def test_recommended_version_has_no_known_issues(version, target):
+    assert str(first_fixed(parse_version(version))) == target
 
 
 def test_new_clusters_get_a_release_without_known_issues() -> None:

@@ -102,7 +102,7 @@ def test_messages_lost_while_a_member_was_down_are_not_a_network_problem(up_for:
     back = replace(second, reading=replace(second.reading, answering_since=shot.taken_at - up_for))
     seen = replace(shot, rows=(first, back, *others), measures={first.endpoint: lost})
     told = [finding.message for finding in performance(seen) if finding.check == "network"]
-    assert told == (["n1 does not reach n2: 9 messages a second are lost"] if found else [])
+    assert told == (["n1 cannot reach n2: 9 messages per second are lost"] if found else [])
 
 
 def performing(*measures: Measures, **node: object) -> list[str]:
@@ -120,7 +120,7 @@ def test_only_certain_clock_skew_is_reported() -> None:
     one, near = Measures(0, clock=(-0.5, 0.4)), Measures(0, clock=(1.3, 2.0))
     assert performing(one, near) == []
     assert performing(one, Measures(0, clock=(3.5, 4.4)), near) == [
-        "the clock of n2 is 3s ahead of that of n1"
+        "the clock of n2 is 3s ahead of the clock of n1"
     ]
 
 
@@ -129,11 +129,11 @@ def test_member_near_its_memory_limit_is_reported() -> None:
     assert performing(its) == []
     assert performing(its, memory_limit=2_000_000_000) == []
     assert performing(its, memory_limit=1_000_000_000) == [
-        "n1 uses 950 MB of its memory limit of 1.0 GB: the system kills it at the limit"
+        "n1 uses 950 MB of its memory limit of 1.0 GB: it will be OOM-killed at the limit"
     ]
 
 
 def test_oom_killed_member_is_reported() -> None:
     started = healthy().wall_time - 60
     (told,) = performing(Measures(0, started=started), restarts=2, last_end="OOMKilled 137")
-    assert told == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in all"
+    assert told == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in total"

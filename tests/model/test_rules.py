@@ -48,9 +48,9 @@ def test_the_documentation_has_the_same_table() -> None:
 
 @pytest.mark.parametrize(
     ("free", "found"),
-    [(90, (Severity.CRITICAL, "n1: disk full: 90 MB free of 20 GB; etcd ends when it is full")),
-     (1500, (Severity.WARNING, "n1: disk almost full: 1.5 GB free of 20 GB; etcd ends when it is full")),
-     (3000, (Severity.OK, "the disks of the data have room"))],
+    [(90, (Severity.CRITICAL, "n1: disk full: 90 MB free of 20 GB; etcd exits when it is full")),
+     (1500, (Severity.WARNING, "n1: disk almost full: 1.5 GB free of 20 GB; etcd exits when it is full")),
+     (3000, (Severity.OK, "the data disks have enough free space"))],
 )  # fmt: skip
 def test_a_disk_that_fills(free: int, found: tuple[Severity, str]) -> None:
     shot = healthy()

@@ -151,7 +151,7 @@ def test_an_enabled_downgrade_is_the_version_of_the_cluster() -> None:
     shut = [gate for gate in upgrade_gates(enabled, Version((3, 7, 4))) if gate.hard]
     assert "the cluster version is already 3.5: upgrade to 3.6.17 first" in shut[0].text
     assert closed(upgrade_gates(enabled, Version((3, 6, 17)))) == []
-    assert "a downgrade to 3.5.0 is enabled and has not ended" in str(findings(enabled))
+    assert "a downgrade to 3.5.0 is enabled and not finished" in str(findings(enabled))
 
 
 def test_a_database_without_quota_is_never_full() -> None:

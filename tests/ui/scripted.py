@@ -267,6 +267,9 @@ class ScriptedSession(Session):
     def keep_history(self) -> None:
         """Do nothing: the test provides the history."""
 
+    def watch_remedies(self) -> None:
+        """All remedies count as possible."""
+
     def attend(self, tell: Callable[[str], None] | None = None) -> None:
         """Do nothing: the profile has no background tasks."""
 

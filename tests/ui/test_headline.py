@@ -43,7 +43,7 @@ PROBLEMS: dict[str, tuple[ClusterSnapshot, str, str]] = {
     ),
     "no quorum": (SCENES["quorum_lost"](), "No quorum  writes are rejected: n1, n2 are down", "A"),
     "the database is full": (SCENES["nospace"](), "writes rejected: database full", "N"),
-    "data differ": (replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),)), "Alarm CORRUPT on n2", "M"),
+    "data differ": (replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),)), "Alarm CORRUPT on n2", "R"),
     "a warning that is long": (SCENES["learner"](), " · ▲ n4 is a learner", "c"),
     "a flag is missing": (_hinted("set the name that the certificate carries: --server-name"),
                           "No answer: set the name that the certificate carries: --server-name", "c"),

@@ -6,16 +6,18 @@ data. Checks that need more than the polled state are listed in `etcdtui.runtime
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.events import Severity
 from etcdtui.model.findings import availability, consistency, metrics, startup, storage, versions
 from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.rules import link_causes
-from etcdtui.model.health import Finding
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural
 
 _Check = Callable[[ClusterSnapshot], Iterator[Finding]]
@@ -23,8 +25,38 @@ _Check = Callable[[ClusterSnapshot], Iterator[Finding]]
 
 @lru_cache(maxsize=2)
 def findings(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
-    """Run all checks in a fixed order. The remedies of the result are not planned yet."""
-    return link_causes(finding for check in _CHECKS for finding in check(snapshot))
+    """Run all checks in a fixed order. Each remedy is the first candidate not known to be refused."""
+    results = combine(snapshot, (finding for check in _CHECKS for finding in check(snapshot)))
+    if not snapshot.refused_remedies:
+        return results
+    return tuple(_skip_refused(finding, snapshot.refused_remedies) for finding in results)
+
+
+def combine(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> tuple[Finding, ...]:
+    """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
+    linked = link_causes(dict.fromkeys(results))
+    silent = {row.key for row in snapshot.rows if not row.reading.answered}
+    down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
+    broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}
+    if not broken:
+        return linked
+
+    def avoid_broken(finding: Finding) -> Finding:
+        if finding.check == "quorum" and finding.severity is Severity.CRITICAL:
+            candidates = availability.quorum_remedies(snapshot, broken)
+        elif finding.check == "members":
+            candidates = tuple(remedy for remedy in finding.remedies if remedy.action != "start-all")
+        else:
+            return finding
+        best = candidates[0] if candidates else Remedy("")
+        return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=candidates)
+
+    return tuple(map(avoid_broken, linked))
+
+
+def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
+    best = next((remedy for remedy in finding.remedies if remedy.key not in refused), Remedy(""))
+    return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=finding.remedies)
 
 
 def _voter_count(snapshot: ClusterSnapshot) -> Iterator[Finding]:
@@ -33,7 +65,9 @@ def _voter_count(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     voters = sum(1 for member in snapshot.members if not member.is_learner)
     if voters and voters % 2 == 0:
         yield _warning(
-            "number of voters", f"{voters} is even: it tolerates no more failures than {voters - 1} would"
+            "number of voters",
+            f"{voters} is even: it tolerates no more failures than {voters - 1} would",
+            manual="add or remove one voter",
         )
     else:
         yield _ok("number of voters", plural(voters, "voter"))
@@ -45,6 +79,7 @@ _CHECKS: tuple[_Check, ...] = (
     availability.members,
     startup.failures,
     consistency.identity,
+    consistency.revisions,
     _voter_count,
     availability.advertised,
     availability.learners,

@@ -2,68 +2,53 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
 
 from etcdtui.model.advertised import advertises_loopback, peer_hosts
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState, State
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Route, RunState, State
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import critical, names, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
+from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.membership import predict_promote
-from etcdtui.model.quorum import quorum_status, views, waits_for_peers
+from etcdtui.model.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
 
-
-def _silent_cause(row: EndpointRow) -> str:
-    """Return why a member does not respond, as far as its node or the connection tells; else nothing."""
-    state = row.node.run_state if row.node is not None else RunState.UNKNOWN
-    if state is RunState.FROZEN:
-        return "Its process was stopped by a signal and can go on: kill -CONT."
-    if state is RunState.STOPPED:
-        return "Its etcd was stopped."
-    if state is RunState.FAILED:
-        return "Its etcd has ended by itself: see its log."
-    return as_sentence(row.reading.hint)
-
-
-def _start(row: EndpointRow) -> tuple[Remedy, ...]:
-    """Return the action that starts a row's node; empty if it has not ended."""
-    return (Remedy("start-node", row.key),) if row.node is not None and row.node.run_state.has_ended else ()
+_DATA_IS_GONE = ("damaged data", "lost data")
+"""Checks that mean that a member will never start with its data again."""
 
 
 def leader(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Check that the voters agree on a leader."""
-    name = "leader agreement"
-    voters = [(row, s) for row, s in snapshot.answering if row.is_voter]
+    check = "leader agreement"
+    voters = [(row, status) for row, status in snapshot.answering if row.is_voter]
     if not voters:
-        yield replace(critical(name, "leader unknown: no voter is responding"), follows="members")
+        yield critical(check, "leader unknown: no voter is responding", follows="members")
         return
-    claimants = [row for row, s in voters if s.is_leader]
-    without = [row for row, s in voters if not s.leader]
-    seats = {(s.leader, s.raft_term) for _, s in voters}
-    if len(without) == len(voters):
-        why, now = "", quorum_status(snapshot)
-        if now.known and len(voters) >= now.quorum:
-            why = f", though {len(voters)} respond: check that they reach each other at their peer URLs"
-        found = critical(name, f"no leader: no voter knows one{why}")
-        yield found if why or not now.known else replace(found, follows="quorum")
+    claimants = [row for row, status in voters if status.is_leader]
+    leaderless = [row for row, status in voters if not status.leader]
+    leaderships = {(status.leader, status.raft_term) for _, status in voters}
+    check_network = "check the network and the firewalls between the peer URLs"
+    if len(leaderless) == len(voters):
+        text, status = "no leader: no voter knows one", quorum_status(snapshot)
+        if status.known and len(voters) >= status.quorum:
+            text += f", though {len(voters)} respond: check that they reach each other at their peer URLs"
+        yield critical(check, text, follows="quorum" if status.known and len(voters) < status.quorum else "")
     elif len(claimants) > 1:
-        yield critical(name, f"{len(claimants)} members claim to be the leader: {names(claimants)}")
-    elif without:
-        yield critical(name, f"{names(without)} cut off from the leader: {sanitize(views(snapshot), 200)}")
-    elif len({leader for leader, _ in seats}) > 1:
-        answers = ", ".join(
-            f"{sanitize(row.name, 60)} says {_label(snapshot, s.leader)}" for row, s in voters
-        )
-        yield critical(name, f"the voters disagree about the leader: {answers}")
-    elif len(seats) > 1:
-        terms = ", ".join(str(term) for term in sorted({term for _, term in seats}))
-        yield warning(name, f"the voters agree on the leader and differ in the raft term: {terms}")
+        yield critical(check, f"{len(claimants)} members claim to be the leader: {names(claimants)}")
+    elif leaderless:
+        text = f"{names(leaderless)} cut off from the leader: {sanitize(views(snapshot), 200)}"
+        yield critical(check, text, manual=check_network)
+    elif len({leader_id for leader_id, _ in leaderships}) > 1:
+        claims = ", ".join(f"{names([row])} says {_label(snapshot, s.leader)}" for row, s in voters)
+        yield critical(check, f"the voters disagree about the leader: {claims}", manual=check_network)
+    elif len(leaderships) > 1:
+        terms = ", ".join(str(term) for term in sorted({term for _, term in leaderships}))
+        yield warning(check, f"the voters agree on the leader and differ in the raft term: {terms}")
     else:
-        leader_id, term = next(iter(seats))
-        who = _label(snapshot, leader_id)
-        yield ok(name, f"{plural(len(voters), 'answering voter')}: the leader is {who} in term {term}")
+        leader_id, term = next(iter(leaderships))
+        count = plural(len(voters), "answering voter")
+        yield ok(check, f"{count}: the leader is {_label(snapshot, leader_id)} in term {term}")
 
 
 def _label(snapshot: ClusterSnapshot, member_id: int) -> str:
@@ -72,111 +57,216 @@ def _label(snapshot: ClusterSnapshot, member_id: int) -> str:
 
 def quorum(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Check that enough voters are healthy."""
-    name, now = "quorum", quorum_status(snapshot)
-    if not now.known:
-        found = warning(name, "unknown: the member list could not be read")
-        yield found if snapshot.answers else replace(found, follows="members")
-    elif now.is_uncertain:
-        yield warning(name, now.sentence())
-    elif not now.has_quorum:
-        silent = [row for row in snapshot.voters if not row.reading.answered]
-        cause = f"Etcd rejects writes until enough of {names(silent)} respond again." if silent else ""
-        yield replace(critical(name, now.sentence()), cause=cause)
-    elif not now.failure_tolerance and now.voters > 1:
-        cause = "If one more voter fails, etcd rejects all writes."
-        yield replace(warning(name, now.sentence()), cause=cause)
+    check, status = "quorum", quorum_status(snapshot)
+    if status.confirmed:
+        yield ok(check, status.sentence())
+    elif snapshot.behind_proxy:
+        yield critical(check, "a linearizable read through the gRPC proxy failed")
+    elif not status.known:
+        text = "unknown: the member list could not be read"
+        yield warning(check, text, follows="" if snapshot.answers else "members")
+    elif status.is_uncertain:
+        yield warning(check, status.sentence(), cause="Too few voters can be reached from here to tell.")
+    elif not status.has_quorum:
+        yield _quorum_lost(snapshot, status.sentence())
+    elif not status.failure_tolerance and status.voters > 1:
+        yield warning(check, status.sentence(), cause="If one more voter fails, etcd rejects all writes.")
     else:
-        yield ok(name, now.sentence())
+        yield ok(check, status.sentence())
+
+
+def _quorum_lost(snapshot: ClusterSnapshot, message: str) -> Finding:
+    silent = [row for row in snapshot.voters if not row.reading.answered]
+    if not silent:
+        return critical("quorum", message)
+    started = [row for row in silent if row.member is None or row.member.started]
+    cause = f"Etcd rejects writes until enough of {names(silent)} respond again."
+    if len(started) < len(silent):
+        cause += " A voter that was added but never started counts too, and removing it needs a quorum."
+    manual = (
+        f"start {names(started or silent)}. If too few can return, stop all members, back up the data "
+        "directory of the member with the highest raft index, and start it once with --force-new-cluster"
+    )
+    return critical("quorum", message, *quorum_remedies(snapshot, {}), cause=cause, manual=manual)
+
+
+def quorum_remedies(snapshot: ClusterSnapshot, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
+    """Return the candidates for a lost quorum: start members if that is enough, otherwise recover.
+
+    Args:
+        broken: by row key, the check that explains why that member cannot start.
+    """
+    stopped = [row for row in snapshot.voters if _start(row)]
+    startable = [row for row in stopped if row.key not in broken]
+    running = sum(runs(row) and row.key not in broken for row in snapshot.voters)
+    if startable and running + len(startable) >= quorum_of(len(snapshot.voters)):
+        start_all = (Remedy("start-all"),) if len(startable) > 1 and startable == stopped else ()
+        return (*start_all, *_start(startable[0]))
+    if not snapshot.nodes or any(check not in _DATA_IS_GONE for check in broken.values()):
+        # Recovery can lose writes. A full disk or an expired certificate is fixed without it.
+        return ()
+    # Its guard assumes that every stopped node can be started.
+    return (Remedy("recover-quorum", override=bool(broken)),)
+
+
+def _start(row: EndpointRow) -> tuple[Remedy, ...]:
+    """Return the remedy that starts a row's node, if its process has exited."""
+    return (Remedy("start-node", row.key),) if row.node is not None and row.node.run_state.has_ended else ()
 
 
 def members(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report members that do not respond."""
-    name = "members"
-    bad = False
+    check = "members"
+    if snapshot.behind_proxy:
+        yield not_checked(check, snapshot.members_error)
+        return
+    results = []
     if snapshot.members_error:
-        bad = True
-        found = warning(name, f"the member list could not be read: {sanitize(snapshot.members_error, 200)}")
-        yield found if snapshot.answers else replace(found, follows=name)
+        text = f"the member list could not be read: {sanitize(snapshot.members_error, 200)}"
+        results.append(warning(check, text, follows="" if snapshot.answers else check))
+    hidden = []
     for row in snapshot.rows:
         if row.member is not None and not row.member.started:
-            bad = True
-            urls = sanitize(", ".join(row.member.peer_urls), 120)
-            counts = "" if row.member.is_learner else "it counts for quorum all the same; "
-            text = f"member {row.member.hex_id} ({urls}) was added but never started"
-            what = f"{counts}start its node, or remove the member"
-            yield warning(name, f"{text}: {what}", *_start(row), row=row.key)
+            results.append(_never_started(row, row.member))
+        elif row.reading.route is Route.HIDDEN:
+            if peers_see(snapshot, row) is False:
+                text = f"{names([row])} is down: its peers are not connected to it"
+                results.append(warning(check, text, row=row.key, manual=_inspect(row)))
+            else:
+                hidden.append(row)
         elif row.state is State.UNKNOWN and row.reading.read_at is None:
-            # It is about to be read, or was only guessed from the name of a host.
+            # It is about to be polled, or its URL was only guessed from a host name.
             continue
         elif row.state in (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED) and row.endpoint:
-            bad = True
-            frozen = row.node is not None and row.node.run_state is RunState.FROZEN
-            reason = row.node.detail if row.node is not None and frozen else row.reading.reason
-            state = "frozen" if frozen else row.state.value
-            waits = waits_for_peers(snapshot, row)
-            problem = "runs and waits for its peers" if waits else f"is {state}: {sanitize(reason, 200)}"
-            text = f"{sanitize(row.name, 60)} {problem}"
-            # Where nothing answers, this is the reason for everything else.
-            make = warning if snapshot.answers or snapshot.members_known else critical
-            found = make(name, text, *_start(row), row=row.key)
-            yield replace(found, follows=name) if waits else replace(found, cause=_silent_cause(row))
-    if not bad and snapshot.rows:
-        yield ok(name, f"{plural(len(snapshot.rows), 'endpoint')} answered")
+            results.append(_not_responding(snapshot, row))
+    if hidden:
+        results.append(not_checked(check, f"{names(hidden)} cannot be reached at the advertised client URLs"))
+    yield from results
+    if not results and snapshot.rows:
+        yield ok(check, f"{plural(len(snapshot.rows), 'endpoint')} answered")
+
+
+def _never_started(row: EndpointRow, member: Member) -> Finding:
+    urls = sanitize(", ".join(member.peer_urls), 120)
+    votes = "" if member.is_learner else ", and it counts for quorum"
+    # The process of a member that is joining runs before the member has published its name.
+    remove = () if runs(row) else (Remedy("remove-member", row.key),)
+    return warning(
+        "members",
+        f"member {member.hex_id} ({urls}) was added but never started{votes}",
+        *_start(row),
+        *remove,
+        row=row.key,
+        cause="Its etcd was not started after `member add`, or the peer URL is wrong.",
+        manual=f"start etcd at {urls} with --initial-cluster-state=existing",
+    )
+
+
+def _not_responding(snapshot: ClusterSnapshot, row: EndpointRow) -> Finding:
+    check, name, node = "members", names([row]), row.node
+    # If nothing responds, this is the cause of all other findings.
+    severity = Severity.WARNING if snapshot.answers or snapshot.members_known else Severity.CRITICAL
+    reason = sanitize(row.reading.reason, 200)
+    if node is not None and node.run_state is RunState.FROZEN:
+        return problem(
+            severity, check, f"{name} is frozen: {sanitize(node.detail, 200)}", row=row.key,
+            cause="Its process was suspended by a signal.",
+            manual=f"kill -CONT {node.pid}" if node.pid else "send SIGCONT to its process",
+        )  # fmt: skip
+    if waits_for_peers(snapshot, row):
+        return problem(severity, check, f"{name} runs and waits for its peers", row=row.key, follows=check)
+    if row.state is State.DOWN and not _start(row) and peers_see(snapshot, row):
+        return problem(
+            severity, check, f"{name} is unreachable from here: {reason}", row=row.key,
+            cause="Its peers are connected to it, so it runs. Only its client URL fails.",
+            manual=f"check the route and the firewall to {sanitize(row.endpoint, 120)}",
+        )  # fmt: skip
+    causes = {RunState.STOPPED: "Its etcd was stopped.", RunState.FAILED: "Its etcd exited: see its log."}
+    cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
+    candidates = _start(row)
+    own_rows = (other for other in snapshot.rows if other.member is not None or not snapshot.members_known)
+    several = sum(bool(_start(other)) for other in own_rows) > 1
+    # If the quorum is known to be lost, its finding offers to start all members.
+    if candidates and several and (not snapshot.members_known or quorum_status(snapshot).has_quorum):
+        candidates = (Remedy("start-all"), *candidates)
+    text = f"{name} is {row.state.value}: {reason}"
+    manual = _inspect(row) if row.state is State.DOWN else ""
+    return problem(severity, check, text, *candidates, row=row.key, cause=cause, manual=manual)
+
+
+def _inspect(row: EndpointRow) -> str:
+    text = f"check the machine, the etcd process and the log of {names([row])}"
+    if row.member is None:
+        return text
+    return f"{text}. If it is gone for good: etcdctl member remove {row.member.hex_id}"
 
 
 def learners(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report learners that were not promoted."""
-    waiting = [row for row in snapshot.rows if row.member is not None and row.member.is_learner]
-    for row in waiting:
-        what, remedy = "start its node, or remove it", _start(row)
-        if row.reading.answered and row.member is not None:
-            late = predict_promote(snapshot, row.member.id).refused
-            what = "it is still catching up" if late else "it is in sync: promote it, or remove it"
-            remedy = () if late else (Remedy("promote", row.key),)
-        text = f"{names([row])} is a learner that was not promoted: {what}"
-        yield warning("learners", text, *remedy, row=row.key)
+    waiting = [(row, row.member) for row in snapshot.rows if row.member is not None and row.member.is_learner]
+    for row, member in waiting:
+        text = f"{names([row])} is a learner that was not promoted"
+        if row.reading.route is Route.HIDDEN:
+            yield warning("learners", text, row=row.key, manual=f"etcdctl member promote {member.hex_id}")
+        elif not row.reading.answered:
+            yield warning("learners", f"{text}: it does not respond", row=row.key, follows="members")
+        elif predict_promote(snapshot, member.id).refused:
+            yield warning("learners", f"{text}: it is still catching up", row=row.key)
+        else:
+            text += ": it is in sync: promote it, or remove it"
+            yield warning("learners", text, Remedy("promote", row.key))
     if not waiting and snapshot.members_known:
         yield ok("learners", "no learners")
 
 
 def nodes(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Find nodes without a member, as an interrupted change leaves them."""
+    """Report nodes without a member, which an interrupted change can leave behind."""
+    if snapshot.provider_error:
+        yield not_checked("nodes", snapshot.provider_error)
+        return
     if not snapshot.members_known or not snapshot.nodes:
         return
-    nodes = [row for row in snapshot.rows if row.node is not None and row.member is None]
-    # What runs on a host that is not reached is not known.
-    idle = [row for row in nodes if row.node is not None and row.node.run_state is not RunState.UNKNOWN]
-    for row in idle:
-        if row.node is not None:
-            what = f"{names([row])} is {row.node.run_state} and no member of this cluster runs on it"
-            yield warning("nodes", f"{what}: replace it to have a member there again, or remove it")
-    if not idle:
+    idle = [
+        (row, row.node)
+        for row in snapshot.rows
+        if row.node is not None and row.member is None and row.node.run_state is not RunState.UNKNOWN
+    ]
+    for row, node in idle:
+        yield warning(
+            "nodes",
+            f"{names([row])} is {node.run_state} and no member of this cluster runs on it",
+            Remedy("replace-member", row.key),
+            manual="add a new member on this node, or remove the node",
+        )
+    if unknown := [sanitize(node.name, 60) for node in snapshot.nodes if node.run_state is RunState.UNKNOWN]:
+        yield not_checked("nodes", f"the state of {', '.join(unknown)} is unknown")
+    elif not idle:
         yield ok("nodes", f"a member runs on each of {plural(len(snapshot.nodes), 'node')}")
 
 
 def errors(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Report the errors in the members' statuses."""
-    errors = [(row, status, text) for row, status in snapshot.answering for text in status.errors]
-    for row, status, text in errors:
-        found = warning("errors", f"{sanitize(row.name, 60)} reports: {sanitize(text, 200)}")
-        # The members without a leader were named already.
-        known = text.endswith("no leader") and row.is_voter and not status.leader
-        yield replace(found, follows="leader agreement") if known else found
-    if not errors and snapshot.answers:
+    """Report the errors in the members' statuses. Alarms are listed there too, but have their own check."""
+    reported = [(row, status, text) for row, status in snapshot.answering for text in status.errors]
+    for row, status, text in reported:
+        if snapshot.alarms and "alarm:" in text:
+            continue
+        leaderless = text.endswith("no leader") and row.is_voter and not status.leader
+        follows = "leader agreement" if leaderless else ""
+        yield warning("errors", f"{names([row])} reports: {sanitize(text, 200)}", follows=follows)
+    if not reported and snapshot.answers:
         yield ok("errors", "no member reports an error")
 
 
 def advertised(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Yield a finding where several members advertise an address that leads each client elsewhere."""
-    given = [member for member in snapshot.members if advertises_loopback(member)]
-    hosts = [peer_hosts(member) for member in given]
-    if len(given) < 2 or not set.union(*hosts) - set.intersection(*hosts):
+    """Report members on different machines that all advertise a loopback address."""
+    affected = [member for member in snapshot.members if advertises_loopback(member)]
+    hosts = [peer_hosts(member) for member in affected]
+    if len(affected) < 2 or not set.union(*hosts) - set.intersection(*hosts):
         return
-    urls = sorted({url for member in given for url in member.client_urls})
-    labels = ", ".join(sanitize(member.label) for member in given)
-    yield Finding(
+    urls = sanitize(", ".join(sorted({url for member in affected for url in member.client_urls})), 120)
+    labels = ", ".join(sanitize(member.label) for member in affected)
+    yield warning(
         "advertised addresses",
-        Severity.WARNING,
-        f"{labels} run on different machines and advertise {sanitize(', '.join(urls), 120)}, which leads "
-        "each client to its own machine; set --advertise-client-urls to an address that others reach",
+        f"{labels} run on different machines and advertise {urls}, so clients connect to themselves",
+        manual="set --advertise-client-urls to an address that other machines can reach",
     )

@@ -1,69 +1,171 @@
-"""Checks that compare the members with each other."""
+"""Checks that compare the members with each other: identity, membership, data and raft indexes."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
-from etcdtui.model.cluster import ClusterSnapshot
-from etcdtui.model.findings.base import critical, names, ok, warning
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Route
+from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 
-APPLY_LAG_WARNING = 1000
-"""Entries agreed but not applied: a fifth of the 5000 (`maxGapBetweenApplyAndCommitIndex`) at which etcd
-refuses writes with "too many requests"."""
 APPLY_LAG_CRITICAL = 5000
+"""Committed but unapplied entries at which etcd rejects writes (`maxGapBetweenApplyAndCommitIndex`)."""
+APPLY_LAG_WARNING = 1000
 MEMBER_LAG_WARNING = 5000
-"""Entries behind the furthest member: what a leader keeps for slow followers (`SnapshotCatchUpEntries`);
-beyond it a follower may need a whole snapshot."""
+"""Entries that a leader retains for slow followers (`SnapshotCatchUpEntries`). A follower that is further
+behind may need a full snapshot."""
 
-
-def compared(snapshot: ClusterSnapshot, revision: int, hashes: Mapping[str, int]) -> Finding:
-    """Return what comparing the members' data has found.
-
-    Args:
-        hashes: of the data of each voter up to that revision, by its name.
-    """
-    (common, count), *others = Counter(hashes.values()).most_common()
-    if not others:
-        return ok("data", f"{plural(len(hashes), 'voter')} hold the same data up to revision {revision}")
-    text = f"the data of {sanitize(', '.join(hashes), 200)} differs at revision {revision}"
-    odd = [row for row in snapshot.voters if hashes.get(row.name, common) != common]
-    if count * 2 <= len(hashes) or not odd:
-        return critical("data", f"{text}: no majority agrees")
-    return critical("data", f"{names(odd)} holds other data than the others at revision {revision}",
-                     Remedy("replace-member", odd[0].key))  # fmt: skip
+_KEEP_ONE_SIDE = (
+    "save a snapshot from each side, decide which side has the data to keep, and stop the other side. "
+    "Then add its machines as new members with empty data directories"
+)
 
 
 def identity(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Check that all endpoints belong to one cluster."""
-    name = "cluster ID"
-    foreign = [
-        row
-        for row in snapshot.rows
-        if (status := row.reading.answer) is not None and not snapshot.is_ours(status)
-    ]
+    """Check that all endpoints are distinct, listed members of one cluster."""
+    answers = [(row, status) for row in snapshot.rows if (status := row.reading.answer) is not None]
+    foreign = [row for row, status in answers if not snapshot.is_ours(status)]
     if foreign:
-        yield critical(name, f"these endpoints belong to another cluster: {names(foreign)}")
+        yield critical(
+            "cluster ID",
+            f"these endpoints belong to another cluster: {names(foreign)}",
+            manual="correct the list of endpoints. If they should be one cluster, " + _KEEP_ONE_SIDE,
+        )
     elif snapshot.cluster_id is not None:
-        yield ok(name, f"all endpoints that answer belong to cluster {snapshot.cluster_id:x}")
+        yield ok("cluster ID", f"all endpoints that answer belong to cluster {snapshot.cluster_id:x}")
+    for row, status in answers:
+        if row.reading.route is Route.CLONE:
+            original = next(
+                (r.endpoint for r, s in snapshot.answering if s.member_id == status.member_id), ""
+            )
+            yield critical(
+                "membership",
+                f"{sanitize(original, 120)} and {sanitize(row.endpoint, 120)} are different etcd processes "
+                f"with the same member ID {status.member_id:x}",
+                cause="They were bootstrapped separately with the same settings, or a data directory was "
+                "copied. Each has its own data.",
+                manual=_KEEP_ONE_SIDE,
+            )
+    yield from _unlisted(snapshot)
+
+
+def _unlisted(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    """Report endpoints that have this cluster's ID and their own leader, but are not in its member list."""
+    if not snapshot.members_known or snapshot.members_error:
+        return
+    listed = {member.id for member in snapshot.members}
+    leaders = {status.leader for _, status in snapshot.answering if status.member_id in listed}
+    outside = [
+        row
+        for row, status in snapshot.answering
+        if status.member_id not in listed and status.leader and status.leader not in leaders | listed
+    ]
+    if outside and leaders - {0}:
+        inside = [row for row, status in snapshot.answering if status.member_id in listed]
+        text = f"split brain: {names(outside)} and {names(inside)} have different leaders and member lists"
+        yield critical("membership", text, manual=_KEEP_ONE_SIDE)
+
+
+def compare_member_lists(
+    snapshot: ClusterSnapshot, lists: Mapping[str, Collection[Member]]
+) -> Iterator[Finding]:
+    """Report members whose member lists differ.
+
+    Args:
+        lists: the member list of each endpoint, by row name.
+    """
+    groups: dict[frozenset[tuple[int, bool]], list[str]] = {}
+    for name, members in lists.items():
+        groups.setdefault(frozenset((member.id, member.is_learner) for member in members), []).append(name)
+    if len(groups) < 2 or any(_unlisted(snapshot)):
+        return
+    views = [
+        f"{', '.join(holders)}: "
+        + ", ".join(sorted(m.label + (" (learner)" if m.is_learner else "") for m in lists[holders[0]]))
+        for holders in groups.values()
+    ]
+    text = f"the member lists differ ({sanitize('; '.join(views), 300)})"
+    if any(not status.leader for status in snapshot.answers):
+        # A member without a leader has only missed the change.
+        yield warning("membership", text, follows="leader agreement")
+    else:
+        yield critical("membership", text, manual=_KEEP_ONE_SIDE)
+
+
+def revisions(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    """Report members with different revisions at the same raft index. The poller has ruled out a race."""
+    if not snapshot.revision_gaps:
+        if snapshot.behind_proxy or any(row.reading.route is Route.HIDDEN for row in snapshot.rows):
+            yield not_checked("data", "members that cannot be reached directly cannot be compared")
+        return
+    for behind in dict.fromkeys(gap.behind for gap in snapshot.revision_gaps):
+        gaps = [gap for gap in snapshot.revision_gaps if gap.behind == behind]
+        others = sanitize(", ".join(sorted(snapshot.label(gap.ahead) for gap in gaps)), 200)
+        text = (
+            f"{sanitize(snapshot.label(behind), 60)} has lost writes: its revision is {gaps[0].revision}, "
+            f"but {gaps[0].expected} on {others} at the same raft index"
+        )
+        ahead = {gap.ahead for gap in gaps}
+        majority = sum(voter.member_id in ahead for voter in snapshot.voters) * 2 > len(snapshot.voters)
+        yield _diverged(text, snapshot.row_of_member(behind) if majority else None)
+
+
+def compare_hashes(snapshot: ClusterSnapshot, revision: int, hashes: Mapping[str, int]) -> Finding:
+    """Return the result of comparing the voters' data.
+
+    Args:
+        hashes: the hash of each voter's data up to that revision, by row name.
+    """
+    if snapshot.revision_gaps:
+        # The hashes cover only the revisions that all members have.
+        return next(revisions(snapshot))
+    (common, count), *others = Counter(hashes.values()).most_common()
+    if not others:
+        return ok("data", f"{plural(len(hashes), 'voter')} hold the same data up to revision {revision}")
+    odd = [row for row in snapshot.voters if hashes.get(row.name, common) != common]
+    if count * 2 <= len(hashes) or not odd:
+        members = sanitize(", ".join(hashes), 200)
+        return _diverged(f"the data of {members} differs at revision {revision}: no majority agrees", None)
+    return _diverged(f"{names(odd)} has different data than the majority at revision {revision}", odd[0])
+
+
+def _diverged(message: str, row: EndpointRow | None) -> Finding:
+    """Return a finding about diverged data. `row` is the member to replace; None if no majority agrees."""
+    if row is None:
+        manual = "save a snapshot from each member, decide which one has the right data, and restore that one"
+        return critical("data", message, manual=manual)
+    return critical("data", message, replace_diverged(row), manual=replace_manually(row))
+
+
+def replace_diverged(row: EndpointRow) -> Remedy:
+    """Return the remedy for a member that responds normally but has wrong data."""
+    return Remedy("replace-member", row.key, (("diverged", "yes"),))
+
+
+def replace_manually(row: EndpointRow) -> str:
+    """Return the instruction to replace a member with etcdctl."""
+    peer_urls = sanitize(",".join(row.member.peer_urls), 200) if row.member else ""
+    return (
+        f"stop {names([row])}, run `etcdctl member remove {row.key}`, move its data directory away, run "
+        f"`etcdctl member add {names([row])} --peer-urls={peer_urls}`, and start it with "
+        "--initial-cluster-state=existing"
+    )
 
 
 def lag(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report members that are behind in the raft log."""
-    name, bad = "index lag", False
-    leader_index = max((s.raft_index for s in snapshot.answers), default=0)
+    check, results = "index lag", []
+    newest = max((status.raft_index for status in snapshot.answers), default=0)
     for row, status in snapshot.answering:
-        who = sanitize(row.name, 60)
-        if status.raft_applied_index is not None:
-            lag = status.raft_index - status.raft_applied_index
-            if lag > APPLY_LAG_WARNING:
-                bad = True
-                make = critical if lag > APPLY_LAG_CRITICAL else warning
-                yield make(name, f"{who} has {lag} committed entries that are not applied yet")
-        if (behind := leader_index - status.raft_index) > MEMBER_LAG_WARNING:
-            bad = True
-            yield warning(name, f"{who} is {behind} entries behind the furthest member")
-    if not bad and snapshot.answers:
-        yield ok(name, "every member that answers is up to date")
+        applied = status.raft_index if status.raft_applied_index is None else status.raft_applied_index
+        if (unapplied := status.raft_index - applied) > APPLY_LAG_WARNING:
+            report = critical if unapplied > APPLY_LAG_CRITICAL else warning
+            text = f"{names([row])} has {unapplied} committed entries that are not applied yet"
+            results.append(report(check, text))
+        if (behind := newest - status.raft_index) > MEMBER_LAG_WARNING:
+            results.append(warning(check, f"{names([row])} is {behind} entries behind the furthest member"))
+    yield from results
+    if not results and snapshot.answers:
+        yield ok(check, "every member that answers is up to date")

@@ -1,4 +1,4 @@
-"""The rules of the health check: when each finds something, the usual cause, and etcd's page about it."""
+"""The rules behind the findings, with their limits and usual causes, and the order of findings."""
 
 from __future__ import annotations
 
@@ -13,102 +13,153 @@ _DOCS = "https://etcd.io/docs/v3.6/"
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """What a check looks for."""
+    """The documentation of one check."""
 
     name: str
-    """`Finding.check` of what it finds."""
+    """`Finding.check` of its findings."""
     limit: str
-    """When it finds something."""
+    """The condition under which it reports a problem."""
     cause: str
-    """What is behind it, in a sentence."""
+    """The usual cause, in a sentence."""
     page: str
-    """Of etcd's documentation."""
+    """The path of the relevant page in etcd's documentation."""
 
     @property
     def link(self) -> str:
-        """Return the address of the page."""
+        """Return the URL of the page."""
         return _DOCS + self.page
 
 
 RULES = (
-    Rule("lost data", "a voter without its data could take part in elections",
-         "An emptied disk forgets what its member has acknowledged.", "op-guide/recovery/"),
-    Rule("alarms", "any alarm is active",
-         "NOSPACE: the database reached its quota, and etcd takes no more writes. CORRUPT: data differ.",
-         "op-guide/maintenance/"),
-    Rule("damaged data", "a member ended with a checksum that is wrong, or a file that is missing",
-         "Power or disk failed while etcd wrote; starting it again does not help.", "op-guide/recovery/"),
-    Rule("data", "comparing the data of all members finds a difference",
-         "A disk or an early etcd 3.5 was at fault; clients read whatever their member holds.",
+    Rule("lost data",
+         "the data directory of a voter is gone or older than before",
+         "The member has lost writes that it acknowledged, so it must not vote again.", "op-guide/recovery/"),
+    Rule("data",
+         "members have different revisions at the same raft index, or different hashes (`--data`)",
+         "A disk fault or an etcd bug changed a member's data. Clients get different answers.",
          "op-guide/data_corruption/"),
-    Rule("removed member", "a node runs the data of a member that was removed",
-         "A removed member cannot join again with its old data.", "op-guide/runtime-configuration/"),
-    Rule("peer URLs", "a member has another address than in the member list, and ended or is cut off",
-         "The address of the machine changed.", "op-guide/runtime-configuration/"),
-    Rule("certificates", "a certificate has expired, does not fit, or expires within 7 days",
-         "Members and clients refuse each other until it is replaced.", "op-guide/security/"),
-    Rule("disk space", "less than 10 % and 8 GB of a data disk are free",
-         "etcd ends when it cannot write, and may damage its files.", "op-guide/hardware/"),
-    Rule("memory", "a member ran out of memory and was killed, or uses 90 % of its limit",
-         "The limit is too low, or clients read very much at once.", "op-guide/hardware/"),
-    Rule("restored data", "the revision is lower than it was within the last day",
-         "An older snapshot was restored: restart what watches the cluster, such as controllers.",
+    Rule("membership",
+         "endpoints have the same member ID, or different member lists",
+         "Part of the cluster was restored or restarted as a new cluster. Both parts accept writes.",
          "op-guide/recovery/"),
-    Rule("cluster ID", "an endpoint belongs to another cluster",
-         "An address was given to another cluster, or a member was started as a new cluster.",
-         "op-guide/clustering/"),
-    Rule("advertised addresses", "members advertise the loopback address, and are reached from elsewhere",
-         "It is etcd's default: other machines, this one too, look for them on themselves.",
-         "op-guide/configuration/"),
-    Rule("members", "a member is down, not permitted or never started",
-         "Its process, machine or network is down.", "op-guide/failures/"),
-    Rule("quorum", "fewer voters respond than a quorum; or none may fail any more",
-         "Without a quorum etcd rejects all writes.", "op-guide/failures/"),
-    Rule("leader agreement", "voters name different leaders, or none",
-         "A link between members is broken, or an election takes long.", "op-guide/failures/"),
-    Rule("disk latency", "1 % of the log's writes take 0.5 s, or of the commits 0.25 s",
-         "The disk is too slow or shared; etcd needs 10 ms.", "op-guide/hardware/"),
-    Rule("network", "a round trip between members takes 0.15 s, or messages are lost",
-         "The network between members is slow or broken.", "tuning/"),
-    Rule("elections", "4 changes of the leader in 15 minutes",
-         "A slow disk, a busy machine or a bad link lets heartbeats come late.", "tuning/"),
-    Rule("restarts", "a member restarted by itself within the last 15 minutes",
-         "It crashed, or ran out of memory and was killed.", "op-guide/hardware/"),
-    Rule("slow requests", "200 requests in the last hour took over 100 ms to apply",
-         "The disk or processor is too slow, or clients read very much at once.", "faq/"),
-    Rule("writes", "of 100 writes a second half are below one prefix (`diagnose --writes`)",
-         "One client floods the store: stop it first, then delete, compact and defragment.",
+    Rule("alarms",
+         "an alarm is active",
+         "NOSPACE: the database reached its quota. CORRUPT: the members' data differs.",
          "op-guide/maintenance/"),
-    Rule("failed calls", "5 % of at least 100 calls a minute fail",
-         "Clients meet elections, a full database or an overloaded member.", "op-guide/monitoring/"),
-    Rule("index lag", "1,000 entries are not applied, or a member is 5,000 behind",
-         "The member cannot keep up: its disk or processor is too slow.", "tuning/"),
-    Rule("database size", "80 % of the quota are used, or will be within 4 hours",
-         "At the quota etcd stops taking writes.", "op-guide/maintenance/"),
-    Rule("snapshots", "the last good one is older than the profile's `snapshots.every`, by a twelfth",
-         "`etcdtui record` does not run, or cannot save them.", "op-guide/recovery/"),
-    Rule("fragmentation", "less than half of a database is in use, and that is more than 100 MB",
-         "Compaction frees pages; only defragmenting shrinks the file.", "op-guide/maintenance/"),
-    Rule("open files", "80 % of the permitted files are open",
-         "Too many clients; at the limit etcd takes no connections.", "op-guide/hardware/"),
-    Rule("slow watchers", "100 watchers or more wait for events that they cannot take fast enough",
-         "A client or its network is slow.", "op-guide/monitoring/"),
-    Rule("clocks", "the clocks of two members differ by a second",
-         "etcd itself works all the same; certificates and the times in logs do not.", "op-guide/hardware/"),
-    Rule("learners", "a learner was not promoted",
-         "It has no vote, and only one learner is taken at a time.", "learning/design-learner/"),
-    Rule("nodes", "nodes, members and their service do not agree",
-         "A change was interrupted, or made by hand.", "op-guide/runtime-configuration/"),
-    Rule("initial state", "a member would start without its data if that were lost",
-         "Its --initial-cluster-state is new, as at the bootstrap, or its --initial-cluster names others: "
-         "it would vote again, and has forgotten writes.", "op-guide/configuration/"),
-    Rule("known issues", "a release with a fault that can cost data or security",
-         "It was fixed in a later release.", "upgrades/"),
-    Rule("version skew", "members run different releases",
-         "An upgrade was not finished.", "upgrades/"),
-    Rule("number of voters", "it is even",
-         "An even number tolerates no more failures than one voter less.", "faq/"),
-    Rule("errors", "a member reports an error of its own",
+    Rule("damaged data",
+         "a member exited because its WAL or database is damaged",
+         "Power or the disk failed during a write. Restarting the member does not help.",
+         "op-guide/recovery/"),
+    Rule("removed member",
+         "a node has the data of a member that was removed",
+         "A removed member cannot rejoin with its old data.", "op-guide/runtime-configuration/"),
+    Rule("peer URLs",
+         "a member's peer URL differs from the member list, and its peers cannot reach it",
+         "The address of the machine changed.", "op-guide/runtime-configuration/"),
+    Rule("certificates",
+         "a certificate is expired or invalid, or expires within 7 days",
+         "TLS connections fail until the certificate is replaced.", "op-guide/security/"),
+    Rule("disk space",
+         "a data disk has less than 10 % and less than 8 GB free",
+         "etcd exits when it cannot write, and its files can be damaged.", "op-guide/hardware/"),
+    Rule("memory",
+         "a member was OOM-killed, or uses 90 % of its memory limit",
+         "The limit is too low, or clients read very large ranges.", "op-guide/hardware/"),
+    Rule("restored data",
+         "the revision is lower than it was in the last 24 hours",
+         "Watchers keep stale data after a restore. Restart them, for example the Kubernetes API servers.",
+         "op-guide/recovery/"),
+    Rule("stuck member",
+         "a member serves its metrics, but status requests time out",
+         "It waits for its database, usually because the disk hangs.", "op-guide/hardware/"),
+    Rule("cluster ID",
+         "an endpoint belongs to another cluster",
+         "The address now belongs to another cluster, or a member was started as a new cluster.",
+         "op-guide/clustering/"),
+    Rule("advertised addresses",
+         "members on different machines advertise a loopback address",
+         "That is etcd's default. Clients that follow the member list connect to their own machine.",
+         "op-guide/configuration/"),
+    Rule("members",
+         "a member is down, unreachable or never started, or access is denied",
+         "Its process, machine or network is down.", "op-guide/failures/"),
+    Rule("quorum",
+         "fewer voters are healthy than the quorum needs, or the failure tolerance is 0",
+         "Without a quorum etcd rejects all writes.", "op-guide/failures/"),
+    Rule("leader agreement",
+         "voters report different leaders, or none",
+         "A link between members is broken, or an election is in progress.", "op-guide/failures/"),
+    Rule("disk latency",
+         "p99 WAL fsync latency is above 0.5 s, or p99 backend commit latency above 0.25 s",
+         "The disk is too slow or shared with other workloads. etcd needs fsync below 10 ms.",
+         "op-guide/hardware/"),
+    Rule("network",
+         "the round trip time between members is above 0.15 s, or messages are lost",
+         "The network between the members is slow or broken.", "tuning/"),
+    Rule("elections",
+         "the leader changed 4 times in 15 minutes",
+         "Heartbeats arrive late because of a slow disk, CPU starvation or a bad link.", "tuning/"),
+    Rule("restarts",
+         "the service manager restarted a member in the last 15 minutes",
+         "The member crashed or was OOM-killed.", "op-guide/hardware/"),
+    Rule("slow requests",
+         "200 requests in the last hour took over 100 ms to apply",
+         "The disk or CPU is too slow, or clients read very large ranges.", "faq/"),
+    Rule("writes",
+         "there are 100 writes per second, and one prefix has over half of them (`--writes`)",
+         "One client floods the store. Stop it first, then delete its keys, compact and defragment.",
+         "op-guide/maintenance/"),
+    Rule("failed calls",
+         "over 5 % of the gRPC requests fail, with at least 100 requests per minute",
+         "Requests fail during elections, with a full database or on an overloaded member.",
+         "op-guide/monitoring/"),
+    Rule("index lag",
+         "1,000 committed entries are not applied, or a member is 5,000 entries behind",
+         "The member cannot keep up because its disk or CPU is too slow.", "tuning/"),
+    Rule("database size",
+         "the database uses 80 % of its quota, or will reach the quota within 4 hours",
+         "At the quota etcd rejects writes.", "op-guide/maintenance/"),
+    Rule("snapshots",
+         "a scheduled snapshot is overdue: 30 minutes late for `every: 6h`, 2 hours for `24h`",
+         "`etcdtui record` is not running, or it cannot save snapshots.", "op-guide/recovery/"),
+    Rule("fragmentation",
+         "less than half of a database file is in use, with over 100 MB in use",
+         "Compaction frees pages, but only defragmentation shrinks the file.", "op-guide/maintenance/"),
+    Rule("open files",
+         "a member uses 80 % of its file descriptors, or has none left",
+         "Clients hold too many connections. At the limit etcd accepts no more, and may exit.",
+         "op-guide/hardware/"),
+    Rule("slow watchers",
+         "100 or more watchers are behind",
+         "A client or its network is too slow for the rate of events.", "op-guide/monitoring/"),
+    Rule("clocks",
+         "the clocks of two members differ by more than a second",
+         "etcd still works, but certificate checks and log timestamps depend on the clock.",
+         "op-guide/hardware/"),
+    Rule("learners",
+         "a learner was not promoted",
+         "A learner does not vote, and by default etcd allows only one at a time.",
+         "learning/design-learner/"),
+    Rule("nodes",
+         "a node runs no member of this cluster",
+         "A membership change was interrupted or made manually.", "op-guide/runtime-configuration/"),
+    Rule("initial state",
+         "a member would start with an empty data directory if its data were lost",
+         "Its --initial-cluster-state is still new, or its --initial-cluster lists other members. "
+         "It would vote without the writes that it acknowledged.",
+         "op-guide/configuration/"),
+    Rule("known issues",
+         "the etcd version has known bugs that affect data or security",
+         "A later version fixes them. Press Enter in the health check, or use `-o json`, for the list.",
+         "upgrades/"),
+    Rule("version skew",
+         "members run different etcd versions",
+         "An upgrade or downgrade was not finished.", "upgrades/"),
+    Rule("number of voters",
+         "the number of voters is even",
+         "An even number tolerates no more failures than one voter fewer.", "faq/"),
+    Rule("errors",
+         "a member reports an error in its status",
          "See its log.", "op-guide/monitoring/"),
 )  # fmt: skip
 """The most urgent first."""
@@ -118,19 +169,18 @@ _SEVERITIES = (Severity.CRITICAL, Severity.WARNING)
 
 
 def rule_of(finding: Finding) -> Rule | None:
-    """Return the rule that found it; None for a provider's own."""
+    """Return the rule of a finding; None for a check that only a provider has."""
     return RULES[_ORDER[finding.check]] if finding.check in _ORDER else None
 
 
 def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return what is wrong, the most urgent first, each before what only follows from it."""
+    """Return the problems, the most urgent first, with consequences right after their cause."""
     wrong = [finding for finding in findings if finding.is_problem]
     wrong.sort(key=lambda f: (_SEVERITIES.index(f.severity), _ORDER.get(f.check, len(RULES))))
     causes = [finding for finding in wrong if not finding.follows]
     for finding in wrong:
         if finding.follows:
-            # Behind what it follows from.
-            same = [n for n, each in enumerate(causes) if finding.follows in (each.check, each.follows)]
+            same = [n for n, cause in enumerate(causes) if finding.follows in (cause.check, cause.follows)]
             causes.insert(max(same, default=len(causes) - 1) + 1, finding)
     return tuple(causes)
 
@@ -145,7 +195,7 @@ def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     causes = {
         finding.row: finding.check
         for finding in reversed(findings)
-        if finding.row and finding.check != "members" and not finding.follows
+        if finding.row and finding.check not in ("members", "quorum") and not finding.follows
         if finding.severity is Severity.CRITICAL or (finding.is_problem and finding.check == "lost data")
     }
     return tuple(
@@ -157,20 +207,20 @@ def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 
 
 def cause_of(finding: Finding) -> str:
-    """Return what is behind a finding, in a sentence; empty if nothing is wrong, or it only follows."""
+    """Return the cause of a problem in a sentence; empty for a consequence of another finding."""
     rule = rule_of(finding)
     if not finding.is_problem or finding.follows:
         return ""
     return finding.cause or (rule.cause if rule is not None else "")
 
 
-def in_brief(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return what is wrong as `ranked` does, with all known issues as one: for a line with room for one."""
-    found = ranked(findings)
-    issues = [finding for finding in found if finding.check == "known issues"]
-    if len(issues) < 2:
-        return found
-    summary = replace(issues[0], message=f"{len(issues)} known issues of the releases in use")
-    return tuple(
-        summary if finding is issues[0] else finding for finding in found if finding not in issues[1:]
-    )
+def manual_of(finding: Finding) -> str:
+    """Return what to do manually about a problem without a remedy; empty if there is no advice."""
+    if finding.remedy or finding.follows:
+        return ""
+    return finding.manual or next(iter(finding.refusals), "")
+
+
+def unchecked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+    """Return the checks that could not run."""
+    return tuple(finding for finding in findings if finding.severity is Severity.NOT_CHECKED)

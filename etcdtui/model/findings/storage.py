@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterSnapshot
-from etcdtui.model.findings.base import critical, ok, warning
+from etcdtui.model.findings.base import critical, not_checked, ok, warning
+from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.space import low_disks, summary
 from etcdtui.model.text import duration, sanitize, si_bytes
@@ -17,35 +17,70 @@ IN_USE_PERCENT, IN_USE_BYTES = 50, 100 * 1024 * 1024
 """Less than this share in use, with more than these bytes in use: etcd's own alert for defragmentation."""
 
 SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
-"""Times the span between two snapshots: 26 hours for those of every day, then two days."""
-
-_REMEDIES = {"NOSPACE": "free-space"}
-"""The action for an alarm, by its kind; all others are disarmed once their cause is gone."""
+"""Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""
 
 
 def disks(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report data disks that are almost full."""
-    # A node without a member needs no room.
+    # A node without a member needs no disk space.
     nodes = [row.node for row in snapshot.rows if row.node is not None and row.member is not None]
     low = [(node, severity, text) for node in nodes for severity, text in low_disks(node.disks)]
     for node, severity, text in low:
-        yield Finding("disk space", severity, f"{sanitize(node.name)}: {text}; etcd ends when it is full")
+        yield Finding("disk space", severity, f"{sanitize(node.name)}: {text}; etcd exits when it is full")
     if not low and any(node.disks for node in nodes):
-        yield ok("disk space", "the disks of the data have room")
+        yield ok("disk space", "the data disks have enough free space")
 
 
 def alarms(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Report active alarms."""
+    """Report active alarms, one finding for each kind."""
     if snapshot.alarms is None:
-        why = sanitize(snapshot.alarms_error, 200) or "not read yet"
-        found = warning("alarms", f"the alarms could not be read: {why}")
-        yield found if snapshot.answers else replace(found, follows="members")
-    elif snapshot.alarms:
-        for alarm in snapshot.alarms:
-            text = f"{sanitize(alarm.kind, 20)} on {sanitize(snapshot.label(alarm.member_id), 60)}"
-            yield critical("alarms", text, Remedy(_REMEDIES.get(alarm.kind, "disarm-alarm")))
-    else:
+        if snapshot.answers:
+            yield not_checked("alarms", snapshot.alarms_error or "not read yet")
+        return
+    if not snapshot.alarms:
         yield ok("alarms", "no alarm is active")
+    for kind in dict.fromkeys(alarm.kind for alarm in snapshot.alarms):
+        member_ids = [alarm.member_id for alarm in snapshot.alarms if alarm.kind == kind]
+        text = f"{sanitize(kind, 20)} on {sanitize(', '.join(map(snapshot.label, member_ids)), 200)}"
+        if kind == "NOSPACE" and _were_removed(snapshot, member_ids):
+            cause = "The member was removed, but its alarm remains. etcd rejects writes."
+            candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
+            yield critical("alarms", text, *candidates, cause=cause, manual="etcdctl alarm disarm")
+        elif kind == "NOSPACE":
+            yield critical(
+                "alarms",
+                text,
+                # Defragmenting the only member blocks the cluster, which rejects writes anyway.
+                Remedy("free-space", override=len(snapshot.members) == 1),
+                cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
+                manual="etcdctl compact with the current revision, etcdctl defrag on each member, then "
+                "etcdctl alarm disarm. If live keys fill the quota, delete some or raise the quota",
+            )
+        elif kind == "CORRUPT":
+            yield _corrupt(snapshot, text, member_ids)
+        else:
+            yield critical("alarms", text, Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
+
+
+def _were_removed(snapshot: ClusterSnapshot, member_ids: list[int]) -> bool:
+    """Return whether none of these members is listed. etcd reports 0 if it cannot name the member."""
+    return snapshot.members_known and {0, *(member.id for member in snapshot.members)}.isdisjoint(member_ids)
+
+
+def _corrupt(snapshot: ClusterSnapshot, text: str, member_ids: list[int]) -> Finding:
+    cause = "A member's data differs from that of the others. etcd rejects reads and writes."
+    disarm = "etcdctl alarm disarm"
+    rows = [row for row in snapshot.rows if row.member is not None and row.member.id in member_ids]
+    if snapshot.revision_gaps:
+        return critical("alarms", text, follows="data")
+    if len(rows) == 1:
+        manual = f"{replace_manually(rows[0])}. Then: {disarm}"
+        return critical("alarms", text, replace_diverged(rows[0]), cause=cause, manual=manual)
+    if not _were_removed(snapshot, member_ids):
+        manual = f"find the member with `etcdtui diagnose --data` and replace it. Then: {disarm}"
+        return critical("alarms", text, cause=cause, manual=manual)
+    cause = "The member was removed, but its alarm remains. etcd rejects reads and writes."
+    return critical("alarms", text, Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
 def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
@@ -70,7 +105,7 @@ def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
 
 
 def snapshots(snapshot: ClusterSnapshot) -> Iterator[Finding]:
-    """Find out whether the snapshots are saved at their times."""
+    """Check that scheduled snapshots are saved on time."""
     name, state = "snapshots", snapshot.backups
     if state is None:
         return

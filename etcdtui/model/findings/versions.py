@@ -2,38 +2,53 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.findings.base import critical, names, ok, warning
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade import downgrade_target
-from etcdtui.model.versions import Version, known_issues, parse_version
+from etcdtui.model.versions import Version, first_fixed, known_issues, parse_version
 
 
 def versions(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report version skew and known issues."""
-    name = "version skew"
-    found: dict[Version, list[EndpointRow]] = {}
+    check = "version skew"
+    rows_by_version: dict[Version, list[EndpointRow]] = {}
     for row, status in snapshot.answering:
         if (version := parse_version(status.version)) is not None:
-            found.setdefault(version, []).append(row)
-    if not found:
+            rows_by_version.setdefault(version, []).append(row)
+    if not rows_by_version:
         return
-    listed = ", ".join(f"{v} ({names(rows)})" for v, rows in sorted(found.items()))
-    minors = {v.minor for v in found}
-    if len({major for major, _ in minors}) > 1 or max(minors)[1] - min(minors)[1] > 1:
-        yield critical(name, f"members are more than one minor version apart: {listed}")
-    elif len(found) > 1:
-        yield warning(name, f"members run different versions: {listed}")
+    listed = ", ".join(f"{version} ({names(rows)})" for version, rows in sorted(rows_by_version.items()))
+    oldest, newest = min(rows_by_version), max(rows_by_version)
+    downgrade = downgrade_target(snapshot)
+    if oldest[0] != newest[0] or newest[1] - oldest[1] > 1:
+        text = f"members are more than one minor version apart: {listed}"
+        yield critical(check, text, manual="upgrade the oldest members, one minor version at a time")
+    elif oldest != newest and downgrade:
+        yield warning(check, f"members run different versions: {listed}")
+    elif oldest != newest:
+        upgrade = Remedy("upgrade", options=(("version", str(newest)),))
+        manual = f"upgrade the other members to {newest}, one at a time"
+        yield warning(check, f"members run different versions: {listed}", upgrade, manual=manual)
     else:
-        yield ok(name, f"all members that answer run {next(iter(found))}")
-    if enabled := downgrade_target(snapshot):
-        text = f"a downgrade to {sanitize(enabled, 20)} is enabled and has not ended"
-        yield warning(
-            name, f"{text}: finish it, or cancel it by an upgrade to {max(found)}", Remedy("downgrade")
-        )
-    for version, rows in sorted(found.items()):
-        for issue in known_issues(version):
-            yield warning("known issues", f"etcd {version} ({names(rows)}) {issue}")
+        yield ok(check, f"all members that answer run {newest}")
+    if downgrade:
+        text = f"a downgrade to {sanitize(downgrade, 20)} is enabled and not finished"
+        manual = "finish it, or cancel it: etcdctl downgrade cancel"
+        yield warning(check, text, Remedy("downgrade"), manual=manual)
+    yield from _known_issues(rows_by_version)
+
+
+def _known_issues(rows_by_version: Mapping[Version, list[EndpointRow]]) -> Iterator[Finding]:
+    """Yield one finding for all known issues, with the version that fixes them."""
+    affected = sorted(version for version in rows_by_version if known_issues(version))
+    if not affected:
+        return
+    details = [f"etcd {version} {issue}" for version in affected for issue in known_issues(version)]
+    listed = ", ".join(f"{version} ({names(rows_by_version[version])})" for version in affected)
+    target = first_fixed(max(rows_by_version))
+    text = f"etcd {listed} has {plural(len(details), 'known issue')}: upgrade to {target} or newer"
+    yield warning("known issues", text, details=details)

@@ -73,6 +73,8 @@ class Field:
     """The choices of a `Kind.CHOICE` field, or a function that computes them from the request."""
     beside: str = ""
     """Name of another field that must be set for this field to apply."""
+    in_form: bool = True
+    """False for an option that only the command line and the remedy of a finding set."""
     offered: Callable[[Provider], bool] | None = None
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
 
@@ -186,7 +188,7 @@ def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = 
             _resolve(request, field.choices),
         )
         for field in action.fields
-        if field.offered is None or field.offered(request.provider)
+        if field.in_form and (field.offered is None or field.offered(request.provider))
     )
 
 

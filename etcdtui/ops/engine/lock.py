@@ -141,7 +141,8 @@ def _unwritable(snapshot: ClusterSnapshot) -> str:
     if snapshot.cluster_id is None:
         return "without a leader no member issues a token, and the lock cannot be written"
     # If enough voters answer and none is healthy, there is an election, which is soon over.
-    if figures.known and sum(row.reading.answered for row in snapshot.voters) < figures.quorum:
+    too_few = sum(row.reading.answered for row in snapshot.voters) < figures.quorum
+    if figures.known and too_few and not figures.confirmed:
         return f"without a quorum the lock cannot be written ({figures.sentence()})"
     if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
         return "the database has run out of space, and the lock cannot be written"

@@ -172,7 +172,7 @@ def _nodes_down(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 def _quorum(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     """Check that enough voters are healthy for a quorum."""
     figures = quorum_status(snapshot)
-    return CheckResult(figures.known and figures.has_quorum, figures.sentence())
+    return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 
 
 @verification("cluster-healthy")

@@ -35,15 +35,26 @@ def compare_step(*, joined: bool = False) -> Step:
     )
 
 
+def compare_others_step(row: EndpointRow) -> Step:
+    """Return the step that proves that the other voters agree, before a diverged member is replaced."""
+    return Step(
+        verb="hash.compare",
+        args={"joined": True, "without": row.member_id},
+        title=f"check that the members other than {sanitize(row.name)} have the same data",
+        call="Maintenance.HashKV of every other voter, up to one revision",
+    )
+
+
 @executor("hash.compare")
 def _compare(args: Args, context: Context) -> str:
     """Compare HashKV of all voters up to their lowest revision. Raises Refused if they differ.
 
-    Args: ``joined``, whether voters that do not answer are left out.
+    Args: ``joined``, whether voters that do not answer are left out; ``without``, the ID of a member to
+    leave out.
     """
     joined = args.get("joined", False)
     try:
-        revision, hashes = hash_data(context, partial=joined)
+        revision, hashes = hash_data(context, partial=joined, without=args.get("without"))
     except NotPermitted as error:
         if not joined:
             raise
@@ -53,19 +64,29 @@ def _compare(args: Args, context: Context) -> str:
         raise Refused(
             f"the members' data differs at revision {revision}: {listed}", "replace the member that differs"
         )
+    snapshot = context.snapshot()
+    for gap in snapshot.revision_gaps:
+        if args.get("without") not in (gap.behind, gap.ahead):
+            behind, ahead = sanitize(snapshot.label(gap.behind)), sanitize(snapshot.label(gap.ahead))
+            text = f"the data differs: {behind} is at revision {gap.revision}, {ahead} at {gap.expected}"
+            raise Refused(text, "replace the member that differs")
     return f"{plural(len(hashes), 'member')} hold the same data up to revision {revision}"
 
 
-def hash_data(context: Context, *, partial: bool = False) -> tuple[int, Mapping[str, int]]:
+def hash_data(
+    context: Context, *, partial: bool = False, without: int | None = None
+) -> tuple[int, Mapping[str, int]]:
     """Return the lowest revision of all voters, and by their names the hashes of the data up to it.
 
     Args:
         partial: whether to leave out those that do not answer.
+        without: ID of a member to leave out.
 
     Raises EtcdError: a voter does not answer, or the members are being compacted.
     """
     for _ in range(_ROUNDS):
         readers = _readers(context.fresh(FRESH), context, partial=partial)
+        readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
         answers = {row.name: api.hash_kv(HASH_TIMEOUT, revision=revision) for row, api in readers}
         if len({answer.compact_revision for answer in answers.values()}) == 1:

@@ -11,10 +11,11 @@ from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.bootstrap import resized_steps
-from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.maintenance.compare import compare_step
+from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
+from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.executors import growable
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
@@ -118,6 +119,16 @@ REMOVE_MEMBER = Action(
 
 def plan_replace_member(request: Request) -> Plan:
     """Plan removing the member, archiving its data and adding a new member on the same node."""
+    plan, row = _plan_replacement(request), request.row
+    if row is None or row.member is None or not request.options.get("diverged"):
+        return plan
+    # The new member copies the leader's data, so the remaining members must agree with each other.
+    first = replace(compare_others_step(row), guards=plan.steps[0].guards)
+    corrupt = any(alarm.kind == "CORRUPT" for alarm in request.snapshot.alarms or ())
+    return replace(plan, steps=(first, *plan.steps, *([disarm_step("CORRUPT", None)] if corrupt else [])))
+
+
+def _plan_replacement(request: Request) -> Plan:
     provider, snapshot = request.provider, request.snapshot
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
@@ -126,9 +137,11 @@ def plan_replace_member(request: Request) -> Plan:
     name = sanitize(row.name)
     node = row.node
     # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
-    if is_healthy(snapshot, row) and not (node is not None and nodes.kept_data(provider, row, node)):
+    needed = request.options.get("diverged") or (node is not None and nodes.kept_data(provider, row, node))
+    if is_healthy(snapshot, row) and not needed:
         raise GuardRefused(
-            f"{name} is healthy and does not need to be replaced", "to replace it anyway, stop it first"
+            f"{name} is healthy and does not need to be replaced",
+            "if its data is wrong, use --diverged; otherwise stop it first",
         )
     if node is None or not node.client_urls:
         raise UsageError(
@@ -271,5 +284,14 @@ REPLACE_MEMBER = Action(
     scope=Scope.NODE,
     offered=members_steps.can_grow,
     plan=plan_replace_member,
+    fields=(
+        Field(
+            name="diverged",
+            label="Its data has diverged",
+            kind=Kind.BOOL,
+            help="replace it although it responds, and disarm a CORRUPT alarm afterwards",
+            in_form=False,
+        ),
+    ),
     group="members",
 )

@@ -126,15 +126,16 @@ def _verdict(item: EndpointHealth) -> Span:
     if item.note == WAITING.note:
         return Span("·", "dim")
     if item.health is None:
-        return Span("◐ learner", "learner")
+        return Span("◐ learner", "learner") if item.note.startswith("learner") else Span("? unknown", "dim")
     return Span("✔ true", "ok") if item.health else Span("✖ false", "bad")
 
 
-def report_lines(report: HealthReport, remedies: Mapping[str, str]) -> list[Line]:
+def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: bool = False) -> list[Line]:
     """Render a health report: first the endpoints, then the findings by severity.
 
     Args:
         remedies: title and key of each available action, by action ID.
+        details: whether to include the details of each finding.
     """
     names = [sanitize(e.name, 16) for e in report.endpoints]
     width = max([len("name"), *map(len, names)])
@@ -156,7 +157,7 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str]) -> list[Line
             )
         )
     lines.append(())
-    return [*lines, *finding_lines(report.findings, remedies)]
+    return [*lines, *finding_lines(report.findings, remedies, details=details)]
 
 
 class HealthScreen(Panel[Finding]):
@@ -177,7 +178,7 @@ class HealthScreen(Panel[Finding]):
         Binding("c,r", "again", "run again", show=False),
         Binding("h", "compare", "compare the data", show=False),
     ]
-    KEYS = "c: run again · h: compare the members' data · Esc: close"
+    KEYS = "Enter: details · c: run again · h: compare the members' data · Esc: close"
 
     def __init__(
         self,
@@ -196,6 +197,7 @@ class HealthScreen(Panel[Finding]):
         self._spinner: Timer | None = None
         """Timer that animates the title while the check is running."""
         self._last_run = ""
+        self._details = False
 
     def on_mount(self) -> None:
         """Show the preliminary report and start the check."""
@@ -227,6 +229,11 @@ class HealthScreen(Panel[Finding]):
         spin()
         self._spinner = self.set_interval(0.5, spin)
         self._start_check()
+
+    def action_take(self) -> None:
+        """Show or hide the details of the findings."""
+        self._details = not self._details
+        self._show(self._report)
 
     def action_compare(self) -> None:
         """Start comparing the members' data."""
@@ -261,7 +268,7 @@ class HealthScreen(Panel[Finding]):
         self._report = report
         if self._spinner is None:
             self._show_state(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))
-        self.show(report_lines(report, self._remedies))
+        self.show(report_lines(report, self._remedies, details=self._details))
 
     def show_error(self, reason: str) -> None:
         """Show the error of a failed health check or data comparison."""

@@ -6,11 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.findings.rules import ranked
-from etcdtui.model.health import Finding
+from tests.cli.command import Cli
+from tests.cli.incidents import resolve_incident
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab
-from tests.labs.hosts.opened import opened
 from tests.providers.local.support import wait_until
 
 pytestmark = pytest.mark.timeout(240)
@@ -23,17 +22,15 @@ def test_member_at_its_memory_limit_is_reported(lab: Lab, cluster: LabCluster, t
     def limit(size: str) -> None:
         node.run("systemctl", "set-property", "--runtime", "etcd.service", f"MemoryMax={size}")
 
+    cli = Cli(tmp_path)
+    cli.config(f"profiles: {{lab: {{kind: ssh, hosts: [n1, n2, n3], ssh_config: {lab.ssh_config}}}}}\n")
     limit("12M")
     try:
-        with opened(lab, tmp_path) as seen:
-            seen.session.read_metrics(0.5)
-
-            def first() -> Finding | None:
-                return next(iter(ranked(seen.session.diagnose().findings)), None)
-
-            wait_until(lambda: (found := first()) is not None and found.check == "memory", "it is the first")
-            limit("infinity")
-            wait_until(lambda: seen.session.snapshot().nodes[1].memory_limit is None, "the limit is gone")
+        resolve_incident(
+            "A member reaches its memory limit.", cli, "lab",
+            manual=lambda _: (limit("infinity"), node.run("systemctl", "start", "etcd.service")),
+            remaining=("memory", "restarts", "initial state", "known issues"),
+        )  # fmt: skip
     finally:
         limit("infinity")
         node.run("systemctl", "start", "etcd.service")

@@ -7,7 +7,8 @@ from types import MappingProxyType
 
 from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
 from etcdtui.model.events import Severity
-from etcdtui.model.health import Finding
+from etcdtui.model.findings.base import critical, warning
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.text import duration, sanitize
 from etcdtui.providers.kube.statefulset.budgets import is_ours, kept_by, others_in
@@ -74,8 +75,10 @@ def drift(
     return findings or (Finding(CHECK, Severity.OK, "replicas, pods, PVCs and members agree"),)
 
 
-def _warning(message: str, remedy: str = "") -> Finding:
-    return Finding(CHECK, Severity.WARNING, message, remedy)
+def _warning(message: str, remedy: str = "", pod: str = "", *, voters: int | None = None) -> Finding:
+    """Return a warning. `pod` is the target of the remedy; `voters` is the argument of ``scale``."""
+    options = () if voters is None else (("voters", str(voters)),)
+    return warning(CHECK, message, *([Remedy(remedy, pod, options)] if remedy else []))
 
 
 def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -> str:
@@ -107,12 +110,17 @@ def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
     for member in snapshot.members:
         pod = pod_of(state, member, snapshot)
         label = f"member {sanitize(member.label)} ({member.hex_id})"
+        remaining = sum(not other.is_learner and other is not member for other in snapshot.members)
         if pod and pod not in (*state.etcd.wanted, *state.etcd.stopped, *state.pods):
-            yield _warning(f"{label} has no pod and no StatefulSet replica: remove the member", "scale")
+            yield _warning(
+                f"{label} has no pod and no StatefulSet replica: remove the member", "scale", voters=remaining
+            )
         elif not member.started and pod and pod in state.pods:
             yield _warning(f"{label} was added and has not started in {pod}: check its log")
         elif not member.started and not pod:
-            yield _warning(f"{label} was added and belongs to no pod: remove the member", "scale")
+            yield _warning(
+                f"{label} was added and belongs to no pod: remove the member", "scale", voters=remaining
+            )
 
 
 def _pods_without_member(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
@@ -137,7 +145,9 @@ def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterato
             text = f"{name} keeps failing ({status.restarts} restarts, {why})"
             if state.etcd.scripted and size is not None and ordinal is not None and ordinal >= size:
                 left = state.etcd.count_with(name) - 1
-                yield _warning(f"{text}: scale to {left}, which cleans up after its scripts", "scale")
+                yield _warning(
+                    f"{text}: scale to {left}, which cleans up after its scripts", "scale", voters=left
+                )
             else:
                 yield _failed_pod(state, name, text, why)
 
@@ -145,10 +155,12 @@ def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterato
 def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Finding:
     """Return a finding whose remedy depends on etcd's last log message."""
     if any(phrase in why for phrase in LOST):
-        return _warning(f"{text}: replace the member", "replace-member")
+        return _warning(f"{text}: replace the member", "replace-member", name)
     if MEMBER_REMOVED_MESSAGE in why and state.etcd.wanted[-1:] == (name,):
         left = state.etcd.replicas - 1
-        return _warning(f"{text}: scale to {left} and up again, which gives it a new volume", "scale")
+        return _warning(
+            f"{text}: scale to {left} and up again, which gives it a new volume", "scale", voters=left
+        )
     if FULL in why:
         return _warning(f"{text}: expand its PVC")
     return _warning(f"{text}: check its log")
@@ -163,7 +175,9 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
             if now - deadline > KUBELET_WAIT:
                 machine = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - deadline)} ago on {machine}"
-                yield _warning(f"{text}: kill the pod once you are sure that machine is off", "kill-node")
+                yield _warning(
+                    f"{text}: kill the pod once you are sure that machine is off", "kill-node", name
+                )
         elif reason == "Unschedulable":
             yield _warning(f"{name} is {summary}: free up or add the resources it requests")
         elif reason in IMAGE:
@@ -196,12 +210,14 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
             claim = state.pvcs.get(pvc)
             phase = ((claim or {}).get("status") or {}).get("phase", "")
             if claim is None:
-                yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member")
+                yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member", pod)
             elif claim.get("metadata", {}).get("deletionTimestamp"):
                 text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
-                yield _warning(f"{text}: replace the member while the others are healthy", "replace-member")
+                yield _warning(
+                    f"{text}: replace the member while the others are healthy", "replace-member", pod
+                )
             elif phase == "Lost":
-                yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member")
+                yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member", pod)
             elif phase == "Pending":
                 yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
 
@@ -223,7 +239,7 @@ def _new_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot, now: float) ->
             if when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
                 text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
                 advice = "if it ran before that, its data is lost: replace the member before others fail"
-                yield Finding(CHECK, Severity.CRITICAL, f"{text}; {advice}", "replace-member")
+                yield critical(CHECK, f"{text}; {advice}", Remedy("replace-member", row.key))
 
 
 def _autoscaler(state: StatefulSetState) -> Iterator[Finding]:
@@ -271,7 +287,9 @@ def _stopped_pods(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterato
     for left, name in enumerate(state.etcd.stopped, state.etcd.replicas):
         if snapshot.members_known and name not in taken:
             yield _warning(
-                f"{name} is stopped and its member was removed: scale to {left} to decommission it", "scale"
+                f"{name} is stopped and its member was removed: scale to {left} to decommission it",
+                "scale",
+                voters=left,
             )
         else:
             yield _warning(f"{name} is stopped: start it", "start-all")

@@ -7,7 +7,8 @@ from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterSnapshot, Member
 from etcdtui.model.events import Severity
-from etcdtui.model.health import Finding
+from etcdtui.model.findings.base import warning
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.detect import ServiceManager
@@ -21,15 +22,14 @@ CHECK = "drift"
 def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
     """Return a finding for each mismatch, or a single OK finding if there are none."""
     reported = [
-        (f"{sanitize(host.name)}: {text}", "")
+        warning(CHECK, f"{sanitize(host.name)}: {text}")
         for host in hosts.values()
         if not host.available
         for text in host.mismatches
     ]
     mismatches = (*_without_etcd(hosts, snapshot), *reported)
-    drifted = tuple(Finding(CHECK, Severity.WARNING, text, remedy) for text, remedy in mismatches)
     agree = Finding(CHECK, Severity.OK, "members, units, processes and data agree")
-    return (*(drifted or (agree,)), *_bootstrapping(hosts))
+    return (*(mismatches or (agree,)), *_bootstrapping(hosts))
 
 
 def _bootstrapping(hosts: Mapping[str, EtcdHost]) -> Iterator[Finding]:
@@ -53,7 +53,7 @@ def _starts_empty(host: EtcdHost) -> bool:
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
 
-def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> Iterator[tuple[str, str]]:
+def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
     for row in snapshot.rows:
         if row.member is None or row.reading.answered:
@@ -61,10 +61,11 @@ def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> I
         host = host_of(hosts, row.member)
         if host is not None and host.available:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
-            yield (
+            yield warning(
+                CHECK,
                 f"{label} is down, and nothing on {host.name} is set up to run it: no unit, static pod or "
                 "process. Remove the member to free the host",
-                "remove-member",
+                Remedy("remove-member", row.key),
             )
 
 

@@ -1,0 +1,58 @@
+"""Commands on a cluster behind a load balancer or gRPC proxy: unreachable members are not down."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from etcdtui.exit_codes import NO_QUORUM
+from etcdtui.model.findings import metrics
+from tests.cli.incidents import problems
+from tests.providers.local.support import wait_until
+from tests.support.balancer import behind
+from tests.support.etcd import running
+
+pytestmark = [pytest.mark.usefixtures("patched_etcd"), pytest.mark.slow]
+
+
+@pytest.mark.parametrize("kind", ["gateway", "grpc-proxy"])
+def test_quorum_is_confirmed_until_it_is_really_lost(cli, tmp_path, kind):
+    with behind(kind, tmp_path / "c") as (cluster, url):
+        target = "--endpoints", url
+        saved = str(tmp_path / "saved.db")
+        for command in (["status"], ["health"], ["wait"], ["ctl", "snapshot", "save", saved], ["report"]):
+            done = cli(*command, *target)
+            assert done.returncode == 0 and "quorum lost" not in done.stdout, done
+        done = cli("diagnose", "--watch", "0.6s", *target)
+        assert done.returncode == 0 and "\nnot checked: members: " in done.stdout, done
+        assert "ok: members" not in cli("health", *target).stdout
+        # The failure tolerance is unknown, so nothing may block a member.
+        assert cli("defrag", "--min-free-bytes=0", "--min-free-percent=0", "--yes", *target).returncode
+
+        for proc in cluster.procs[1:]:
+            proc.kill()
+        wait_until(lambda: cli("status", *target).returncode == NO_QUORUM, "the quorum is lost")
+        assert cli("snapshot", "save", *target).returncode
+
+
+def test_dead_member_behind_a_load_balancer_is_found_through_its_peers(cli, tmp_path, monkeypatch):
+    monkeypatch.setattr(metrics, "SETTLED", 0.0)
+    with behind("gateway", tmp_path / "c") as (cluster, url):
+        cluster.procs[2].kill()
+        expected = ["n3 is down: its peers are not connected to it"]
+        wait_until(
+            lambda: [f["message"] for f in problems(cli, "--endpoints", url)] == expected, "n3 is down"
+        )
+
+
+def test_missing_metrics_are_not_checked(cli, tmp_path, monkeypatch):
+    def refuse(*_):
+        raise ValueError("404 Not Found")
+
+    monkeypatch.setattr("etcdtui.runtime.metrics.parse", refuse)
+    with running(tmp_path / "c", 1) as cluster:
+        done = cli("diagnose", "--watch", "0.6s", "--endpoints", cluster.urls[0], "-o", "json")
+    (finding,) = (finding for finding in json.loads(done.stdout) if finding["check"] == "performance")
+    assert (done.returncode, finding["severity"]) == (0, "not checked")
+    assert finding["message"] == "no metrics from n1: 404 Not Found"

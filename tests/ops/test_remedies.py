@@ -1,0 +1,83 @@
+"""Every remedy that is offered can be planned, and its command line parses, in clusters drawn from a seed."""
+
+from __future__ import annotations
+
+import shlex
+from collections import Counter
+from dataclasses import replace
+from random import Random
+
+from etcdtui.cli.action_arguments import options, remedy_line
+from etcdtui.cli.parser import build_parser
+from etcdtui.config.profiles import Snapshots
+from etcdtui.model.cluster import Alarm, RevisionGap
+from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import manual_of
+from etcdtui.model.quorum import quorum_status
+from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.registry import actions_for
+from etcdtui.runtime.remedies import RemedyPlanner
+from tests.ops.random_worlds import GrowingProvider, draw
+from tests.ops.worlds import PlanningProvider
+
+
+class Endpoints:
+    """A provider without any capability."""
+
+    name, kind = "lab", "endpoints"
+
+
+def draw_state(rng):
+    world = draw(rng)
+    member_ids = [seat.id for seat in world.seats]
+    alarms = [
+        Alarm(rng.choice([*member_ids, 0, 99]), kind)
+        for kind in ("NOSPACE", "CORRUPT")
+        if rng.random() < 0.15
+    ]
+    behind = rng.choice(member_ids) if rng.random() < 0.1 else None
+    gaps = [RevisionGap(behind, other, 3, 8) for other in member_ids if behind not in (None, other)]
+    return replace(world.snapshot(), alarms=tuple(alarms), revision_gaps=tuple(gaps))
+
+
+def test_every_offered_remedy_can_be_planned():
+    parser, offered = build_parser(), Counter()
+    for seed in range(600):
+        rng = Random(seed)
+        state, provider = draw_state(rng), rng.choice((Endpoints, PlanningProvider, GrowingProvider))()
+        actions = {action.id: action for action in actions_for(provider, read_only=False)}
+        planner = RemedyPlanner(state, provider, Snapshots())
+        for proposed in findings(state):
+            finding = planner.choose(proposed)
+            if not finding.remedy:
+                assert not proposed.remedies or manual_of(finding), (seed, finding)
+                continue
+            offered[finding.remedy] += 1
+            # From here on, do what the command does with the printed line.
+            args = parser.parse_args(shlex.split(remedy_line(finding, state, ["lab"]))[1:])
+            row = state.find(args.node) if "node" in args else None
+            plan = actions[args.action].plan(Request(state, provider, row, options(args), "plan"))
+            refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
+            assert all(verdict.overridable and args.override == "lab" for verdict in refusals), (
+                seed,
+                finding,
+            )
+            if finding.remedy in ("remove-member", "replace-member", "promote"):
+                assert quorum_status(state).has_quorum and len(state.members) + len(state.nodes) > 2, seed
+    assert offered.keys() >= {
+        "start-node",
+        "start-all",
+        "remove-member",
+        "replace-member",
+        "promote",
+        "free-space",
+    }
+
+
+def test_read_only_profile_is_offered_no_remedy():
+    states = (draw_state(Random(seed)) for seed in range(100))
+    state = next(state for state in states if any(finding.remedy for finding in findings(state)))
+    chosen = RemedyPlanner(state, GrowingProvider(), Snapshots(), read_only=True).choose_all(findings(state))
+    assert not any(finding.remedy for finding in chosen)
+    assert any("read-only" in refusal for finding in chosen for refusal in finding.refusals)
