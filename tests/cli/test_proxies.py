@@ -6,8 +6,14 @@ import json
 
 import pytest
 
+from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.exit_codes import NO_QUORUM
+from etcdtui.model.events import Severity
 from etcdtui.model.findings import metrics
+from etcdtui.model.fleet import Condition, summarize
+from etcdtui.providers.factory import open_provider
+from etcdtui.runtime.session import Session
+from etcdtui.ui.render import header_lines
 from tests.cli.incidents import problems
 from tests.providers.local.support import wait_until
 from tests.support.balancer import behind
@@ -56,3 +62,19 @@ def test_missing_metrics_are_not_checked(cli, tmp_path, monkeypatch):
     (finding,) = (finding for finding in json.loads(done.stdout) if finding["check"] == "performance")
     assert (done.returncode, finding["severity"]) == (0, "not checked")
     assert finding["message"] == "no metrics from n1: 404 Not Found"
+
+
+@pytest.mark.parametrize("kind", ["gateway", "grpc-proxy"])
+def test_open_console_never_shows_a_lost_quorum(tmp_path, kind):
+    with behind(kind, tmp_path / "c") as (_, url):
+        provider = open_provider(EndpointsProfile(name="lb", endpoints=(url,)))
+        session, states = Session(provider, profile="lb", refresh=0.1), []
+        session.subscribe(states.append)
+        session.start()
+        try:
+            wait_until(lambda: sum(state.quorum_confirmed for state in states) >= 15, "15 polls")
+        finally:
+            session.close()
+    assert [event.text for event in session.events() if event.severity is not Severity.OK] == []
+    assert {summarize("lb", state).condition for state in states[-10:]} == {Condition.HEALTHY}
+    assert "Quorum confirmed" in "".join(span.text for span in header_lines(states[-1], False, 80)[1])
