@@ -117,6 +117,17 @@ def test_script_output_is_unchanged_and_the_audit_log_has_the_count(api, run, cl
     assert len(files(cli)) == 1
 
 
+def test_printed_command_restores_the_keys_after_a_compaction(api, run):
+    for number in range(20):
+        api.put(b"/app/%d/\xff" % number, b"\0%d" % number, 20)
+    before = stored(api)
+    command = run("del --prefix /app/").err.partition("Restore with: etcdtui ")[2]
+    api.compact(api.put(b"/registry/namespaces/a", b"namespaces/a", 20), 20)
+    result = run(f"{command} --yes")
+    assert result.code == 0, result.err
+    assert stored(api) == before
+
+
 def test_no_save_writes_no_file(api, run, cli):
     assert run("del --from-key /registry/a --no-save").out == "5\n"
     assert not files(cli)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -360,11 +359,12 @@ def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Pa
     assert resume.done_before(kept, replace(plan, origin="p9")) == ()
 
 
-def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name():
+def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_path, monkeypatch):
     old_start = replace(START, args={"node": "10.0.0.3"}, undo=replace(STOP, args={"node": "10.0.0.3"}))
     entry = left("-", old_start, before=(old_start,)).entry
     nodes = (Node("n3", details=(("address", "10.0.0.3"),)),)
-    plans = SimpleNamespace(entries=lambda: [entry], finished=tuple)
+    plans = PlanStore(tmp_path)
+    monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     (interrupted,) = interrupted_plans(plans, replace(DOWN, nodes=nodes))
     steps = (*interrupted.entry.plan.steps, *interrupted.entry.before)
     assert [(step.args["node"], step.undo.args["node"]) for step in steps] == [("n3", "n3")] * 2
