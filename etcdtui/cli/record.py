@@ -6,6 +6,7 @@ It records a cluster's history, saves scheduled snapshots and sends alerts for c
 from __future__ import annotations
 
 import argparse
+import contextlib
 import time
 
 from etcdtui import exit_codes
@@ -13,7 +14,9 @@ from etcdtui.cli import command_signals
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.errors import UsageError
+from etcdtui.model.events import Event
 from etcdtui.model.text import si_bytes
+from etcdtui.runtime import alerts
 from etcdtui.runtime.allocator import share_memory
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
@@ -57,7 +60,18 @@ def _start_recording(session: Session) -> History:
     # Print the line and its newline in one write, so that output from several clusters does not interleave.
     line = f"recording {session.profile} in {session.history.file}; press Ctrl+C to stop\n"
     print(line, end="", flush=True)
-    session.attend(lambda text: print(f"{session.profile}: {text}\n", end="", flush=True))
+
+    def log(text: str) -> None:
+        print(f"{session.profile}: {text}\n", end="", flush=True)
+
+    def log_delivery(event: Event) -> None:
+        # A closed stdout must not stop the thread that delivers alerts.
+        with contextlib.suppress(OSError):
+            if event.text.startswith(alerts.EVENT_PREFIX):
+                log(event.text)
+
+    session.subscribe_events(log_delivery)
+    session.attend(log)
     return session.history
 
 

@@ -1,4 +1,4 @@
-"""Critical findings are told once when they appear, and once when they end."""
+"""Each target is notified once when a critical finding appears, and once when it is resolved."""
 
 from __future__ import annotations
 
@@ -18,9 +18,10 @@ from etcdtui.config.profiles import EndpointsProfile, OnFinding, UiSettings
 from etcdtui.model.cluster import Alarm, ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.runtime import alerts
-from etcdtui.runtime.alerts import Alerts, told_file
+from etcdtui.runtime.alerts import Alerts, failed_deliveries, record_file
 from etcdtui.runtime.fleet import Fleet
-from tests.model.build import snapshot, up
+from tests.model.build import down, snapshot, up
+from tests.providers.local.support import wait_until
 from tests.support.etcd import free_ports
 from tests.support.patience import patience
 
@@ -29,7 +30,7 @@ FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])
 
 
 class Watched:
-    """What alerts need of a session."""
+    """A fake session; it does not prove that a real one wires alerts up."""
 
     profile = "prod"
 
@@ -56,27 +57,27 @@ class Watched:
 
 
 def keeping(file: Path) -> OnFinding:
-    """Have a program write down what it is told."""
+    """Return a command that appends each alert to a file."""
     program = "import sys, os; open(sys.argv[1], 'a').write(sys.stdin.read() + chr(10))"
     return OnFinding(command=(sys.executable, "-c", program, str(file)))
 
 
 def told(file: Path) -> list[tuple[str, str]]:
     lines = file.read_text().splitlines() if file.exists() else []
-    return [(each["state"], each["message"]) for each in map(json.loads, lines)]
+    return [(alert["state"], alert["message"]) for alert in map(json.loads, lines)]
 
 
-def test_a_finding_is_told_once_by_whoever_sees_it(tmp_path: Path) -> None:
+def test_two_watchers_send_each_alert_once(tmp_path: Path) -> None:
     watched, file = Watched(), tmp_path / "told"
     both = [Alerts(watched, keeping(file)) for _ in range(2)]
     watched.read(HEALTHY, 3)
     watched.read(FULL)
-    watched.read(HEALTHY, 3)  # for a single reading: no news
+    watched.read(HEALTHY, 3)  # a single poll is too short for an alert
     watched.read(FULL, 4)
-    for each in both:
-        each.close()
+    for watcher in both:
+        watcher.close()
     assert told(file) == [("appeared", "NOSPACE on n1")]
-    # The next recorder finds it healed.
+    # The next recorder sees that it is resolved.
     again = Alerts(watched, keeping(file))
     watched.read(HEALTHY, 3)
     again.close()
@@ -84,9 +85,9 @@ def test_a_finding_is_told_once_by_whoever_sees_it(tmp_path: Path) -> None:
     assert not watched.notes
 
 
-def test_what_was_told_before_is_known_in_every_format(tmp_path: Path) -> None:
+def test_older_delivery_records_are_read(tmp_path: Path) -> None:
     before = {"alarms": "NOSPACE on n1"}
-    record = told_file("prod")
+    record = record_file("prod")
     record.parent.mkdir(parents=True, exist_ok=True)
     formats: list[Any] = [before, {"format": 1, "told": before}, {"format": 2, "told": [before]}]
     for number, written in enumerate(formats):
@@ -95,12 +96,12 @@ def test_what_was_told_before_is_known_in_every_format(tmp_path: Path) -> None:
         alert = Alerts(watched, keeping(file))
         watched.read(FULL, 3)
         alert.close()
-        # What a later version has written says nothing: twice is better than never.
+        # A newer format is ignored: a duplicate is better than a lost alert.
         assert told(file) == ([("appeared", "NOSPACE on n1")] if number == 2 else [])
     assert json.loads(record.read_text())["format"] == 1
 
 
-def test_a_cluster_that_nobody_has_on_the_screen_is_told_of(tmp_path: Path) -> None:
+def test_cluster_in_the_background_sends_alerts(tmp_path: Path) -> None:
     (port,) = free_ports(1)
     file, silent = tmp_path / "told", (f"127.0.0.1:{port}",)
     fleet = Fleet(
@@ -118,7 +119,7 @@ def test_a_cluster_that_nobody_has_on_the_screen_is_told_of(tmp_path: Path) -> N
     assert told(file)[0][0] == "appeared"
 
 
-def test_what_a_member_says_is_no_code(tmp_path: Path) -> None:
+def test_message_is_not_interpreted_by_the_shell(tmp_path: Path) -> None:
     watched, trap = Watched(), tmp_path / "trap"
     evil = f"$(touch {trap}) `touch {trap}`; touch {trap}\n"
     script = f'echo "$ETCDTUI_MESSAGE" > {tmp_path}/said; echo $ETCDTUI_TEXT'
@@ -139,9 +140,12 @@ def address() -> Iterator[tuple[str, list[dict[str, str]]]]:
             if self.path.startswith("/moved"):
                 self.send_response(302)
                 self.send_header("Location", "/secret")
+            elif self.path.startswith("/garbage"):
+                self.wfile.write(b"not HTTP\r\n")
+                return
             else:
                 posted.append(json.loads(body))
-                self.send_response(500 if len(posted) == 1 else 200)
+                self.send_response(500 if len(posted) == 1 and "hook" in self.path else 200)
             self.end_headers()
 
         def log_message(self, *_: object) -> None: ...
@@ -155,10 +159,10 @@ def address() -> Iterator[tuple[str, list[dict[str, str]]]]:
     server.server_close()
 
 
-def test_json_is_posted_again_until_it_is_taken(
+def test_webhook_is_retried_until_it_accepts(
     address: tuple[str, list[dict[str, str]]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(alerts, "_AGAIN", (0.05, 0.05))
+    monkeypatch.setattr(alerts, "_RETRY_INTERVALS", (0.05, 0.05))
     url, posted = address
     watched = Watched()
     alert = Alerts(watched, OnFinding(url=f"{url}/hook/token"))
@@ -170,19 +174,94 @@ def test_json_is_posted_again_until_it_is_taken(
     alert.close()
     assert posted[0] == posted[1]
     assert posted[0]["text"] == "prod: NOSPACE on n1"
-    assert not watched.notes
+    assert watched.notes == [
+        "on_finding.url: alert not delivered, retrying: 127.0.0.1: HTTP 500",
+        "on_finding.url: alerts are delivered again",
+    ]
+    assert not failed_deliveries("prod", OnFinding(url=url))
 
 
-def test_what_cannot_be_told_is_noted_without_the_token(
-    address: tuple[str, list[dict[str, str]]], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(alerts, "_AGAIN", ())
+@pytest.mark.parametrize(
+    ("path", "error"),
+    [("moved", "127.0.0.1: HTTP 302"), ("garbage", "invalid URL or response (BadStatusLine)")],
+)
+def test_failures_are_reported_without_the_token(address, path, error):
     watched = Watched()
-    alert = Alerts(watched, OnFinding(("/no/such/program",), f"{address[0]}/moved/token"))
+    settings = OnFinding(("/no/such/program",), f"{address[0]}/{path}/token")
+    alert = Alerts(watched, settings)
     watched.read(FULL, 3)
     alert.close()
-    assert watched.notes == [
-        "on_finding: /no/such/program: No such file or directory",
-        "on_finding: 127.0.0.1: 302",
-    ]
+    assert failed_deliveries("prod", settings) == (
+        "on_finding.command: cannot run /no/such/program: No such file or directory",
+        f"on_finding.url: {error}",
+    )
+    assert len(watched.notes) == 2
+    assert "token" not in "".join(watched.notes)
+    assert not failed_deliveries("prod", OnFinding())
     assert not address[1]
+
+
+def test_hanging_command_does_not_delay_the_webhook(address, tmp_path):
+    watched, release = Watched(), tmp_path / "release"
+    command = ("sh", "-c", f"until [ -e {release} ]; do sleep 0.05; done")
+    alert = Alerts(watched, OnFinding(command, address[0]))
+    try:
+        watched.read(FULL, 3)
+        watched.read(HEALTHY, 3)
+        wait_until(lambda: len(address[1]) == 2, "both alerts")
+    finally:
+        release.touch()
+        alert.close()
+    assert [(posted["state"], posted["text"]) for posted in address[1]] == [
+        ("appeared", "prod: NOSPACE on n1"),
+        ("ended", "prod: resolved: NOSPACE on n1"),
+    ]
+
+
+def test_after_a_restart_only_the_failed_target_gets_the_alert(address, tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    for command in (("sh", "-c", "echo no route >&2; exit 7"), keeping(file).command):
+        settings = OnFinding(command, address[0])
+        alert = Alerts(watched, settings)
+        watched.read(FULL, 3)
+        alert.close()
+    assert watched.notes == [
+        "on_finding.command: alert not delivered, retrying: sh exited with code 7: no route"
+    ]
+    assert (told(file), len(address[1])) == ([("appeared", "NOSPACE on n1")], 1)
+    assert not failed_deliveries("prod", settings)
+
+
+def test_unwritable_record_loses_no_alert(tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    record_file("prod").mkdir(parents=True)
+    alert = Alerts(watched, keeping(file))
+    watched.read(FULL, 3)
+    watched.read(HEALTHY, 3)
+    alert.close()
+    assert [state for state, _ in told(file)] == ["appeared", "ended"]
+
+
+def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
+    release = tmp_path / "release"
+    try:
+        assert alerts._run_command(("sh", "-c", f"until [ -e {release} ]; do sleep 0.05; done &"), {}) == ""
+    finally:
+        release.touch()
+
+
+def test_command_is_killed_after_its_timeout(monkeypatch):
+    monkeypatch.setattr(alerts, "_COMMAND_TIMEOUT", 0)
+    assert alerts._run_command(("sleep", "600"), {}) == "sleep did not finish within 0 s"
+
+
+def test_text_names_the_members_and_mentions_nobody(address):
+    watched = Watched()
+    alert = Alerts(watched, OnFinding(url=address[0]))
+    rows = [up(1), down(2), down(3)]
+    watched.read(snapshot(rows, alarms=[Alarm(1, "<!channel> @all")]), 3)
+    alert.close()
+    texts = {posted["finding"].split()[0]: posted["text"] for posted in address[1]}
+    assert "n2, n3" in texts["quorum"]
+    assert "&lt;!channel>" in texts["alarms"]
+    assert not [word for word in ("<!", "@all") if word in json.dumps(address[1])]
