@@ -92,7 +92,7 @@ class Kubespray(LabCluster):
 
 def test_kubespray_layout_needs_no_flags(hosts, tmp_path):
     make_pki(tmp_path / "pki", ips=("127.0.0.1", *(machine.address for machine in hosts.nodes)))
-    cli, _ = cli_with_alias(hosts, tmp_path)
+    cli, config = cli_with_alias(hosts, tmp_path)
     try:
         Kubespray(hosts, tls=tmp_path / "pki").up()
         result = cli("status", "--ssh", "seed")
@@ -104,10 +104,14 @@ def test_kubespray_layout_needs_no_flags(hosts, tmp_path):
             result = cli("status", "p")
             assert result.returncode == 0, result.stdout + result.stderr
 
-        # systemd restarts etcd at some point during the second command.
-        assert cli("kill", "n3", "p", "--yes").returncode == 0
-        result = cli("start", "n3", "p", "--yes")
-        assert result.returncode == 0, result.stderr
+        # systemd restarts etcd between the plan of a start and its guard.
+        with opened(hosts, tmp_path, hosts=("seed",), ssh_config=config) as seen:
+            seen.settled()
+            seen.done("kill-node", "n3")
+            start = seen.session.prepare("start-node", seen.row("n3"))
+            seen.settled()
+            outcome = seen.session.execute(start)
+            assert (outcome.outcome, outcome.steps_done) == ("done", 0), outcome.message
 
         hosts["n2"].run("sed", "-i", "/^ETCDCTL_/d", "/etc/etcd.env")
         result = cli("diagnose", "p")
