@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -155,6 +155,28 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.copy_archived(self._own(node), archive_id, keep=keep, bump=bump)
+
+    # -- HasNodeFiles ----------------------------------------------------------------------------------
+
+    def read_file(self, node: str, path: str) -> bytes | None:
+        from etcdtui.providers.ssh.host.replace_files import read_file
+
+        return read_file(self._host(node).files, path)
+
+    def check_files(self, node: str, paths: Sequence[str]) -> None:
+        from etcdtui.providers.ssh.host.replace_files import check_files
+
+        check_files(self._host(node).files, paths)
+
+    def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
+        from etcdtui.providers.ssh.host.replace_files import replace_files
+
+        return replace_files(self._host(node).files, files, backup_id)
+
+    def restore_files(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        from etcdtui.providers.ssh.host.replace_files import restore_files
+
+        return restore_files(self._host(node).files, paths, backup_id)
 
     # -- Upgradable, OldStoreChecked -----------------------------------------------------------------------
 

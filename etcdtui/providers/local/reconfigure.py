@@ -1,0 +1,97 @@
+"""Replaces files of a local cluster, and restores them from their backups."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+import stat
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+from etcdtui.errors import NodeError
+from etcdtui.providers.local.cluster import LocalCluster
+from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
+
+
+class LocalFiles:
+    """`LocalProvider` mixin that implements `HasNodeFiles`."""
+
+    directory: Path
+    _cluster: LocalCluster
+
+    def read_file(self, node: str, path: str) -> bytes | None:
+        with self._file(node, path) as file:
+            return file.read_bytes() if file.exists() else None
+
+    def check_files(self, node: str, paths: Sequence[str]) -> None:
+        for path in paths:
+            with self._file(node, path) as file:
+                if not os.access(file.parent, os.W_OK):
+                    raise NodeError(f"{node}: {file}: its directory is not writable")
+                if shutil.disk_usage(file.parent).free < MIN_FREE_BYTES:
+                    raise NodeError(f"{node}: {file}: the disk is full")
+
+    def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
+        staged: dict[Path, Path] = {}
+        try:
+            for path, content in files.items():
+                with self._file(node, path) as file:
+                    backup, absent = _backups(file, backup_id)
+                    staged[file] = part = Path(f"{file}.etcdtui-part")
+                    if not backup.exists() and not absent.exists():
+                        _write_like(file, part, file.read_bytes() if file.exists() else b"")
+                        part.replace(backup if file.exists() else absent)
+                    _write_like(file, part, content)
+            for file, part in staged.items():
+                with self._file(node, str(file)):
+                    part.replace(file)
+        finally:
+            for part in staged.values():
+                part.unlink(missing_ok=True)
+        return f"wrote {', '.join(files)} (backup: *.before-{backup_id})"
+
+    def restore_files(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        restored = []
+        for path in paths:
+            with self._file(node, path) as file:
+                backup, absent = _backups(file, backup_id)
+                if not backup.exists() and not absent.exists():
+                    continue
+                with contextlib.suppress(OSError):
+                    Path(f"{file}.undone-{backup_id}").hardlink_to(file)
+                if backup.exists():
+                    backup.replace(file)
+                else:
+                    file.unlink(missing_ok=True)
+                    absent.unlink()
+                restored.append(path)
+        return f"restored {', '.join(restored)}" if restored else "no file had to be restored"
+
+    @contextlib.contextmanager
+    def _file(self, node: str, path: str) -> Iterator[Path]:
+        """Yield the real path of a file, converting OSError to NodeError."""
+        try:
+            yield (self.directory / path).resolve()
+        except OSError as error:
+            raise NodeError(f"{node}: {path}: {error.strerror}") from None
+
+
+def _backups(file: Path, backup_id: str) -> tuple[Path, Path]:
+    """Return the backup of a file, and the marker that replaces the backup if the file did not exist."""
+    return Path(f"{file}.before-{backup_id}"), Path(f"{file}.before-{backup_id}.absent")
+
+
+def _write_like(original: Path, path: Path, content: bytes) -> None:
+    """Write a new file with the owner and mode of `original`, if that exists."""
+    path.unlink(missing_ok=True)
+    with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as stream:
+        stream.write(content)
+        stream.flush()
+        mode = mode_of_new_file(content)
+        if original.exists():
+            info = original.stat()
+            os.fchown(stream.fileno(), info.st_uid, info.st_gid)
+            mode = stat.S_IMODE(info.st_mode)
+        os.fchmod(stream.fileno(), mode)
+        os.fsync(stream.fileno())

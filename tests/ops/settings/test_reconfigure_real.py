@@ -1,0 +1,51 @@
+"""Tests the step that replaces a node's files, on a real local cluster."""
+
+from __future__ import annotations
+
+import uuid
+
+import pytest
+
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps, producer, verifier
+from tests.support.consoles import cluster, console, done, ready
+
+
+@producer("test.secret")
+def _secret(node, _args, _context):
+    return {f"{node}.key": b"top secret"}
+
+
+@verifier("test.not-n2")
+def _not_n2(node, _args, _context):
+    return CheckResult(node != "n2", f"{node} was checked", lost=node == "n2")
+
+
+def _request(session):
+    return Request(session.snapshot(), session.provider, plan_id=uuid.uuid4().hex[:12])
+
+
+@pytest.mark.slow
+def test_failed_node_is_rolled_back_and_undo_restores_the_others(tmp_path):
+    with cluster(tmp_path) as provider, console(provider, tmp_path) as session:
+        names = [node.name for node in ready(session).nodes]
+        files = [provider.directory / f"{name}.key" for name in names]
+        for file in files:
+            file.write_text("old")
+        changes = [NodeChange(name, name, (f"{name}.key",), "test.secret", "test.not-n2") for name in names]
+        request = _request(session)
+        steps = change_steps(request, changes, Restart.NONE)
+        result = session.execute(make_plan(request, "test", "test", steps, (), ()))
+        assert result.outcome is Outcome.FAILED
+        assert "n2 was checked; rolled back: restored n2.key" in result.message
+        assert [file.read_text() for file in files] == ["top secret", "old", "old"]
+        assert not [path for path in tmp_path.rglob("*.json*") if "top secret" in path.read_text()]
+        done(session.execute(session.undo(*session.interrupted())))
+        assert {file.read_text() for file in files} == {"old"}
+
+        pid, request = session.fresh(5).node("n1").pid, _request(session)
+        steps = change_steps(request, changes[:1], Restart.OFFLINE)
+        done(session.execute(make_plan(request, "test", "test", steps, (), ())))
+        assert session.fresh(5).node("n1").pid not in (None, pid)
