@@ -25,6 +25,8 @@ class StoredValue(NamedTuple):
     lines: list[str]
     """Untrusted text."""
     object: KubernetesObject | None = None
+    is_dump: bool = False
+    """Whether the lines are a hex dump."""
 
 
 def describe(value: bytes) -> StoredValue:
@@ -36,10 +38,10 @@ def describe(value: bytes) -> StoredValue:
         form = "YAML, decoded from protobuf" if value.startswith(ENVELOPE) else "YAML, stored as JSON"
         return StoredValue(form, yaml_lines(decoded.body), decoded)
     if cipher := encryption(value):
-        return StoredValue(f"encrypted by Kubernetes' API server ({cipher})", _dump(value))
+        return StoredValue(f"encrypted by Kubernetes' API server ({cipher})", _dump(value), is_dump=True)
     text = readable(value)
     if text is None:
-        return StoredValue("binary", _dump(value))
+        return StoredValue("binary", _dump(value), is_dump=True)
     if text.lstrip()[:1] in ("{", "[") and len(value) <= MAX_FORMATTED_JSON_BYTES:
         try:
             formatted = json.dumps(read_json(text), indent=2, ensure_ascii=False)

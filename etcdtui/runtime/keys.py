@@ -22,6 +22,8 @@ from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Watch, prefix_end,
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.keys import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
 from etcdtui.model.kubernetes_objects import last_write
+from etcdtui.model.quorum import TRANSFER_LAG, raft_lag
+from etcdtui.model.text import sanitize
 from etcdtui.runtime.key_cursor import COUNTED, UNKNOWN, Cursor, is_before
 from etcdtui.runtime.key_names import Sizes
 
@@ -159,6 +161,22 @@ class KeyReader:
     def can_read(self) -> bool:
         """Return whether any member responds."""
         return bool(self._endpoints())
+
+    def stale_warning(self) -> str:
+        """Return why the data of the member that responded last may be stale; empty if it is current."""
+        snapshot = self._session.snapshot()
+        row = next((row for row in snapshot.rows if self._last and row.endpoint == self._last), None)
+        if row is None or row.state is State.NOT_PERMITTED:
+            return ""
+        if not row.reading.answered:
+            reason = "no longer responds"
+        elif row.state is State.NO_LEADER:
+            reason = "has no leader"
+        elif (lag := raft_lag(row, snapshot.leader_row)) > TRANSFER_LAG:
+            reason = f"is {lag:,} raft entries behind the leader"
+        else:
+            return ""
+        return f"The data may be stale: it was read from {sanitize(row.name, 40)}, which {reason}"
 
     def _pause(self, url: str, taken: float, latest: int) -> None:
         """Delay the next request if other clients are writing, to leave the member time for them."""

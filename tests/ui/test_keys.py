@@ -168,7 +168,6 @@ async def test_edit_is_refused_after_a_concurrent_write(
         await shows(app, pilot, "Run (y)")
         await pilot.press("y")
         await shows(app, pilot, "Done")
-        await pilot.press("escape")
         await shows(app, pilot, "not theirs", "version 3")
         await pilot.press("left_square_bracket", "c")
         await shows(app, pilot, "changes from revision", "-port: 80", "+theirs")
@@ -177,7 +176,6 @@ async def test_edit_is_refused_after_a_concurrent_write(
         await shows(app, pilot, "Run (y)", "is deleted")
         await pilot.press("y")
         await shows(app, pilot, "Done")
-        await pilot.press("escape")
         await shows(app, pilot, "0 keys")
         assert api.read_range(*prefix_range(b"/app/config"), 5).count == 0
 
@@ -276,7 +274,6 @@ async def test_undelete_restores_only_the_marked_keys(
         await shows(app, pilot, "bring back", "/app/config", "Run (y)")
         await pilot.press("y")
         await shows(app, pilot, "Done", "left alone: /app/sub/a")
-        await pilot.press("escape")
         await until(
             pilot, lambda: "/app/config" not in screen_text(app) and "Deleted keys" in screen_text(app)
         )
@@ -305,3 +302,32 @@ async def test_space_usage_writer_and_watch_screens_show_data(
         await until(pilot, lambda: api.put(b"/app/sub/b", b"1", 20) and "PUT" in screen_text(app))
         await pilot.press("escape", "escape")
         await until(pilot, lambda: app.screen is app.main)
+
+
+async def test_ttl_outdated_list_wrapped_value_and_exact_copy(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    value = '{"b":1.10,   "a":"' + "é" * 150 + 'END"}\n'
+    api.put(b"/app/a-json", value.encode(), 20, lease=api.lease_grant(7200, 20))
+    api.put(b"/app/binary", b"\xff\x00", 20)
+    async with browser(cluster, tmp_path, size=(80, 24), keys=8) as (app, pilot):
+        await pilot.press("enter")
+        assert "outdated" not in await shows(app, pilot, "TTL", "1h5")
+        api.put(b"/other", b"", 20)
+        await shows(app, pilot, "outdated, r: reload")
+        await pilot.press("enter")
+        assert (await shows(app, pilot, "END")).count("é") == 150
+        await pilot.press("y")
+        assert app.clipboard == value
+        await pilot.press("Y")
+        assert app.clipboard.startswith('{\n  "b"')
+        await pilot.press("escape", "j", "enter")
+        await shows(app, pilot, "ff 00")
+        await pilot.press("y")
+        await shows(app, pilot, "as base64")
+        assert app.clipboard == "/wA="
+        cluster.procs[0].freeze()
+        try:
+            await shows(app, pilot, "The data may be stale")
+        finally:
+            cluster.procs[0].thaw()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple, cast
 
@@ -11,6 +12,7 @@ from textual.widgets import TextArea
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import KeyValue
+from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.stored_values import StoredValue, compare, describe
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.ops.engine.plan import Outcome, Result
@@ -87,6 +89,7 @@ class ValueScreen(Sheet[bool]):
         Binding("c", "compare", show=False),
         Binding("x", "reveal", show=False),
         Binding("y", "copy", show=False),
+        Binding("Y", "copy_text", show=False),
         Binding("w", "watch", show=False),
         Binding("e", "edit", show=False),
         Binding("D", "delete", show=False),
@@ -107,6 +110,7 @@ class ValueScreen(Sheet[bool]):
         self._comparing = False
         self._revealed = False
         self._changed = False
+        self._stale_warning = ""
 
     def on_mount(self) -> None:
         """Read the key."""
@@ -120,7 +124,8 @@ class ValueScreen(Sheet[bool]):
             *changes,
             "/: filter",
             "w: watch",
-            "y: copy",
+            "y: copy the stored value",
+            "Y: copy the text as shown",
             "m: mark to compare with",
             "x: show or hide a Secret",
             "r: latest",
@@ -171,8 +176,19 @@ class ValueScreen(Sheet[bool]):
             return
         old = Span("  an earlier revision", "warn") if self._later else Span("")
         self.heading(Span(self._label, "title"), old)
-        self.about(about_lines(shown))
-        self.query_one(TextView).show([HIDDEN] if self._hidden else shown.value.lines or ["(empty)"])
+        self._draw_about(shown)
+        view = self.query_one(TextView)
+        view.wrap = not shown.value.is_dump
+        view.show([HIDDEN] if self._hidden else shown.value.lines or ["(empty)"])
+
+    def _draw_about(self, shown: Opened) -> None:
+        self._stale_warning = warning = self._reader.stale_warning()
+        self.about([*about_lines(shown), *([(Span(warning, "warn"),)] if warning else [])])
+
+    def update_snapshot(self, _: ClusterSnapshot) -> None:
+        """Warn if the member that served the value has fallen behind."""
+        if self._shown is not None and self._reader.stale_warning() != self._stale_warning:
+            self.while_open(self._draw_about)(self._shown)
 
     # -- revisions -------------------------------------------------------------------------
 
@@ -231,10 +247,21 @@ class ValueScreen(Sheet[bool]):
         self._draw()
 
     def action_copy(self) -> None:
+        """Copy the stored bytes. A terminal's clipboard holds only text, so binary values become base64."""
+        if self._shown is None or self._hidden:
+            return
+        value = self._shown.kv.value
+        text, note = value.decode(errors="replace"), ""
+        if "\0" in text or text.encode() != value:
+            text, note = base64.b64encode(value).decode(), " as base64, because it is binary"
+        self.app.copy_to_clipboard(text)
+        self._say(f"copied the stored value{note}")
+
+    def action_copy_text(self) -> None:
         """Copy the displayed text."""
         if self._shown is not None and not self._hidden:
             self.app.copy_to_clipboard("\n".join(self.query_one(TextView).lines))
-            self._say("copied")
+            self._say("copied the text as shown")
 
     def action_watch(self) -> None:
         """Watch the key."""

@@ -14,10 +14,11 @@ from textual.timer import Timer
 
 from etcdtui.errors import EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.values import prefix_end, prefix_range
+from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.keys import Entry, Size, ordered, parent_of
 from etcdtui.model.tables import Cell
 from etcdtui.model.tables import Sheet as Table
-from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys import ROWS, Found, KeyReader, was_compacted
@@ -38,6 +39,8 @@ MAX_ROWS = 5000
 """Maximum number of listed entries. Others can be found by searching."""
 MAX_FOUND = 1000
 """Maximum number of search results."""
+MAX_LEASES = 200
+"""Maximum number of leases whose TTL is queried for one list. Each takes a request."""
 PREVIEW_WIDTH = 120
 """Minimum screen width for showing the selected value next to the list."""
 PREVIEW_DELAY = 0.15
@@ -89,6 +92,11 @@ class KeysScreen(ListSheet[None]):
         """The search text, or empty while the tree is shown."""
         self._feed: Feed[Entry] | Feed[Found] | None = None
         self._size_feed: Feed[tuple[bytes, Size]] | None = None
+        self._ttls: dict[int, int] = {}
+        """Remaining seconds by lease ID, at the time when the list was read."""
+        self._ttl_feed: Feed[tuple[int, int]] | None = None
+        self._freshness = ("", False)
+        """The displayed warning about stale data, and whether the cluster has a newer revision."""
         self._came_from = b""
         """The entry to select once it has been loaded."""
         self._asking = ""
@@ -137,7 +145,7 @@ class KeysScreen(ListSheet[None]):
         self._stop()
 
     def _stop(self) -> None:
-        for feed in (self._feed, self._size_feed):
+        for feed in (self._feed, self._size_feed, self._ttl_feed):
             if feed is not None:
                 feed.stop()
 
@@ -147,7 +155,7 @@ class KeysScreen(ListSheet[None]):
         """Show the entries below a prefix and select the entry `came_from`."""
         self._stop()
         self._prefix, self._came_from, self._search, self._searched = prefix, came_from, "", None
-        self._entries, self._sizes = {}, {}
+        self._entries, self._sizes, self._ttls = {}, {}, {}
         self._read()
 
     def _read(self, start: bytes = b"") -> None:
@@ -185,7 +193,33 @@ class KeysScreen(ListSheet[None]):
 
         if error is None and not self._search:
             self._size_feed = Feed(self, lambda _: reader.sizes(unknown), arrived, lambda _: None)
+        if error is None:
+            self._read_ttls()
         self._draw()
+
+    def _read_ttls(self) -> None:
+        def arrived(ttls: list[tuple[int, int]]) -> None:
+            self._ttls.update(ttls)
+            self._draw()
+
+        reader = self._reader
+        leases = dict.fromkeys(entry.lease for entry in self._entries.values() if entry.lease)
+        if unknown := [lease for lease in leases if lease not in self._ttls][:MAX_LEASES]:
+            ttls = ((lease, reader.lease_ttl(lease)) for lease in unknown)
+            self._ttl_feed = Feed(self, lambda _: ttls, arrived, lambda _: None)
+
+    def _ttl_text(self, entry: Entry) -> str:
+        ttl = self._ttls.get(entry.lease)
+        return "" if not entry.lease else "leased" if ttl is None else "expired" if ttl < 0 else duration(ttl)
+
+    def _current_freshness(self) -> tuple[str, bool]:
+        latest = max((status.revision for status in self._session.snapshot().answers), default=0)
+        return self._reader.stale_warning(), 0 < self._reader.revision < latest
+
+    def update_snapshot(self, _: ClusterSnapshot) -> None:
+        """Show when the list has become outdated."""
+        if self._current_freshness() != self._freshness and self.query("#sheet-hint"):
+            self._draw_title()
 
     # -- drawing ---------------------------------------------------------------------------
 
@@ -222,11 +256,13 @@ class KeysScreen(ListSheet[None]):
         preview = wide and any(not entry.is_prefix for entry in self._entries.values())
         self.query_one(TextView).display = preview
         width = (self.size.width // 2 if preview else self.size.width) - 3
+        leased = any(entry.lease for entry in self._entries.values())
         slots = (
-            Slot("name", "name", max(10, width - 33)),
+            Slot("name", "name", max(10, width - 33 - 8 * leased)),
             Slot("keys", "keys", 11, right=True),
             Slot("size", "size", 8, right=True),
             Slot("revision", "revision", 10, right=True),
+            *([Slot("ttl", "TTL", 7, right=True)] if leased else []),
         )
         prefix = self._prefix if self._search else parent_of(self._prefix + b"x") or self._prefix
         rows = []
@@ -238,6 +274,7 @@ class KeysScreen(ListSheet[None]):
                 Cell(f"{entry.keys:,}" if entry.is_prefix else ""),
                 Cell(text, "" if size is None or size.exact else "dim"),
                 Cell(str(entry.mod_revision) if entry.mod_revision else "", "dim"),
+                *([Cell(self._ttl_text(entry))] if leased else []),
             )
             rows.append((to_text(entry.key), cells))
         grid.show(slots, Table(tuple(slot.key for slot in slots), tuple(rows)))
@@ -260,7 +297,10 @@ class KeysScreen(ListSheet[None]):
             parts = [f"{keys:,}{'+' if self._more or reading else ''} {'key' if keys == 1 else 'keys'}"]
             if not keys and (reading or self._unread):
                 parts = ["not read yet"]
-        parts += [f"revision {self._reader.revision}"] if self._reader.revision else []
+        warning, outdated = self._freshness = self._current_freshness()
+        self.about([(Span(warning, "warn"),)] if warning else [])
+        if revision := self._reader.revision:
+            parts.append(f"revision {revision}" + (" (outdated, r: reload)" if outdated else ""))
         parts += [f"by {self._order}"] if self._order != ORDERS[0] else []
         where = name_of(self._prefix, b"") or "all"
         spans = [Span("Keys  ", "title"), Span(f"{where}  ", "strong")]
@@ -297,13 +337,16 @@ class KeysScreen(ListSheet[None]):
             return
         from etcdtui.ui.screens.key_value import HIDDEN, opened
 
-        def read() -> list[str]:
+        def read() -> tuple[list[str], bool]:
             kv = reader.get(entry.key)
             decoded = opened(reader, kv) if kv is not None else None
-            return [] if decoded is None else [HIDDEN] if decoded.is_secret else decoded.value.lines
+            if decoded is None:
+                return [], False
+            return ([HIDDEN], True) if decoded.is_secret else (decoded.value.lines, not decoded.value.is_dump)
 
-        def show(lines: list[str]) -> None:
+        def show(preview: tuple[list[str], bool]) -> None:
             if self._previewed == entry.key and self.is_attached:
+                lines, view.wrap = preview
                 view.show(lines)
 
         run(self.app, read, self.while_open(show), lambda _: None)

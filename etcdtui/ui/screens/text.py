@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, ClassVar, TypeVar
 
+from rich.cells import chop_cells
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Vertical
@@ -50,6 +51,12 @@ class TextView(ScrollView, can_focus=True):
         self._all: Sequence[str] = ()
         self.lines: Sequence[str] = ()
         """The lines that match the filter."""
+        self._rows: Sequence[str] = ()
+        """`lines`, wrapped if that is enabled."""
+        self._first_rows: list[int] = []
+        """For each row, the index of the row at which its line starts. Empty without wrapping."""
+        self.wrap = False
+        """Whether `show` wraps long lines."""
         self._words = ""
         self._style: Callable[[str], Line] = plain
         self._shift = 0
@@ -77,7 +84,16 @@ class TextView(ScrollView, can_focus=True):
         self.show(self._all, self._style)
 
     def _resize(self) -> None:
-        self.virtual_size = Size(self.scrollable_content_region.width or 80, len(self.lines))
+        self._rows, self._first_rows = self.lines, []
+        if self.wrap:
+            # Leave room for the scroll bar.
+            rows, width = list[str](), max(10, (self.size.width or 80) - 1)
+            for line in self.lines:
+                pieces = _chopped(line.expandtabs(4), width)
+                self._first_rows += [len(rows)] * len(pieces)
+                rows += pieces
+            self._rows = rows
+        self.virtual_size = Size(self.scrollable_content_region.width or 80, len(self._rows))
 
     def on_resize(self) -> None:
         self._resize()
@@ -88,15 +104,25 @@ class TextView(ScrollView, can_focus=True):
 
     def action_sideways(self, cells: int) -> None:
         """Scroll horizontally."""
-        self._shift = max(0, self._shift + cells)
+        self._shift = 0 if self.wrap else max(0, self._shift + cells)
         self.refresh()
 
     def render_line(self, y: int) -> Strip:
         index = y + self.scroll_offset.y
-        if index >= len(self.lines):
+        if index >= len(self._rows):
             return strip_of(self, (), self.size.width)
-        part = self.lines[index][self._shift : self._shift + 2 * self.size.width].expandtabs(4)
-        return strip_of(self, self._style(sanitize(part)), self.size.width)
+        part = sanitize(self._rows[index][self._shift : self._shift + 2 * self.size.width].expandtabs(4))
+        line = self._style(part)
+        if self._first_rows and (first := self._first_rows[index]) != index:
+            line = (Span(part, self._style(self._rows[first])[0].tone),)
+        return strip_of(self, line, self.size.width)
+
+
+def _chopped(text: str, width: int) -> list[str]:
+    """Split a line into pieces of at most `width` cells."""
+    if text.isascii():
+        return [text[start : start + width] for start in range(0, len(text) or 1, width)]
+    return chop_cells(sanitize(text), width)
 
 
 class Sheet(ModalScreen[T]):
