@@ -2,19 +2,49 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import math
+from collections.abc import Callable, Mapping, Sequence
 
 from etcdtui.model.charts import Chart, Values, sparkline
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. The etcd documentation considers a disk too slow above them.
 """
+_RESOLUTION = 5.0
+"""Interval in seconds between recorded samples."""
 _HEADROOM = 1.25
 """Top of the y-axis as a multiple of the highest value."""
 _LIMIT_VISIBLE_RATIO = 5
 """A limit is drawn only when the values reach a fifth of it. Otherwise the scale would flatten the curve."""
 _LEFT, _RIGHT = (0x40, 0x04, 0x02, 0x01), (0x80, 0x20, 0x10, 0x08)
 """Bits of the dots in the left and right columns of a braille character, from bottom to top."""
+
+
+def fit_to_data(
+    read: Callable[[float, int], Mapping[str, Values]], seconds: float, count: int
+) -> tuple[dict[str, Values], float]:
+    """Return `count` values per chart and the seconds they cover, which start at the oldest sample.
+
+    Args:
+        read: returns the last so many seconds of every chart, in so many buckets.
+    """
+
+    def trimmed(period: float) -> tuple[dict[str, Values], float]:
+        step = _RESOLUTION * math.ceil(period / _RESOLUTION / count)
+        buckets = math.ceil(period / step)
+        charts = read(buckets * step, buckets)
+        known = (n for values in charts.values() for n, value in enumerate(values) if value is not None)
+        first = min(known, default=0)
+        return {key: values[first:] for key, values in charts.items()}, (buckets - first) * step
+
+    charts, covered = trimmed(seconds)
+    if covered < seconds / 2:
+        # A shorter period has smaller buckets.
+        charts, covered = trimmed(covered)
+    stretched: dict[str, Values] = {
+        key: [values[n * len(values) // count] for n in range(count)] for key, values in charts.items()
+    }
+    return stretched, covered
 
 
 def small(values: Values) -> str:

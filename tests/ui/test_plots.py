@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.charts import CHARTS, Values
-from etcdtui.ui.plots import plot, small
+from etcdtui.ui.plots import fit_to_data, plot, small
 from etcdtui.ui.screens.charts import chart_lines
 
 BLANK = "⠀"
@@ -32,7 +32,26 @@ def test_charts_show_a_time_axis_and_the_age_of_stale_values() -> None:
     head = next(line for line, text in zip(lines, texts, strict=True) if "memory: 50 MB, 30m" in text)
     assert any(span.tone == "dim" and "memory" in span.text for span in head)
     drawn = lines[lines.index(head) + 1 : lines.index(head) + 4]
-    assert [span.tone for line in drawn for span in line] == ["ok", "dim"] * 3
+    assert [span.tone for line in drawn for span in line if span.tone] == ["ok", "dim"] * 3
     assert "quota 2.0 GB · highest 1.0 GB" in texts[lines.index(head)]
     assert any("┄" in line[0].text for line in drawn)
     assert texts[-1].count(" ─") == 2 and texts[-1].count(":") == 4
+
+
+def test_short_history_fills_the_whole_width() -> None:
+    def read(seconds: float, count: int) -> dict[str, Values]:
+        ages = [(count - 1 - n) * seconds / count for n in range(count)]
+        return {"memory": [age if age < 60 else None for age in ages]}
+
+    charts, covered = fit_to_data(read, 3600, 72)
+    assert covered == 60 and len(charts["memory"]) == 72
+    assert list(dict.fromkeys(charts["memory"])) == list(range(55, -1, -5))
+    assert fit_to_data(lambda _, count: {"memory": [None] * count}, 900, 60) == ({"memory": [None] * 60}, 900)
+
+
+def test_only_values_above_the_limit_have_the_warning_color() -> None:
+    charts: dict[str, Values] = {chart.key: [None] * 100 for chart in CHARTS}
+    charts["fsync"] = [0.002] * 60 + [0.2] * 40
+    head, body, *_ = chart_lines(charts, 102, 3, 1_700_000_000.0, 3600)
+    assert head[0].tone == "warn"
+    assert [(len(span.text), span.tone) for span in body[:2]] == [(30, "ok"), (20, "warn")]

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping, Sequence
+from functools import partial
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from textual.binding import Binding
@@ -11,10 +13,10 @@ from textual.binding import Binding
 from etcdtui.model.charts import CHARTS, Chart, Values, latest, steady
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.text import duration, sanitize
-from etcdtui.ui.plots import age_of, axis, limit_of, plot, small
+from etcdtui.ui.plots import age_of, axis, fit_to_data, limit_of, plot, small
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut, spread
+from etcdtui.ui.spans import Line, Span, cut, spread, width_of
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
@@ -40,6 +42,30 @@ def _text(chart: Chart, value: float | None) -> str:
     return "-" if value is None else chart.text(value)
 
 
+def _exceeds(values: Values, limit: float) -> bool:
+    return bool(limit) and any(value is not None and value > limit for value in values)
+
+
+def _colored(drawing: str, values: Values, limit: float, tone: str) -> Line:
+    """Return a line of a chart, in the warning color wherever the values exceed the limit."""
+    per_cell = max(1, len(values) // max(1, len(drawing)))
+    runs = groupby(enumerate(drawing), lambda cell: _exceeds(values[cell[0] * per_cell :][:per_cell], limit))
+    return tuple(Span("".join(char for _, char in cells), "warn" if over else tone) for over, cells in runs)
+
+
+def _sparkline_width(width: int) -> int:
+    return max(1, width // 2 - _TITLE_WIDTH - _VALUE - 3)
+
+
+def _period_label(label: str, seconds: float, covered: float, until: float) -> str:
+    """Return ``last hour``, or the time of the oldest sample if the history is shorter than the period."""
+    if covered >= seconds * 0.9:
+        return f"last {label}"
+    return time.strftime(
+        "since %H:%M" if covered < 86_400 else "since %d %b", time.localtime(until - covered)
+    )
+
+
 def strip_lines(
     charts: Mapping[str, Values], now: Mapping[str, float | None], width: int, *, old: bool = False
 ) -> list[Line]:
@@ -48,14 +74,16 @@ def strip_lines(
     Args:
         old: True if the member's latest values are stale.
     """
-    column = width // 2
-    room = column - _TITLE_WIDTH - _VALUE - 3
+    room = _sparkline_width(width)
     cells = []
     for chart in CHARTS:
-        line = small(steady(chart, charts[chart.key][-room:]))
-        value, tones = _text(chart, now[chart.key]), ("dim", "dim") if old else ("", "strong")
-        cells.append((Span(f" {chart.title:<{_TITLE_WIDTH}}", "dim"), Span(f"{line:<{room}} ", tones[0]),
-                      Span(f"{value:<{_VALUE}} ", tones[1])))  # fmt: skip
+        values, (limit, _) = steady(chart, charts[chart.key][-room:]), limit_of(chart, None)
+        line = _colored(small(values).ljust(room), values, 0 if old else limit, "dim" if old else "")
+        value = _text(chart, now[chart.key])
+        tone = "dim" if old else "warn" if _exceeds([now[chart.key]], limit) else "strong"
+        cells.append(
+            (Span(f" {chart.title:<{_TITLE_WIDTH}}", "dim"), *line, Span(f" {value:<{_VALUE}} ", tone))
+        )
     half = len(cells) // 2
     return [(*one, *other) for one, other in zip(cells[:half], cells[half:], strict=True)]
 
@@ -88,12 +116,15 @@ class ChartStrip:
             return
         self._read = (subject, now)
         until = at or time.time()
-        run(app, lambda: self._history.charts(row.key, until, min(PERIODS), width // 2),
-            lambda charts: self._show(charts, row, subject),
+        read = partial(self._history.charts, row.key, until)
+        run(app, lambda: fit_to_data(read, min(PERIODS), _sparkline_width(width)),
+            lambda fitted: self._show(*fitted, row, subject),
             # The history reports its errors itself.
             lambda _: app.main.show_charts((), []))  # fmt: skip
 
-    def _show(self, charts: Mapping[str, Values], row: EndpointRow, subject: _Subject) -> None:
+    def _show(
+        self, charts: Mapping[str, Values], covered: float, row: EndpointRow, subject: _Subject
+    ) -> None:
         if self._session is not self._app.session or subject != self._read[0]:
             # The user selected another cluster or member while the history was loading.
             return
@@ -106,9 +137,10 @@ class ChartStrip:
         self._drawn = (subject, time.monotonic())
         self._shown |= changed
         known = any(value is not None for value in current.values())
-        age = min(age_of(values, min(PERIODS)) for values in charts.values())
+        age = min(age_of(values, covered) for values in charts.values())
         last = f"{duration(age)} ago" if known and age > _STALE_AGE else ""
-        about = f"metrics of {sanitize(row.name, 40)}, {last or f'last {PERIODS[min(PERIODS)]}'} "
+        period = _period_label(PERIODS[min(PERIODS)], min(PERIODS), covered, subject[1] or time.time())
+        about = f"metrics of {sanitize(row.name, 40)}, {last or period} "
         title = (Span(" m ", "key", "app.metrics"), Span(about, "dim"))
         # Keep the pane visible while empty, so that the layout does not shift when the first values arrive.
         lines: list[Line] = [(Span(" No metrics yet", "dim"),)]
@@ -135,7 +167,7 @@ def chart_lines(
     column = width // 2 - 1
     lines: list[Line] = []
     for pair in zip(CHARTS[::2], CHARTS[1::2], strict=True):
-        heads, bodies, tones = [], [], []
+        heads, bodies = [], []
         for chart in pair:
             values = charts[chart.key]
             highest = max((value for value in values if value is not None), default=None)
@@ -149,13 +181,16 @@ def chart_lines(
             limit, limit_label = limit_of(chart, quota)
             facts = " · ".join(filter(None, (limit_label, f"highest {_text(chart, highest)}")))
             top = "" if highest is None else cut(facts, column - len(now) - 2)
-            heads.append(spread((Span(now, "dim" if ago else "strong"),), (Span(top, "dim"),), column))
-            bodies.append(plot(values, height, limit))
-            tones.append("dim" if ago else "ok")
+            tone = "dim" if ago else "warn" if _exceeds([latest(values)], limit) else "strong"
+            heads.append(spread((Span(now, tone),), (Span(top, "dim"),), column))
+            drawing = plot(values, height, limit)
+            bodies.append(
+                [_colored(row, values, 0 if ago else limit, "dim" if ago else "ok") for row in drawing]
+            )
         lines.append((*heads[0], Span("  "), *heads[1]))
         for one, other in zip(*bodies, strict=True):
-            lines.append((Span(f"{one:<{column}}  ", tones[0]), Span(other, tones[1])))
-    form = "%H:%M" if seconds <= min(PERIODS) * 96 else "%d %b"
+            lines.append((*one, Span(" " * (column + 2 - width_of(one))), *other))
+    form = "%H:%M:%S" if seconds < 600 else "%H:%M" if seconds <= 90_000 else "%d %b"
     start, end = (time.strftime(form, time.localtime(at)) for at in (until - seconds, until))
     scale = axis(start, end, column)
     return [*lines, (Span(f"{scale}  {scale}", "dim"),)]
@@ -216,16 +251,16 @@ class ChartsScreen(Panel[None], AboutMember):
         width, row, seconds = self.size.width - 4, self._row, list(self._periods)[self._period]
         until = time.time() if self._at is None else self._at
 
-        def show(charts: Mapping[str, Values]) -> None:
-            name = sanitize(row.name, 40)
-            self.heading(
-                (Span(f"Metrics of {name}  ", "title"), Span(f"last {self._periods[seconds]}", "dim"))
-            )
+        def show(fitted: tuple[Mapping[str, Values], float]) -> None:
+            (charts, covered), label = fitted, self._periods[seconds]
+            period = _period_label(label, seconds, covered, until)
+            period = period if label in period else f"last {label}, with data {period}"
+            self.heading((Span(f"Metrics of {sanitize(row.name, 40)}  ", "title"), Span(period, "dim")))
             height = max(2, min(6, (self.size.height * 4 // 5 - 4) // (len(CHARTS) // 2) - 1))
             status = row.reading.status
             quota = status.db_size_quota if status is not None else None
-            self.show(chart_lines(charts, width, height, until, seconds, quota))
+            self.show(chart_lines(charts, width, height, until, covered, quota))
 
-        count = 2 * (width // 2 - 1)
-        run(self.app, lambda: self._session.charts(row, until, seconds, count), show,
+        count, read = 2 * max(1, width // 2 - 1), partial(self._session.charts, row, until)
+        run(self.app, lambda: fit_to_data(read, seconds, count), show,
             lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip
