@@ -262,6 +262,7 @@ DISCARD_FIELD = Field(
     label="Delete the PVCs of removed nodes",
     kind=Kind.BOOL,
     help="data left by a removed member prevents a new member from starting on the same volume",
+    offered=lambda provider: isinstance(provider, Orchestrated),
 )
 
 SCALE = Action(

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from pathlib import Path
 
+from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, State
 from etcdtui.model.text import sanitize
@@ -23,7 +24,7 @@ from etcdtui.model.upgrade import (
     upgrade_notes,
     versions_of,
 )
-from etcdtui.model.versions import Version, parse_version
+from etcdtui.model.versions import Version, first_fixed, parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
@@ -47,8 +48,30 @@ PAUSE_FIELD = Field(
 )
 
 
-def _version_fields(choices: Callable[[Request], tuple[str, ...]], hint: str) -> tuple[Field, ...]:
-    """Return the form fields of an upgrade or downgrade. The last choice is the default version."""
+_NEWEST_MINOR = (3, 7)
+"""The newest minor version that this release of etcdtui is tested with."""
+
+
+def _recommended_upgrade(request: Request) -> str | None:
+    """Return the next version without known issues: a patch release, or else the next minor version."""
+    low = lowest(request.snapshot)
+    if low is None:
+        return None
+    if (fixed := first_fixed(low)) > low:
+        return str(fixed)
+    return str(first_fixed(Version((low[0], low[1] + 1, 0)))) if low[:2] < _NEWEST_MINOR else None
+
+
+def _version_fields(
+    choices: Callable[[Request], tuple[str, ...]],
+    hint: str,
+    fallback: Callable[[Request], str | None] = lambda _: None,
+) -> tuple[Field, ...]:
+    """Return the form fields of an upgrade or downgrade.
+
+    Args:
+        fallback: returns the version to propose if none is installed. Otherwise the last choice is proposed.
+    """
 
     def can_install(provider: Provider) -> bool:
         return isinstance(provider, ReleaseInstaller)
@@ -60,7 +83,7 @@ def _version_fields(choices: Callable[[Request], tuple[str, ...]], hint: str) ->
             kind=Kind.CHOICE,
             help=hint,
             required=True,
-            default=lambda request: (choices(request) or (None,))[-1],
+            default=lambda request: (choices(request) or (fallback(request),))[-1],
             choices=choices,
         ),
         Field(
@@ -176,6 +199,8 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
         _require_switchable(request, text)
         problem = f"etcd {sanitize(text)} is not available" if text else "no other etcd is available"
         more = "; or give its tarball as `release`" if isinstance(provider, ReleaseInstaller) else ""
+        if not isinstance(provider, ReleaseInstaller | Orchestrated):
+            more = f"; unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}"
         raise UsageError(problem, f"available: {', '.join(installed) or 'none'}{more}")
     version = parse_version(text)
     if version is None:
@@ -334,7 +359,7 @@ UPGRADE = Action(
     scope=Scope.CLUSTER,
     offered=can_switch,
     plan=plan_upgrade,
-    fields=_version_fields(newer, "one minor version at a time"),
+    fields=_version_fields(newer, "one minor version at a time", _recommended_upgrade),
     group="rolling",
 )
 
