@@ -49,7 +49,7 @@ def browse(args: argparse.Namespace) -> int:
 
 def space(args: argparse.Namespace) -> int:
     """Read all values under a prefix and print the prefixes that use the most space."""
-    from etcdtui.cli.printing import table
+    from etcdtui.cli.printing import MAX_KEY_PADDING, table
     from etcdtui.cli.results import print_json
     from etcdtui.cli.session import readable
     from etcdtui.model.keys import Usage
@@ -75,6 +75,6 @@ def space(args: argparse.Namespace) -> int:
         for key, usage in largest
     )
     if largest:
-        print(table(("prefix", "size", "share", "keys"), rows))
+        print(table(("prefix", "size", "share", "keys"), rows, max_padding=MAX_KEY_PADDING))
     print(f"{si_bytes(total.bytes)} in {plural(total.keys, 'key')}")
     return 0

@@ -11,6 +11,9 @@ from typing import Any
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
+MAX_KEY_PADDING = 100
+"""Maximum width of a column of keys. A key can be a megabyte long."""
+
 
 def width(text: str) -> int:
     """Return the width of a text in terminal cells."""
@@ -20,13 +23,17 @@ def width(text: str) -> int:
     )
 
 
-def table(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+def table(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: int | None = None) -> str:
     """Return a table in etcdctl's format, with titles in upper case.
 
     The cells must be sanitized, see `etcdtui.model.text.sanitize`.
+
+    Args:
+        max_padding: a wider cell is printed in full, but does not widen the other rows.
     """
     lines = [[title.upper() for title in titles], *(list(row) for row in rows)]
-    widths = [max(width(line[i]) for line in lines) for i in range(len(titles))]
+    columns = (map(width, column) for column in zip(*lines, strict=True))
+    widths = [max(w for w in column if max_padding is None or w <= max_padding) for column in columns]
     frame = "+" + "+".join("-" * (w + 2) for w in widths) + "+"
 
     def draw(line: Sequence[str]) -> str:
