@@ -27,6 +27,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.review import summary
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.runtime.session import Session
 
@@ -90,13 +91,11 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
 
 
 def review(plan: Plan, verdicts: Sequence[Verdict]) -> list[str]:
-    """Format a plan for review: its consequences, its steps with their calls, and the guard results."""
-    lines = [sanitize(plan.title), *(f"  {sanitize(sentence)}" for sentence in plan.consequences)]
+    """Format a plan for review: refusals, effects and warnings, then its steps with their calls."""
+    prefixes = {"refused": "REFUSED: ", "warning": "warning: ", "effect": "  ", "passed": "ok: "}
+    lines = [sanitize(plan.title), *(prefixes[kind] + text for kind, text in summary(plan, verdicts))]
     for number, step in enumerate(plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
-    for verdict in verdicts:
-        word = ("warning" if verdict.warning else "ok") if verdict.ok else "REFUSED"
-        lines.append(f"{word}: {sanitize(verdict.reason)}")
     if any(not v.ok for v in verdicts) and all(v.ok or v.overridable for v in verdicts):
         lines.append(f"Override with --override {sanitize(plan.cluster_name)}")
     return lines

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, cast
 
@@ -27,8 +26,6 @@ class Console(InputApp[int]):
     session: Session
     from_list: bool
     """Whether the console was launched with the cluster list. If so, Esc returns to the list."""
-    _told: tuple[object, float] = (None, 0.0)
-    """The screen that shows an action's result, and the time at which the result disappears."""
 
     @property
     def main(self) -> MainScreen:
@@ -40,22 +37,19 @@ class Console(InputApp[int]):
         self.notify(sanitize(text), severity=severity, markup=False)
 
     def tell(self, title: str, text: str) -> None:
-        """Show the result of an action for a few seconds. Esc dismisses it; other keys work as usual."""
+        """Show the result of an action until Esc is pressed, a panel opens, or a few seconds have passed."""
         self.notify(sanitize(text), title=sanitize(title), timeout=RESULT_TOAST_DURATION, markup=False)
-        self._told = self.screen, time.monotonic() + RESULT_TOAST_DURATION
+
+    def push_screen(self, *args: Any, **kwargs: Any) -> Any:
+        """Open a panel, and clear the notifications, which would hide its buttons and key hints."""
+        self.clear_notifications()
+        return super().push_screen(*args, **kwargs)
 
     def discards(self, event: InputEvent) -> bool:
-        """Consume Esc if it dismisses the displayed result."""
-        if super().discards(event):
-            return True
-        screen, until = self._told
-        if not isinstance(event, Key) or event.key != "escape" or self.screen is not screen:
-            return False
-        self._told = None, 0.0
-        if time.monotonic() >= until:
-            return False
-        self.clear_notifications()
-        return True
+        """Clear the notifications on Esc. The key also keeps its usual effect."""
+        if isinstance(event, Key) and event.key == "escape":
+            self.clear_notifications()
+        return super().discards(event)
 
     def on_row(self, key: str, row: str) -> Callable[[], object] | None:
         """Return a function that runs a key's main screen action on the given row.

@@ -102,7 +102,8 @@ def member_sheet(snapshot: ClusterSnapshot) -> Sheet:
     """Return the cells of the member list."""
     styles = ("dim", "", "strong", "", "", "dim", "")
     rows = []
-    for member in snapshot.members:
+    # The endpoint table has a row for every member. Use its order.
+    for member in (row.member for row in snapshot.rows if row.member is not None):
         cells = [Cell(t, style) for t, style in zip(member_cells(snapshot, member), styles, strict=True)]
         if not member.started:
             cells[1] = Cell(cells[1].text, "warn")
@@ -327,10 +328,10 @@ def _condition(snapshot: ClusterSnapshot, row: EndpointRow) -> Line:
     return joined([[Span(sign, style)], [Span(reason)]], DOT)
 
 
-def _node(row: EndpointRow) -> Line:
+def _node(row: EndpointRow) -> list[Sequence[Span]]:
     node = row.node
     if node is None:
-        return (Span("Node not managed by this profile", "dim"),)
+        return [[Span("Node not managed by this profile", "dim")]]
     bad = node.run_state.cannot_answer
     parts: list[Sequence[Span]] = [
         [Span(f"node {sanitize(node.name)} "), Span(node.run_state.value, "warn" if bad else "")]
@@ -340,11 +341,11 @@ def _node(row: EndpointRow) -> Line:
         parts.append([Span(f"pid {node.pid}")])
     if detail:
         parts.append([Span(detail)])
-    return joined(parts, DOT)
+    return parts
 
 
 def detail_lines(
-    snapshot: ClusterSnapshot, row: EndpointRow | None, hidden: Sequence[Column], width: int
+    snapshot: ClusterSnapshot, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
 ) -> list[Line]:
     """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
     if row is None:
@@ -357,11 +358,22 @@ def detail_lines(
             rest.append([Span(f"{column.title} ", "dim"), Span(text)])
     known = row.member is not None or row.reading.status is not None
     first: Line = (_loss(snapshot, row),) if known else (Span(sanitize(row.name, 40), "strong"),)
-    paragraphs = [first, _condition(snapshot, row), joined([_node(row), *rest], DOT)]
+    room = width - 4
+    lines = [*wrapped(first, room), *wrapped(_condition(snapshot, row), room)]
+    lines += _packed([*_node(row), *rest], room, height - len(lines))
+    if len(lines) > height:
+        lines[height - 1 :] = [fitted((*lines[height - 1], Span(" "), *lines[height]), room)]
+    return [(Span("   " if number else " ▸ ", "title"), *line) for number, line in enumerate(lines)]
+
+
+def _packed(fields: Sequence[Sequence[Span]], width: int, height: int) -> list[Line]:
+    """Fill up to `height` lines with whole fields. Fields that do not fit are left to the details panel."""
     lines: list[Line] = []
-    for paragraph in paragraphs:
-        for line in wrapped(paragraph, width - 4):
-            lines.append((Span("   " if lines else " ▸ ", "title"), *line))
+    for field in fields:
+        if lines and width_of((*lines[-1], DOT, *field)) <= width:
+            lines[-1] += (DOT, *field)
+        elif len(lines) < height:
+            lines += wrapped(field, width)
     return lines
 
 

@@ -47,7 +47,9 @@ async def test_action_is_reviewed_run_and_reported() -> None:
         await pilot.press("j", "x")
         text = await shows(app, pilot, "Stop n2?", "Cancel", "Run")
         assert session.prepared == [("stop-node", IDS[1])]
-        assert "kill -TERM 4711" in text and "an election follows" in text and "✔ quorum holds" in text
+        assert (
+            "kill -TERM 4711" in text and "an election follows" in text and "✔ 1 safety check passed" in text
+        )
         assert session.executed == []
         await focused(app, pilot, "cancel")
         await pilot.press("y")
@@ -68,11 +70,12 @@ async def test_result_message_does_not_capture_keys() -> None:
         assert on_main(app)
         await pilot.press("j", "x")
         # Esc must close the review, not the result message. Otherwise the next key could run the plan.
-        await shows(app, pilot, "Stop n2?", "y: run")
+        text = await shows(app, pilot, "Stop n2?", "y: run", "Cancel (Esc)", "Run (y)")
+        assert "so it ended" not in text and "quorum holds:" not in text
+        await pilot.press("d")
+        await shows(app, pilot, "quorum holds: 2 of 3 voters remain")
         await pilot.press("escape")
         await until(pilot, lambda: on_main(app))
-        await pilot.press("escape")
-        await until(pilot, lambda: "so it ended" not in screen_text(app))
 
 
 def test_defrag_result_shows_sizes_before_and_after() -> None:
@@ -135,7 +138,7 @@ async def test_open_review_updates_when_the_cluster_changes() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("x")
-        await shows(app, pilot, "✔ quorum holds")
+        await shows(app, pilot, "✔ 1 safety check passed")
         session.verdict = (NO,)
         await feed(pilot, session, leader_killed())
         await shows(app, pilot, "✖ refused")

@@ -12,9 +12,10 @@ from textual.containers import Horizontal
 from textual.content import Content
 from textual.widgets import Button, Input, Label, Static
 
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.engine.review import passed_checks, summary
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
@@ -57,7 +58,6 @@ class Form(Panel[dict[str, str]]):
 
     DEFAULT_CSS = """
     Form .field { height: 1; padding: 0 1; }
-    Form .field Label { width: 34; }
     Form .field Input { width: 1fr; margin: 0; }
     """
     GUARDED = True
@@ -73,10 +73,14 @@ class Form(Panel[dict[str, str]]):
 
     def extra(self) -> ComposeResult:
         """Return one line per field."""
+        labels = [
+            sanitize(prompt.label, 40) + ("" if prompt.required or prompt.proposal else " (optional)")
+            for prompt in self._prompts
+        ]
+        width = max(map(len, labels), default=0) + 2
         for index, prompt in enumerate(self._prompts):
             with Horizontal(classes="field"):
-                mark = "" if prompt.required or prompt.proposal else " (optional)"
-                yield Label(Content(f"{sanitize(prompt.label, 32)}{mark}"))
+                yield Label(Content(labels[index].ljust(width)))
                 choices = _SWITCH if str(prompt.kind) == "bool" else prompt.choices
                 field_id = f"field-{index}"
                 if choices:
@@ -118,31 +122,34 @@ class Approval(NamedTuple):
     """Return to the form instead of running the plan."""
 
 
-def review_lines(plan: Plan, verdicts: Sequence[Verdict]) -> list[Line]:
-    """Return a plan as text: failed checks, consequences, passed checks, steps."""
-    cluster = sanitize(plan.cluster_name)
+_REMARK_STYLES = {
+    "refused": ("✖ refused: ", "bad", "bad"),
+    "warning": ("▲ warning: ", "warn", "warn"),
+    "effect": ("▸ ", "title", ""),
+    "passed": ("✔ ", "ok", ""),
+}
+"""By kind of remark: its prefix, the tone of the prefix, and the tone of the text."""
+
+
+def review_lines(plan: Plan, verdicts: Sequence[Verdict], *, details: bool = False) -> list[Line]:
+    """Return a plan as text. The steps come last, because a long plan can fill the whole panel.
+
+    Args:
+        details: whether to list the checks that passed.
+    """
+    lines: list[Line] = []
+    for kind, text in summary(plan, verdicts):
+        prefix, prefix_tone, tone = _REMARK_STYLES[kind]
+        lines.append((Span(prefix, prefix_tone), Span(text, tone or ("" if lines else "strong"))))
+    if details:
+        lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
-    where = f"cluster {cluster}" + (f" · member {ids}" if ids else "")
-    # List the steps last, because a long plan can fill the whole panel.
-    problems = [_verdict_line(v) for v in verdicts if not v.ok or v.warning]
-    consequences: list[Line] = [
-        (Span("▸ ", "warn"), Span(sanitize(text), "" if n else "strong"))
-        for n, text in enumerate(plan.consequences)
-    ]
-    steps: list[Line] = []
+    where = f"cluster {sanitize(plan.cluster_name)}" + (f" · member {ids}" if ids else "")
+    lines.append((Span(f"{plural(len(plan.steps), 'step')} on {where}", "dim"),))
     for n, step in enumerate(plan.steps, 1):
-        steps.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
-        steps.append((Span("   "), Span(sanitize(step.call), "learner")))
-    passed = [_verdict_line(v) for v in verdicts if v.ok and not v.warning]
-    return [(Span(where, "dim"),), *dict.fromkeys(problems), *consequences, *dict.fromkeys(passed), *steps]
-
-
-def _verdict_line(verdict: Verdict) -> Line:
-    if not verdict.ok:
-        return (Span("✖ refused: ", "bad"), Span(sanitize(verdict.reason), "bad"))
-    if verdict.warning:
-        return (Span("▲ ", "warn"), Span(sanitize(verdict.reason), "warn"))
-    return (Span("✔ ", "ok"), Span(sanitize(verdict.reason)))
+        lines.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
+        lines.append((Span("   "), Span(sanitize(step.call), "learner")))
+    return lines
 
 
 class Review(Panel[Approval]):
@@ -161,12 +168,14 @@ class Review(Panel[Approval]):
     BINDINGS = [  # noqa: RUF012
         Binding("y", "run", "run", show=False),
         Binding("o", "options", "options", show=False),
+        Binding("d", "details", "details", show=False),
     ]
 
     def __init__(self, plan: Plan, verdicts: Sequence[Verdict], *, options: bool = False) -> None:
         super().__init__(f"{sanitize(plan.title)}?")
         self.plan = plan
         self._options = options
+        self._details = False
         self._verdicts: tuple[Verdict, ...] = tuple(verdicts)
 
     def extra(self) -> ComposeResult:
@@ -204,7 +213,7 @@ class Review(Panel[Approval]):
         if not self.is_attached or (tuple(verdicts) == self._verdicts and not force):
             return
         old, before, self._verdicts = self._verdicts, self.overridable, tuple(verdicts)
-        self.show(review_lines(self.plan, verdicts))
+        self.show(review_lines(self.plan, verdicts, details=self._details))
         self.set_class(self.overridable, "-override")
         run = self.query_one("#run", Button)
         run.display = not self.refused or self.overridable
@@ -215,7 +224,7 @@ class Review(Panel[Approval]):
             if force or not before:
                 self.query_one("#override").focus()
         else:
-            hint = "y: run · Esc: cancel · jk: scroll"
+            hint = "y: run · Esc: cancel · jk: scroll · d: checks"
             if self.refused:
                 hint = "This check cannot be overridden · Esc: close"
             self.hint(f"{hint} · o: options" if self._options else hint)
@@ -253,6 +262,11 @@ class Review(Panel[Approval]):
             self.action_run()
         else:
             self.action_close()
+
+    def action_details(self) -> None:
+        """Show or hide the checks that passed."""
+        self._details = not self._details
+        self.show(review_lines(self.plan, self._verdicts, details=self._details))
 
     def action_options(self) -> None:
         """Return to the form."""

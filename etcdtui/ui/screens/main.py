@@ -232,8 +232,12 @@ class MainScreen(Screen[None]):
 
     def show_detail(self) -> None:
         """Draw the details of the selected row."""
-        lines = render.detail_lines(self.snapshot, self.selected, self._hidden, self._area.width)
-        self._detail.show(lines)
+        width, height = self._area.width, self._detail_height
+        self._detail.show(render.detail_lines(self.snapshot, self.selected, self._hidden, width, height))
+
+    @property
+    def _detail_height(self) -> int:
+        return 4 if self._area.height < 36 else 5
 
     def show_keys(self) -> None:
         """Draw the footer, starting with the active filters."""
@@ -295,7 +299,7 @@ class MainScreen(Screen[None]):
         if self._zoomed:
             self._arrange_one()
             return
-        detail = 4 if height < 36 else 5
+        detail = self._detail_height
         bar = 1 if self._wide else 0
         upper = min(grid.line_count + bar, max(4, height - 2 - detail - 1 - 1 - 3))
         left = height - 2 - upper - detail - 1

@@ -1,0 +1,46 @@
+"""The summary at the top of a plan's review, shared by the console and the command line."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal, NamedTuple
+
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.engine.guards import Verdict
+from etcdtui.ops.engine.plan import Plan
+
+_WARNING = "warning: "
+"""The prefix of a consequence that is a warning."""
+
+
+class Remark(NamedTuple):
+    """One line of a review."""
+
+    kind: Literal["refused", "warning", "effect", "passed"]
+    text: str
+    """Sanitized."""
+
+
+def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
+    """Return the refusals, the main effect, the warnings, the other effects, and a count of passed checks."""
+    warnings = [text.removeprefix(_WARNING) for text in plan.consequences if text.startswith(_WARNING)]
+    warnings += [verdict.reason for verdict in verdicts if verdict.ok and verdict.warning]
+    effects = [
+        Remark("effect", sanitize(text)) for text in plan.consequences if not text.startswith(_WARNING)
+    ]
+    remarks = [
+        *(Remark("refused", sanitize(verdict.reason)) for verdict in verdicts if not verdict.ok),
+        *effects[:1],
+        *(Remark("warning", sanitize(text)) for text in warnings),
+        *effects[1:],
+    ]
+    if count := len(passed_checks(verdicts)):
+        remarks.append(Remark("passed", f"{plural(count, 'safety check')} passed"))
+    return list(dict.fromkeys(remarks))
+
+
+def passed_checks(verdicts: Sequence[Verdict]) -> list[str]:
+    """Return the sanitized reasons of the checks that passed without a warning."""
+    reasons = (sanitize(v.reason) for v in verdicts if v.ok and not v.warning and v.reason)
+    # Only the guards of the first step have run, so their forecast is not the result of the whole plan.
+    return list(dict.fromkeys(text.replace("afterwards:", "after the first change:") for text in reasons))
