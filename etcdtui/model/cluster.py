@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import etcdtui
 
 if TYPE_CHECKING:
+    import etcdtui.model.facts
     import etcdtui.model.measures
 
 REVISION_INTERVAL = 10.0
@@ -277,6 +278,8 @@ class Node:
     """Titles and values that have a column of their own where there is room, untrusted text."""
     set_back: str = ""
     """How somebody has undone that it was stopped, in words, untrusted text; empty if nobody has."""
+    is_restarting: bool = False
+    """Whether it has failed and its service manager is about to start it again."""
     unreachable: bool = False
     """Whether its machine gives no sign of life, as one without power."""
     disks: tuple[tuple[int, int], ...] = ()
@@ -398,6 +401,8 @@ class ClusterSnapshot:
     # Named in full: the history can look that up, and a launch does not have to import it.
     measures: Mapping[str, etcdtui.model.measures.Measures] = field(default_factory=dict)
     """Performance figures by endpoint, of the members whose metrics are read."""
+    facts: etcdtui.model.facts.ClusterFacts | None = None
+    """Certificates and settings, condensed. None until they have been read."""
     backups: BackupState | None = None
     """None where no snapshots are saved at their times, or nothing is known of them."""
     metrics_errors: Mapping[str, str] = field(default_factory=dict)

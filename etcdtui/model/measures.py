@@ -61,8 +61,8 @@ class Measures:
     """Bytes a second from clients."""
     watchers: float | None = None
     slow_watchers: float | None = None
-    certificate_end: float | None = None
-    """Unix seconds when its certificate for clients expires, as `client_certificate_end` when ours does."""
-    client_certificate_end: float | None = None
+    keys: float | None = None
+    compact_revision: float | None = None
+    """The revision of the last compaction. Zero or negative if the store was never compacted."""
     clock: tuple[float, float] | None = None
     """Seconds that its clock is ahead of ours, at least and at most."""

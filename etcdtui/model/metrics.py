@@ -32,6 +32,8 @@ _WANTED = tuple(
         (
             *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
             SERVER_ID,
+            "etcd_debugging_mvcc_compact_revision",
+            "etcd_debugging_mvcc_keys_total",
             "etcd_debugging_mvcc_slow_watcher_total",
             "etcd_debugging_mvcc_watcher_total",
             "etcd_mvcc_db_total_size_in_bytes",
@@ -206,6 +208,8 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         active_peers=_active_peers(last),
         files=last.value("process_open_fds"),
         max_files=last.value("process_max_fds"),
+        keys=last.value("etcd_debugging_mvcc_keys_total"),
+        compact_revision=last.value("etcd_debugging_mvcc_compact_revision"),
         watchers=last.value("etcd_debugging_mvcc_watcher_total"),
         slow_watchers=last.value("etcd_debugging_mvcc_slow_watcher_total"),
     )

@@ -14,6 +14,7 @@ from etcdtui.ops.engine.data_checks import StartCheck, check_start, check_votes
 from etcdtui.ops.engine.executors import killable, startable
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.restart_check import check_restart
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, StartStop
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
@@ -334,6 +335,7 @@ def plan_restart_node(request: Request) -> Plan:
     _require_restartable(provider, node)
     quorum = loss([(row, node)], "restarting")
     consequences = [budget_sentence(request.snapshot, row, "in between"), leadership_sentence(row)]
+    consequences += check_restart(provider, request.snapshot, [node.name])
     if isinstance(provider, Orchestrated):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:

@@ -67,13 +67,6 @@ def read_facts(provider: Provider, snapshot: ClusterSnapshot, timeout: float) ->
     )
 
 
-def presented_certificate(provider: Provider, url: str) -> bytes:
-    """Return the DER certificate of a new handshake with an endpoint. Empty if that fails."""
-    with contextlib.suppress(EtcdtuiError), contextlib.closing(provider.dial(url)) as reader:
-        return reader.certificate(HANDSHAKE_TIMEOUT)
-    return b""
-
-
 def _is_member(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
     return row.member is not None or (not snapshot.members_known and not snapshot.is_foreign(row))
 

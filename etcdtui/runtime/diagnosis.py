@@ -11,12 +11,11 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import paths
-from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
 from etcdtui.model.events import Severity
-from etcdtui.model.findings import combine
+from etcdtui.model.findings import combine, startup
 from etcdtui.model.findings.base import critical, not_checked, warning
-from etcdtui.model.findings.certificates import expiry
 from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import quorum_status
@@ -24,8 +23,7 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
-from etcdtui.runtime.log_findings import LINES, complaints
-from etcdtui.runtime.metrics import end_of
+from etcdtui.runtime.log_findings import LINES, log_findings
 from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
 
@@ -54,7 +52,7 @@ def complete(
     session: OpenCluster, snapshot: ClusterSnapshot, report: HealthReport, *, with_hashes: bool = False
 ) -> tuple[Finding, ...]:
     """Return the findings of a health report together with those of all sources."""
-    findings = [*report.findings, *gather(session, snapshot)]
+    findings = startup.without_repetitions([*report.findings, *gather(session, snapshot)])
     corrupt = any(alarm.kind == "CORRUPT" for alarm in snapshot.alarms or ())
     if with_hashes or corrupt:
         data = compare_data(session)
@@ -125,7 +123,13 @@ def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> 
     node, stranger = row.node, snapshot.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or isinstance(session.provider, Orchestrated):
         return
-    check = check_start(session.provider, snapshot, node.name)
+    try:
+        check = check_start(session.provider, snapshot, node.name)
+    except NodeError as error:
+        if "/member is damaged" not in error.message:
+            raise
+        yield from startup.explain(snapshot, row, error.message)
+        return
     if check.problem:
         serves = quorum_status(snapshot).has_quorum
         severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
@@ -181,18 +185,7 @@ def _log(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> I
     source = session.logs
     if source is None or row.node is None:
         return
-    for finding in complaints(row.name, source.log_tail(row.node.name, LINES), snapshot.wall_time):
-        # The finding about a member that is down already has the reason.
-        if row.reading.answered or finding.check != "restarts":
-            yield finding
-
-
-def _peer_certificate(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
-    urls = row.member.peer_urls if row.member is not None else ()
-    for url in [url for url in urls if url.startswith("https:")][:1]:
-        with contextlib.closing(session.provider.dial(url)) as reader:
-            end = end_of(reader.certificate(_CONNECT_TIMEOUT))
-        yield from expiry(end, snapshot.wall_time, f"the peer certificate of {sanitize(row.name, 60)}")
+    yield from log_findings(snapshot, row, source.log_tail(row.node.name, LINES))
 
 
 def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
@@ -222,7 +215,6 @@ def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Fin
 SOURCES = (
     Source("logs", _log),
     Source("lost data", _data),
-    Source("certificates", _peer_certificate),
     Source("stuck member", _hanging),
     Source("membership", _member_lists, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),

@@ -20,6 +20,7 @@ from typing import Any, TypeVar
 
 import msgspec
 
+import etcdtui.model.facts
 import etcdtui.model.measures  # noqa: F401  # needed to resolve types when snapshots are decoded
 from etcdtui import paths
 from etcdtui.errors import ProviderError

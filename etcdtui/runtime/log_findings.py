@@ -1,89 +1,149 @@
-"""Findings in the log of a member: errors and warnings of the last hour, counted."""
+"""Findings in the log of a member: the reason why it does not start, and repeated errors of the last hour."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+from etcdtui.etcd.errors import exit_reason, last_run
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
 from etcdtui.model.events import Severity
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.model.findings import startup
 from etcdtui.model.health import Finding
 from etcdtui.model.log_line import read_line
 from etcdtui.model.text import plural, sanitize
 
 HOUR = 3600.0
 LINES = 2000
-"""Lines that are read of each log."""
-_STAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?)')
+"""The number of lines to read from each log."""
+MAX_CLOCK_SKEW = 60.0
+_TIMESTAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?)')
+_READY = "ready to serve client requests"
 
 
 @dataclass(frozen=True, slots=True)
-class _Complaint:
+class _Symptom:
     check: str
     pattern: str
-    """Matches the message of etcd 3.5 and newer, that of 3.4, or systemd's."""
-    least: int
-    """How many in an hour are a finding: single ones are normal after a restart or on a busy machine."""
+    """Matches the message of etcd 3.5 and newer, of etcd 3.4, or of systemd."""
+    threshold: int
+    """The number of matches in an hour that is reported. A few are normal after a restart or under load."""
     text: str
     severity: Severity = Severity.WARNING
 
 
-_PEER_ENDED = r"context canceled|failed to find local node|EOF|connection refused"
-"""Causes of a lost connection that are no fault of the network: one of the two members was stopped."""
-_COMPLAINTS = (
-    _Complaint("memory", r"killed by the OOM killer|'oom-kill'|Out of memory: Killed process \d+ \(etcd\)", 1,
-               "ran out of memory and was killed"),
-    _Complaint("certificates", r"certificate has expired|not yet valid", 3,
-               "refuses connections, or is refused: a certificate has expired or is not yet valid",
-               Severity.CRITICAL),
-    _Complaint("restarts", r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
-    _Complaint("disk latency", r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
-               "has a slow disk: writes to its log took over 1 s"),
-    _Complaint("network", rf"peer (\w+ )?became inactive(?!.*(?:{_PEER_ENDED}))", 10,
-               "lost the connection to a peer"),
-    _Complaint("slow requests", r"apply request took too long|took too long \(", 200,
-               "took over 100 ms to apply requests"),
+_NOT_THE_NETWORK = (
+    r"context canceled|failed to find local node|EOF|connection refused|tls: |x509: |ID mismatch"
+)
+"""Errors of a lost peer connection that mean a stopped member, or a problem that another check reports."""
+_SYMPTOMS = (
+    _Symptom("memory", r"killed by the OOM killer|'oom-kill'|Out of memory: Killed process \d+ \(etcd\)", 1,
+             "ran out of memory and was killed"),
+    _Symptom("certificates", r"certificate has expired|not yet valid", 3,
+             "logged that a certificate has expired or is not yet valid", Severity.CRITICAL),
+    _Symptom("restarts", r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
+    _Symptom("disk latency", r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
+             "has a slow disk: a WAL fsync took over 1 s"),
+    _Symptom("network", rf"peer (\w+ )?became inactive(?!.*(?:{_NOT_THE_NETWORK}))", 10,
+             "lost the connection to a peer"),
+    _Symptom("slow requests", r"apply request took too long|took too long \(", 200,
+             "took over 100 ms to apply requests"),
 )  # fmt: skip
-_ANY = re.compile("|".join(each.pattern for each in _COMPLAINTS))
-_SIZE = re.compile(r"\bsize:(\d+)")
+_ANY_SYMPTOM = re.compile("|".join(symptom.pattern for symptom in _SYMPTOMS))
+_RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
+_REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
 
 
-def complaints(name: str, lines: Iterable[str], now: float) -> Iterator[Finding]:
-    """Yield what a member complained of within the hour before `now`, in Unix seconds.
+def log_findings(snapshot: ClusterSnapshot, row: EndpointRow, lines: Sequence[str]) -> Iterator[Finding]:
+    """Yield all findings in the last lines of a member's log, which are untrusted text."""
+    status = row.reading.answer
+    if status is None and startup.recognize(startup.reported_reason(row)) is None:
+        error = _startup_error(row, lines)
+        if startup.recognize(error):
+            yield from startup.explain(snapshot, row, error)
+        elif error:
+            yield startup.unknown_failure(row, error)
+    for finding in complaints(row.name, lines, snapshot.wall_time, snapshot.facts):
+        # The crashes of a member that is down are part of the finding about that.
+        if status is not None or finding.check != "restarts":
+            yield finding
+
+
+def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
+    """Return the error that keeps a member from serving; empty if there is none."""
+    run = last_run(lines)
+    has_served = any(_READY in line for line in run)
+    if row.node is not None and row.node.run_state is RunState.RUNNING:
+        # A member that has served logs the same messages about other members.
+        texts = () if has_served else (read_line(line).text for line in run[-200:])
+        known = ((text, startup.recognize(text)) for text in texts)
+        return next((text for text, failure in known if failure and failure.while_running), "")
+    fatal = exit_reason(run, fatal_only=True)
+    reason = fatal or exit_reason(run[-3:])
+    if startup.recognize(reason):
+        return reason
+    if has_served or len(run) >= LINES:
+        return ""
+    # A damaged database causes many different panics. The stack of the first goroutine shows their origin.
+    stack = "\n".join(run).partition("\ngoroutine ")[2].partition("\n\n")[0]
+    return f"{fatal}, in bbolt at startup" if fatal and "/bbolt" in stack else fatal
+
+
+def complaints(
+    name: str, lines: Iterable[str], now: float, facts: ClusterFacts | None = None
+) -> Iterator[Finding]:
+    """Yield the errors that a member logged repeatedly in the hour before the Unix time `now`.
 
     Args:
-        lines: of its log, oldest first; untrusted text. One without a time is as old as the one before.
+        lines: oldest first. A line without a timestamp has the time of the previous line.
     """
-    found: dict[_Complaint, list[str]] = {}
-    recent = True
+    matches: dict[_Symptom, list[str]] = {}
+    logged_at = now
     for line in lines:
-        if stamp := _STAMP.search(line[:200]):
-            recent = now - _seconds(stamp[1]) < HOUR
-        if recent and _ANY.search(line):
-            complaint = next(each for each in _COMPLAINTS if re.search(each.pattern, line))
-            found.setdefault(complaint, []).append(line)
-    for complaint, said in found.items():
-        if len(said) >= complaint.least:
-            often = f"{plural(len(said), 'time')} in the last hour{_more(complaint, said)}"
-            yield Finding(
-                complaint.check, complaint.severity, f"{sanitize(name, 60)} {complaint.text} {often}"
-            )
+        if timestamp := _TIMESTAMP.search(line[:200]):
+            logged_at = _unix_time(timestamp[1])
+        if now - logged_at < HOUR and _ANY_SYMPTOM.search(line):
+            symptom = next(symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line))
+            if not _is_obsolete(symptom, line, logged_at, now, facts):
+                matches.setdefault(symptom, []).append(line)
+    for symptom, matched in matches.items():
+        if len(matched) >= symptom.threshold:
+            count = f"{plural(len(matched), 'time')} in the last hour{_detail(symptom, matched)}"
+            yield Finding(symptom.check, symptom.severity, f"{sanitize(name, 60)} {symptom.text} {count}")
 
 
-def _more(complaint: _Complaint, said: list[str]) -> str:
-    if complaint.check == "restarts":
-        return f": {sanitize(read_line(said[-1]).text, 200)}"
-    largest = max((int(size) for line in said for size in _SIZE.findall(line)), default=0)
-    if complaint.check == "slow requests" and largest > 1 << 20:
-        return f"; the largest answer had {largest >> 20} MB: look for who lists everything"
+def _is_obsolete(
+    symptom: _Symptom, line: str, logged_at: float, now: float, facts: ClusterFacts | None
+) -> bool:
+    """Return whether a line is about a problem that has been fixed, or that the facts describe better."""
+    if symptom.check == "restarts":
+        # The member runs, so a known reason for not starting is gone.
+        return startup.recognize(line) is not None
+    if symptom.check != "certificates" or facts is None or not facts.certificate_count:
+        return False
+    # Newer lines are about a certificate that etcdtui cannot read, such as another client's.
+    return facts.valid_since is None or not facts.valid_since < logged_at < now + MAX_CLOCK_SKEW
+
+
+def _detail(symptom: _Symptom, lines: list[str]) -> str:
+    if symptom.check == "restarts":
+        return f": {sanitize(read_line(lines[-1]).text, 200)}"
+    if symptom.check == "certificates":
+        hosts = dict.fromkeys(host for line in lines for host in _REMOTE_ADDRESS.findall(line))
+        return f", for connections from {sanitize(', '.join(hosts), 120)}" if hosts else ""
+    largest = max((int(size) for line in lines for size in _RESPONSE_SIZE.findall(line)), default=0)
+    if symptom.check == "slow requests" and largest > 1 << 20:
+        return f"; the largest response had {largest >> 20} MB: look for a client that lists all keys"
     return ""
 
 
-def _seconds(stamp: str) -> float:
-    """Return the Unix seconds of a timestamp; one without a time zone is taken for UTC."""
+def _unix_time(timestamp: str) -> float:
+    """Parse a timestamp. One without a time zone is taken as UTC."""
     try:
-        moment = datetime.fromisoformat(stamp.rstrip("."))
+        moment = datetime.fromisoformat(timestamp.rstrip("."))
     except ValueError:
         return 0.0
     return (moment if moment.tzinfo is not None else moment.replace(tzinfo=UTC)).timestamp()

@@ -6,7 +6,6 @@ import time
 from collections.abc import Mapping
 from dataclasses import replace
 from email.utils import parsedate_to_datetime
-from functools import lru_cache
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
@@ -55,11 +54,9 @@ class MetricsReader:
         # A tick may come a little early.
         self._due[url] = now + 0.9 * self.every
         self._scrapes[url] = scrapes = keep(self._scrapes.get(url, ()), scrape)
-        own, before = reader.target.tls, self._measures.get(url)
+        before = self._measures.get(url)
         self._measures[url] = replace(
             measure(scrapes),
-            certificate_end=end_of(published.certificate),
-            client_certificate_end=end_of(own.cert if own is not None else b""),
             clock=_clock(published.date, asked, answered, before.clock if before is not None else None),
         )
 
@@ -83,17 +80,3 @@ def _clock(
         return max(least, before[0]), min(most, before[1])
     # The first one, or one of the clocks was set.
     return least, most
-
-
-@lru_cache(maxsize=64)
-def end_of(certificate: bytes) -> float | None:
-    """Return when a certificate expires, in Unix seconds; None for none, and for one that cannot be read."""
-    if not certificate:
-        return None
-    from cryptography import x509
-
-    load = x509.load_pem_x509_certificate if b"-----" in certificate[:64] else x509.load_der_x509_certificate
-    try:
-        return load(certificate).not_valid_after_utc.timestamp()
-    except ValueError:
-        return None

@@ -62,6 +62,7 @@ from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import SHARED
 
 if TYPE_CHECKING:
+    from etcdtui.model.facts import ClusterFacts
     from etcdtui.runtime.metrics import MetricsReader
 
 HURRY = 0.05
@@ -136,6 +137,7 @@ class Poller:
         self._closed = False
         self.metrics: MetricsReader | None = None
         """Reads the metrics too, where somebody wants them."""
+        self.facts: ClusterFacts | None = None
         self.backups: BackupState | None = None
         """What is known of the cluster's snapshots."""
 
@@ -592,6 +594,7 @@ class Poller:
             provider_note=self.provider.note() if isinstance(self.provider, Inspected) else "",
             place=self.provider.place() if isinstance(self.provider, Placed) else "",
             measures=self.metrics.measures() if self.metrics is not None else {},
+            facts=self.facts,
             backups=self.backups,
             metrics_errors=dict(self.metrics.errors) if self.metrics is not None else {},
             quorum_confirmed=confirmed,

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
     from etcdtui.etcd.api import EtcdReader, EtcdWriter
     from etcdtui.model.charts import Values
+    from etcdtui.model.facts import ClusterFacts
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
     from etcdtui.ops.engine.action import Action, Prompt
     from etcdtui.ops.engine.audit import AuditLog
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.actions import Changes
     from etcdtui.runtime.alerts import Alerts
     from etcdtui.runtime.backups import Backups
+    from etcdtui.runtime.facts import FactsWatcher
     from etcdtui.runtime.history import History
     from etcdtui.runtime.poller import Poller
     from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
@@ -91,7 +93,9 @@ class Session:
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
         """What the profile says of snapshots and findings; see `attend`."""
-        self._attending: list[Alerts | Backups] = []
+        self._attending: list[Alerts | Backups | FactsWatcher] = []
+        self._facts_watcher: FactsWatcher | None = None
+        self._opened_at = time.time()
         self.history: History | None = None
         """What the cluster looked like before; None unless `keep_history` was called."""
         self._reading: Poller | None = None
@@ -243,6 +247,8 @@ class Session:
         """
         if self._attending:
             return
+        self._attending.append(self._facts)
+        self.subscribe(self._facts.on_poll)
         if self.snapshots.every:
             from etcdtui.runtime.backups import Backups
 
@@ -251,6 +257,20 @@ class Session:
             from etcdtui.runtime.alerts import Alerts
 
             self._attending.append(Alerts(self, self.on_finding))
+
+    @property
+    def _facts(self) -> FactsWatcher:
+        from etcdtui.runtime.facts import FactsWatcher
+
+        def publish(facts: ClusterFacts) -> None:
+            self._poller.facts = facts
+
+        def failed(text: str) -> None:
+            self.note(Severity.WARNING, f"certificates and settings are not checked: {text}", "provider")
+
+        if self._facts_watcher is None:
+            self._facts_watcher = FactsWatcher(self.provider, self.reader, publish, failed, self._opened_at)
+        return self._facts_watcher
 
     def know_backups(self, state: BackupState) -> None:
         """Have the next snapshots of the cluster say when its data was last saved."""
@@ -463,7 +483,7 @@ class Session:
             told: see `check_health`.
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
-        from etcdtui.runtime.diagnosis import complete
+        from etcdtui.runtime.diagnosis import DIAGNOSIS_TIMEOUT, complete
 
         patience = self._poller.patience
         deadline = time.monotonic() + patience
@@ -473,6 +493,7 @@ class Session:
         while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
             snapshot = self.fresh(patience)
+        snapshot = replace(snapshot, facts=self._facts.read(snapshot, DIAGNOSIS_TIMEOUT))
         report = self.check_health(snapshot, told=told)
         findings = complete(self, snapshot, report, with_hashes=compare_data)
         return replace(report, findings=self.plan_remedies(findings, snapshot))

@@ -46,9 +46,11 @@ def test_certificates_that_expire_soon(cli: Cli, tmp_path: Path) -> None:
     assert code == WARNINGS
     assert {each["check"] for each in found} == {"certificates"}
     told = [each["message"] for each in found]
-    assert "the client certificate of this console expires in 2d23h" in told
-    assert "the certificate of n1 expires in 2d23h" in told
-    assert len(told) == 4
+    assert sorted(told) == [
+        "the server certificate of n1, n2, n3 expires in 2d23h",
+        f"your CA certificate ({pki.ca}) expires in 2d23h",
+        f"your client certificate ({pki.client_cert}) expires in 2d23h",
+    ]
 
 
 def test_the_certificates_of_peer_ports(cli: Cli, tmp_path: Path) -> None:
@@ -66,7 +68,8 @@ def test_the_certificates_of_peer_ports(cli: Cli, tmp_path: Path) -> None:
         _, found = diagnosed(cli, *urls(cluster))
     finally:
         cluster.close()
-    assert [each["message"] for each in found] == ["the peer certificate of n1 expires in 2d23h"]
+    place = f"presented at {member.peer_url.replace('http', 'https')}"
+    assert [each["message"] for each in found] == [f"the peer certificate of n1 ({place}) expires in 2d23h"]
 
 
 @pytest.mark.parametrize("text", ["-1s", "soon"])

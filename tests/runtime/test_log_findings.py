@@ -7,8 +7,10 @@ from datetime import UTC, datetime
 
 import pytest
 
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState
 from etcdtui.model.events import Severity
-from etcdtui.runtime.log_findings import HOUR, complaints
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.runtime.log_findings import HOUR, complaints, log_findings
 
 NOW = 1_800_000_000.0
 
@@ -28,8 +30,8 @@ def old(message: str) -> str:
         ([line("slow fdatasync", took="1.2s")] * 3, "disk latency", "took over 1 s 3 times"),
         ([old("W | wal: sync duration of 1.2s, expected less than 1s")] * 3, "disk latency", "slow disk"),
         ([line("apply request took too long", response="range_response_count:9 size:26214400")] * 200,
-         "slow requests", "the largest answer had 25 MB"),
-        ([line("panic", level="panic", error="tocommit(9) is out of range")] * 2, "restarts", "tocommit(9)"),
+         "slow requests", "the largest response had 25 MB"),
+        ([line("panic", level="panic", error="nil pointer")] * 2, "restarts", "nil pointer"),
         ([old("C | etcdserver: publish error")] * 2, "restarts", "publish error"),
         (["etcd.service: A process of this unit has been killed by the OOM killer."], "memory", "of memory"),
         ([line("rejected connection on peer endpoint", error="tls: certificate has expired")] * 3,
@@ -64,3 +66,33 @@ def test_old_or_rare_log_warnings_are_ignored() -> None:
             line("peer became inactive (message send to peer failed)", error=f"failed to read 9 on {why}")
         ] * 9
     assert list(complaints("n1", lines, NOW)) == []
+
+
+def test_certificate_errors_count_only_since_all_known_certificates_are_valid():
+    lines = [
+        line("rejected connection", error="certificate has expired", **{"remote-addr": "10.0.0.7:41"})
+    ] * 3
+    for valid_since, count in ((None, 0), (NOW - 30, 0), (NOW - 90, 1)):
+        findings = list(
+            complaints("n1", lines, NOW, ClusterFacts(certificate_count=1, valid_since=valid_since))
+        )
+        assert ["from 10.0.0.7" in finding.message for finding in findings] == [True] * count
+
+
+FAULT = ["fatal error: fault", "", "goroutine 9 [running]:", "go.etcd.io/bbolt.(*DB).loadFreelist()"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (FAULT, [("damaged data", "fatal error: fault")]),
+        ([line("ready to serve client requests"), *FAULT], []),
+        ([line("discovery failed", level="fatal", error="news")], [("startup", "discovery failed: news")]),
+        ([line("walpb: crc mismatch", level="fatal"), line("Running: ", level="info")], []),
+    ],
+)
+def test_only_an_error_of_the_last_start_explains_a_stopped_member(lines, expected):
+    row = EndpointRow("http://n1:2379", node=Node("n1", RunState.STOPPED))
+    findings = list(log_findings(ClusterSnapshot("c", (row,), wall_time=NOW), row, lines))
+    assert [finding.check for finding in findings] == [check for check, _ in expected]
+    assert all(text in finding.message for finding, (_, text) in zip(findings, expected, strict=True))

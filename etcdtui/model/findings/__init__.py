@@ -12,7 +12,16 @@ from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
-from etcdtui.model.findings import availability, consistency, metrics, startup, storage, versions
+from etcdtui.model.findings import (
+    availability,
+    certificates,
+    consistency,
+    metrics,
+    settings,
+    startup,
+    storage,
+    versions,
+)
 from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
@@ -78,6 +87,9 @@ _CHECKS: tuple[_Check, ...] = (
     availability.quorum,
     availability.members,
     startup.failures,
+    certificates.certificates,
+    settings.settings,
+    settings.compaction,
     consistency.identity,
     consistency.revisions,
     _voter_count,

@@ -1,37 +1,61 @@
-"""Checks of certificates."""
+"""Reports the problems of certificates, from `ClusterFacts.certificates`."""
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
+from etcdtui.model.facts import DAY, CertificateFact, Role, SharedProblem, shared_problems
+from etcdtui.model.findings.base import not_checked, ok, problem
 from etcdtui.model.health import Finding
-from etcdtui.model.measures import Measures
-from etcdtui.model.text import duration, sanitize
+from etcdtui.model.text import plural, sanitize
 
-DAY, WEEK = 86_400.0, 604_800.0
-"""Seconds until a certificate expires, from which that is critical, and a warning."""
+CHECK = "certificates"
 
 
-def served(snapshot: ClusterSnapshot, row: EndpointRow, its: Measures) -> Iterator[Finding]:
-    """Check the expiry of a member's server certificate and of our client certificate."""
-    ends = [(its.certificate_end, f"the certificate of {sanitize(row.name, 60)}")]
-    if row.endpoint == next(iter(snapshot.measures)):
-        ends.append((its.client_certificate_end, "the client certificate of this console"))
-    for end, which in ends:
-        yield from expiry(end, snapshot.wall_time, which)
+def certificates(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    """Judge the validity periods at the time of the poll, so that an expiry needs no new handshake."""
+    facts = snapshot.facts
+    if facts is None:
+        return
+    problems = sorted(shared_problems(facts.certificates, snapshot.wall_time), key=lambda p: not p.is_fatal)
+    yield from (_finding(snapshot, shared) for shared in problems)
+    yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
+    if facts.certificate_count and not problems:
+        yield ok(CHECK, f"{plural(facts.certificate_count, 'certificate')} valid")
 
 
-def expiry(end: float | None, now: float, which: str) -> Iterator[Finding]:
-    """Yield that a certificate has expired or soon will; nothing where its end is not known.
+def _finding(snapshot: ClusterSnapshot, shared: SharedProblem) -> Finding:
+    first = shared.facts[0]
+    certificate, members = first.certificate, {fact.member for fact in shared.facts}
+    is_imminent = certificate is not None and not certificate.is_auto_tls
+    is_imminent &= certificate is not None and certificate.not_after - snapshot.wall_time < DAY
+    rows = [row.key for row in snapshot.rows if shared.is_fatal and members == {row.name}]
+    return problem(
+        Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
+        CHECK,
+        shared.message,
+        row=rows[0] if rows else "",
+        manual=_instruction(first),
+        details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
+    )
 
-    Args:
-        which: what to call it.
-    """
-    left = math.inf if end is None else end - now
-    if left < WEEK:
-        severity = Severity.CRITICAL if left < DAY else Severity.WARNING
-        when = f"expires in {duration(left)}" if left > 0 else "has expired"
-        yield Finding("certificates", severity, f"{which} {when}")
+
+def _instruction(fact: CertificateFact) -> str:
+    if fact.certificate is not None and fact.certificate.is_auto_tls:
+        return "delete the directory fixtures in the member's data directory, then restart the member"
+    if fact.role in (Role.CLIENT, Role.CLIENT_CA):
+        return f"replace {sanitize(fact.file, 200) or 'the file'} with a valid {fact.role}"
+    if fact.role in (Role.SERVER_CA, Role.PEER_CA):
+        return "replace the CA file, then restart the members one at a time: etcd reads it only at startup"
+    return "replace the certificate and its key; a running etcd uses them without a restart"
+
+
+def _details(fact: CertificateFact) -> str:
+    certificate = fact.certificate
+    if certificate is None:
+        return ""
+    names = f", names {', '.join(certificate.names)}" if certificate.names else ""
+    member = f"{fact.member}: " if fact.member else ""
+    return sanitize(f"{member}subject {certificate.subject}, issuer {certificate.issuer}{names}", 300)

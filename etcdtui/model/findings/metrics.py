@@ -11,7 +11,6 @@ from collections.abc import Iterator, Sequence
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok
-from etcdtui.model.findings.certificates import served
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.measures import QUARTER, SLOW_COMMIT, SLOW_FSYNC, Measures
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
@@ -243,7 +242,6 @@ def _peer(snapshot: ClusterSnapshot, peer: str) -> str:
 
 
 _CHECKS = (
-    served,
     _memory,
     _disk,
     _links,

@@ -8,7 +8,7 @@ from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.space import low_disks, summary
+from etcdtui.model.space import low_disks, measured_quota, summary
 from etcdtui.model.text import duration, sanitize, si_bytes
 
 QUOTA_WARNING, QUOTA_CRITICAL = 80, 95
@@ -88,13 +88,19 @@ def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     name, bad = "database size", False
     for row, status in snapshot.answering:
         who, size = sanitize(row.name, 60), status.db_size
-        if status.db_size_quota:
-            percent = size * 100 / status.db_size_quota
+        if quota_bytes := status.db_size_quota or measured_quota(snapshot, row):
+            percent = size * 100 / quota_bytes
             if percent > QUOTA_WARNING:
                 bad = True
                 make = critical if percent > QUOTA_CRITICAL else warning
-                quota = f"{si_bytes(size)} of {si_bytes(status.db_size_quota)}"
-                yield make(name, f"{who} has used {percent:.0f} % of its quota: {quota}", Remedy("compact"))
+                quota = f"{si_bytes(size)} of {si_bytes(quota_bytes)}"
+                yield make(
+                    name,
+                    f"{who} has used {percent:.0f} % of its quota: {quota}",
+                    Remedy("compact"),
+                    Remedy("free-space"),
+                    manual="compact and defragment, or raise quota-backend-bytes",
+                )
         used = status.db_size_in_use
         if used is not None and used > IN_USE_BYTES and used * 100 < size * IN_USE_PERCENT:
             bad = True

@@ -163,11 +163,13 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
         # that were running.
         ran = [node.name for _, node in pairs if not node.run_state.has_ended]
         return (nodes.stop_all_step(provider, "nodes-stopped", _start_all_step(provider, ran)),)
-    running = [pair for pair in pairs if not pair[1].run_state.has_ended]
+    running = [pair for pair in pairs if not pair[1].run_state.has_ended or pair[1].is_restarting]
     running.sort(key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER)
     return tuple(
         replace(
-            nodes.stop_step(provider, row, node, ()), undo=nodes.start_step(provider, row, node, wait=healthy)
+            nodes.stop_step(provider, row, node, ()),
+            # A node in a crash loop would fail to start again, and with it the whole undo.
+            undo=None if node.is_restarting else nodes.start_step(provider, row, node, wait=healthy),
         )
         for row, node in running
     )

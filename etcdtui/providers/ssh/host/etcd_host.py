@@ -201,5 +201,6 @@ class EtcdHost(Host):
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
             details=tuple((title, text) for title, text in details if text), disks=self.space,
+            is_restarting=state is RunState.FAILED and self.unit_property("SubState") == "auto-restart",
             memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
         )  # fmt: skip

@@ -1,0 +1,155 @@
+"""Checks the effective settings: differences between members, values that prevent a start, and compaction."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
+from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, MemberSettings
+from etcdtui.model.findings.base import critical, not_checked, ok, warning
+from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.settings import GO_DURATION, describe, differences
+from etcdtui.model.space import spaces
+from etcdtui.model.text import plural, sanitize, si_bytes
+
+CHECK, COMPACTION = "settings", "compaction"
+UNCOMPACTED_REVISIONS = 100_000
+UNCOMPACTED_QUOTA_SHARE = 0.1
+"""History is reported from this share of the quota or `UNCOMPACTED_REVISIONS` on. Less does no harm."""
+OVERDUE_QUOTA_SHARE = 0.5
+"""The same for a store that was compacted before: a periodic job may be doing that."""
+KEPT_REVISIONS = 1000
+USELESS_RETENTION_HOURS = 720
+_RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
+
+
+def settings(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    """Report settings that differ between members, or with which a member does not start."""
+    facts = snapshot.facts or ClusterFacts()
+    problems = [*_fatal_settings(snapshot, facts), *_quotas(snapshot), *_timeouts(facts.settings)]
+    yield from problems
+    yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
+    if facts.settings and not problems:
+        yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid and agree")
+
+
+def _fatal_settings(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[Finding]:
+    latent: dict[str, list[str]] = {}
+    for row in snapshot.rows:
+        for text in facts.settings[row.name].problems if row.name in facts.settings else ():
+            if _has_moved(row) and "member list" in text:
+                # The check "peer URLs" reports this.
+                continue
+            if (
+                row.reading.answered
+                or row.node is None
+                or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
+            ):
+                latent.setdefault(text, []).append(sanitize(row.name, 60))
+            else:
+                message = f"{sanitize(row.name, 60)} does not start: {text}"
+                yield critical(CHECK, message, row=row.key, manual="correct that, then start the member")
+    for text, members in latent.items():
+        message = f"{', '.join(members)} would not rejoin after a restart: {text}"
+        yield warning(CHECK, message, manual="correct that before the next restart or reboot")
+
+
+def _has_moved(row: EndpointRow) -> bool:
+    return bool(row.node and row.member and not set(row.node.peer_urls) & set(row.member.peer_urls))
+
+
+def _quotas(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    by_quota: dict[int, list[str]] = {}
+    for row, space in spaces(snapshot):
+        if space.quota and row.member is not None:
+            by_quota.setdefault(space.quota, []).append(row.name)
+    if len(by_quota) > 1:
+        is_exact = len(set(map(si_bytes, by_quota))) < len(by_quota)
+        listed = {
+            str(quota) if is_exact else si_bytes(quota): names for quota, names in sorted(by_quota.items())
+        }
+        yield warning(
+            CHECK,
+            f"the members have different quotas: {_by_value(listed)}",
+            cause="The member with the smallest quota raises NOSPACE for the whole cluster.",
+            manual=f"set quota-backend-bytes={max(by_quota)} on all members, and restart them one at a time",
+        )
+
+
+def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
+    # A value that prevents the start has its own finding.
+    valid = {name: own for name, own in members.items() if not own.problems}
+    for name, default in COMPARED_SETTINGS.items():
+        if len(by_value := differences(valid, name, default)) > 1:
+            yield warning(
+                CHECK,
+                f"the members have different values of {name}: {_by_value(by_value, ' ms')}",
+                cause="Different timeouts cause needless elections.",
+                manual=f"set the same {name} on all members, and restart them one at a time",
+                details=(
+                    f"{sanitize(member, 60)}: {describe(own.values[name])}"
+                    for member, own in valid.items()
+                    if name in own.values
+                ),
+            )
+
+
+def _by_value(members: Mapping[str, list[str]], unit: str = "") -> str:
+    return sanitize(", ".join(f"{value}{unit} ({', '.join(names)})" for value, names in members.items()), 300)
+
+
+def uncompacted_history(snapshot: ClusterSnapshot) -> tuple[int, int] | None:
+    """Return the last compacted revision and the number of old revisions, if those are a risk."""
+    for row, space in spaces(snapshot):
+        measures, status = snapshot.measures.get(row.endpoint), row.reading.answer
+        if measures is None or status is None or measures.compact_revision is None or measures.keys is None:
+            continue
+        compacted = max(0, round(measures.compact_revision))
+        old = status.revision - compacted - round(measures.keys)
+        share = (space.in_use or 0) / space.quota if space.quota else 0.0
+        is_large = share >= UNCOMPACTED_QUOTA_SHARE or old >= UNCOMPACTED_REVISIONS
+        if old > max(measures.keys, 10) and (share >= OVERDUE_QUOTA_SHARE if compacted else is_large):
+            return compacted, old
+    return None
+
+
+def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+    """Report a store whose history grows because neither etcd nor Kubernetes compacts it."""
+    facts = snapshot.facts
+    if facts is None or facts.kubernetes_compacts:
+        return
+    manual = f"set {_RETENTION}=1h and {_MODE}=periodic on all members, and restart them one at a time"
+    members = list(facts.settings.values())
+    enabled = [own for own in members if own.get(_RETENTION, "0") not in ("", "0", "0s")]
+    flaws = [_retention_flaw(own) for own in enabled]
+    if not all(flaws):
+        return
+    history = uncompacted_history(snapshot)
+    if history is None:
+        if any(own.get(_MODE) == "revision" for own in enabled):
+            yield warning(COMPACTION, f"auto-compaction never runs: {flaws[0]}", manual=manual)
+        return
+    compacted, old = history
+    is_known_off = bool(members) and all(own.is_complete for own in members)
+    if compacted and not is_known_off:
+        return
+    reason = (
+        flaws[0] if flaws else "auto-compaction is off" if is_known_off else "it has never been compacted"
+    )
+    yield warning(
+        COMPACTION,
+        f"nothing compacts the store, which keeps {old:,} old revisions: {reason}",
+        Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
+        cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
+        manual=manual,
+    )
+
+
+def _retention_flaw(own: MemberSettings) -> str:
+    """Return why an auto-compaction setting has no effect in practice; empty if it works."""
+    retention = own.values[_RETENTION]
+    if own.get(_MODE) == "revision":
+        is_duration = GO_DURATION.fullmatch(retention.value)
+        return f"{describe(retention)} is a duration, but {_MODE} is revision" if is_duration else ""
+    is_long = retention.value.isdecimal() and int(retention.value) >= USELESS_RETENTION_HOURS
+    return f"{describe(retention)} means {retention.value} hours, not revisions" if is_long else ""

@@ -1,0 +1,141 @@
+"""Keeps the certificates and settings of an open cluster up to date, at a low cost."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import time
+from collections.abc import Callable
+from dataclasses import replace
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.facts import ClusterFacts, Role
+from etcdtui.model.findings.settings import uncompacted_history
+from etcdtui.providers.base import Credentialed, Provider
+from etcdtui.providers.facts import HANDSHAKE_TIMEOUT, read_facts
+from etcdtui.runtime.worker import Worker
+
+FIRST_READ_DELAY = 2.0
+HANDSHAKE_INTERVAL = 30.0
+"""Seconds between handshakes with the client ports. Open connections do not notice a new certificate."""
+FULL_READ_INTERVAL = 300.0
+"""Seconds between full reads. Hosts log each sudo, and etcd may log each handshake on a peer port."""
+MIN_READ_INTERVAL = 10.0
+"""Minimum seconds between the reads that are caused by a member going down or coming back."""
+READ_TIMEOUT = 20.0
+_KUBERNETES_COMPACTION_KEY = b"compact_rev_key"
+
+
+class FactsWatcher:
+    """Reads the facts of one cluster on request, or in the background while `on_poll` is called.
+
+    Args:
+        reader_of: returns the open connection to an endpoint.
+        publish: receives the condensed facts after every read.
+        failed: receives the text of an unexpected exception in the background.
+        opened_at: Unix time at which the session started.
+    """
+
+    def __init__(
+        self,
+        provider: Provider,
+        reader_of: Callable[[str], EtcdReader],
+        publish: Callable[[ClusterFacts], None],
+        failed: Callable[[str], None],
+        opened_at: float,
+    ) -> None:
+        self._provider, self._reader_of, self._publish = provider, reader_of, publish
+        self._facts = ClusterFacts(valid_since=opened_at)
+        self._worker = Worker(self._refresh, failed)
+        self._snapshot = ClusterSnapshot(provider.name)
+        self._credential_files = self._credential_stamp()
+        self._read_state: object = None
+        self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
+        self._checked_at = time.monotonic()
+
+    def on_poll(self, snapshot: ClusterSnapshot) -> None:
+        """Start a background read if one is due. Does not block."""
+        self._snapshot, now = snapshot, time.monotonic()
+        if snapshot.paused or not snapshot.rows or now - self._read_at < MIN_READ_INTERVAL:
+            return
+        if now - self._checked_at >= HANDSHAKE_INTERVAL or _state_of(snapshot) != self._read_state:
+            self._worker.wake()
+
+    def close(self) -> None:
+        self._worker.close()
+
+    def read(self, snapshot: ClusterSnapshot, timeout: float) -> ClusterFacts:
+        """Read all facts now, and return them condensed."""
+        self._read_at = self._checked_at = time.monotonic()
+        self._read_state = _state_of(snapshot)
+        self._reload_credentials()
+        facts, now = read_facts(self._provider, snapshot, timeout), time.time()
+        valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
+        self._facts = replace(
+            facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(snapshot)
+        )
+        condensed = self._facts.condensed(now)
+        self._publish(condensed)
+        return condensed
+
+    def _refresh(self) -> None:
+        snapshot, facts = self._snapshot, self._facts
+        self._checked_at = time.monotonic()
+        if (
+            self._checked_at - self._read_at >= FULL_READ_INTERVAL
+            or _state_of(snapshot) != self._read_state
+            or _has_invalid_certificate(facts, time.time())
+            or any(settings.problems for settings in facts.settings.values())
+            or self._credential_stamp() != self._credential_files
+            or self._serves_another_certificate(snapshot)
+        ):
+            self.read(snapshot, READ_TIMEOUT)
+
+    def _serves_another_certificate(self, snapshot: ClusterSnapshot) -> bool:
+        known = {
+            (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
+        }
+        urls = {url for url, _ in known}
+        for row, _ in snapshot.answering:
+            if row.endpoint in urls:
+                try:
+                    certificate = self._reader_of(row.endpoint).certificate(HANDSHAKE_TIMEOUT)
+                except EtcdtuiError:
+                    return True
+                if (row.endpoint, hashlib.sha256(certificate).hexdigest()) not in known:
+                    return True
+        return False
+
+    def _credential_stamp(self) -> object:
+        return self._provider.credential_files() if isinstance(self._provider, Credentialed) else None
+
+    def _reload_credentials(self) -> None:
+        """Reload our own certificates if they may have been renewed: open connections never do."""
+        stamp, now = self._credential_stamp(), time.time()
+        own = (fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA))
+        is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)
+        if is_outdated and isinstance(self._provider, Credentialed):
+            self._credential_files = stamp
+            with contextlib.suppress(EtcdtuiError):
+                self._provider.renew_credentials()
+
+    def _is_kubernetes(self, snapshot: ClusterSnapshot) -> bool:
+        """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
+        leader = snapshot.leader_row
+        if leader is not None and uncompacted_history(snapshot) is not None:
+            with contextlib.suppress(EtcdtuiError):
+                reader = self._reader_of(leader.endpoint)
+                return reader.get(_KUBERNETES_COMPACTION_KEY, HANDSHAKE_TIMEOUT) is not None
+        return self._facts.kubernetes_compacts
+
+
+def _state_of(snapshot: ClusterSnapshot) -> object:
+    """Return a value that changes when the facts should be read again."""
+    rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in snapshot.rows]
+    return rows, uncompacted_history(snapshot) is None
+
+
+def _has_invalid_certificate(facts: ClusterFacts, now: float) -> bool:
+    return any(problem.is_fatal for fact in facts.certificates for problem in fact.problems_at(now))
