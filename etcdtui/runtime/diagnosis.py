@@ -23,6 +23,7 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.log_findings import LINES, log_findings
 from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
@@ -212,7 +213,14 @@ def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Fin
         paths.replace_file(file, text, durable=False)
 
 
+def _alert_deliveries(session: OpenCluster, _: ClusterSnapshot) -> Iterable[Finding]:
+    """Report `on_finding` targets that a console or recorder on this machine failed to notify."""
+    for failure in failed_deliveries(session.profile, session.on_finding):
+        yield Finding("alerts", Severity.WARNING, f"an alert was not delivered: {failure}")
+
+
 SOURCES = (
+    Source("alerts", _alert_deliveries, per_row=False),
     Source("logs", _log),
     Source("lost data", _data),
     Source("stuck member", _hanging),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from etcdtui.config.profiles import Snapshots
+from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.model.events import Severity
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import Logged
@@ -24,6 +24,10 @@ class OpenCluster(Context, Protocol):
     @property
     def snapshots(self) -> Snapshots:
         """The profile's snapshot settings."""
+
+    @property
+    def on_finding(self) -> OnFinding:
+        """The profile's alert targets."""
 
     def note(self, severity: Severity, text: str) -> None:
         """Add an event to the timeline."""

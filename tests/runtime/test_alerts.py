@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -19,6 +20,7 @@ from etcdtui.model.cluster import Alarm, ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.runtime import alerts
 from etcdtui.runtime.alerts import Alerts, failed_deliveries, record_file
+from etcdtui.runtime.diagnosis import SOURCES
 from etcdtui.runtime.fleet import Fleet
 from tests.model.build import down, snapshot, up
 from tests.providers.local.support import wait_until
@@ -265,3 +267,14 @@ def test_text_names_the_members_and_mentions_nobody(address):
     assert "n2, n3" in texts["quorum"]
     assert "&lt;!channel>" in texts["alarms"]
     assert not [word for word in ("<!", "@all") if word in json.dumps(address[1])]
+
+
+def test_failed_delivery_is_a_finding_in_another_process():
+    watched, settings = Watched(), OnFinding(command=("false",))
+    alert = Alerts(watched, settings)
+    watched.read(FULL, 3)
+    alert.close()
+    (source,) = [source for source in SOURCES if source.check == "alerts"]
+    (finding,) = source.read(SimpleNamespace(profile="prod", on_finding=settings), HEALTHY)
+    assert finding.message == "an alert was not delivered: on_finding.command: false exited with code 1"
+    assert finding.severity is Severity.WARNING
