@@ -16,7 +16,7 @@ import pytest
 from etcdtui.errors import Refused, UsageError
 from etcdtui.etcd.access import Credentials, Target
 from etcdtui.etcd.errors import explain
-from etcdtui.etcd.rpc.endpoint import Authentication
+from etcdtui.etcd.rpc.endpoint import Endpoint
 from etcdtui.ops.auth import root_step
 from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.executors import EXECUTORS, Context
@@ -134,7 +134,7 @@ def test_auth_enable_interrupted_by_an_election_has_an_unknown_outcome(
         def swallowed(_api: object, _timeout: float) -> None:
             raise explain("UNAVAILABLE", "etcdserver: leader changed", Target("http://n1", "n1"), 1)
 
-        monkeypatch.setattr(Authentication, "auth_enable", swallowed)
+        monkeypatch.setattr(Endpoint, "auth_enable", swallowed)
         result = do(session, "auth-enable", **GIVEN)
         assert result.outcome is Outcome.UNKNOWN, result.message
         monkeypatch.undo()

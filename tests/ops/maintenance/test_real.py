@@ -241,7 +241,9 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
         wait_until(lambda: session.fresh(5).alarms, "the alarm")
         text = review("free-space")
         assert "3 deleted keys" in text
-        assert re.search(r"space to reclaim: n1 about [56]\.\d MB", text)
+        # The estimate is the history plus the free pages, whose number depends on when etcd committed.
+        estimate = float(re.search(r"space to reclaim: n1 about ([\d.]+) MB", text)[1])
+        assert 5.6 <= estimate <= session.snapshot().answers[0].db_size / 1e6 + 0.1
         plan = prepare(session, "free-space", options={"snapshot": True, "pause": 0})
         assert session.execute(plan).outcome is Outcome.REFUSED
         assert session.execute(plan, override=plan.cluster_name).outcome is Outcome.DONE
