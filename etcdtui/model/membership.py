@@ -191,6 +191,8 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
         progress = (
             "has not answered yet"
             if learner_index is None
+            else "cannot be compared with the leader, which is not responding"
+            if leader_index is None
             else f"is at index {learner_index} of {leader_index}"
         )
         text = f"{sanitize(member.label)} {progress}; etcd requires {READY:.0%} of the leader's log"

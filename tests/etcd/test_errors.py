@@ -64,7 +64,7 @@ TARGET = Target("https://db-1.example:2379", "unix:/run/tunnel")
         ("UNAVAILABLE", "recvmsg:Connection reset by peer", Unreachable, "connection reset by db-1"),
         ("UNAVAILABLE", "connect: No route to host (113)", Unreachable, "no route to db-1.example:2379"),
         ("UNAVAILABLE", "connect: Network is unreachable (101)", Unreachable, "no route to"),
-        ("UNAVAILABLE", "keepalive watchdog timeout", Unreachable, "timed out connecting"),
+        ("UNAVAILABLE", "keepalive watchdog timeout", Unreachable, "the connection to .* timed out"),
         ("UNAVAILABLE", "failed to connect: Timeout occurred", Unreachable, "timed out connecting"),
         ("CANCELLED", "Channel closed!", Unreachable, "closed by etcdtui"),
         ("UNAVAILABLE", "words never seen before", Unreachable, "not reachable: words never seen before"),

@@ -108,7 +108,7 @@ UNHEALTHY = membership.UNHEALTHY
         (promote, seen(3), membership.NOT_FOUND, "no member has the ID 9"),
         (promote, seen(3, learner="answers", leader=0), membership.NO_LEADER, "no leader"),
         (promote, seen(3, learner="silent"), membership.NOT_IN_SYNC, "n9 has not answered yet"),
-        (promote, seen(3, learner="answers", down=(1,)), membership.NOT_IN_SYNC, "n9 is at index 1000 of No"),
+        (promote, seen(3, learner="answers", down=(1,)), membership.NOT_IN_SYNC, "n9 cannot be compared"),
         (promote, seen(1, learner="answers", unstarted=1), "", ""),
         (promote, seen(1, learner="answers", unstarted=2), FEW,
          "only 2 of 4 voters would be started, quorum is 3"),
