@@ -26,6 +26,11 @@ _LOOK = 3.0
 """Interval in seconds for checking that a socket file still exists."""
 
 
+_OPEN_FILES = Path("/proc/self/fd")
+_MAX_PARENT_LENGTH = 60
+"""A socket path has at most 103 bytes on macOS. On Linux, `address_of` shortens any path through /proc."""
+
+
 def make_directory() -> Path:
     """Create a socket directory with mode 0700, and delete directories left by consoles that have exited.
 
@@ -33,6 +38,8 @@ def make_directory() -> Path:
     running.
     """
     parent = Path(tempfile.gettempdir())
+    if len(bytes(parent)) > _MAX_PARENT_LENGTH and not _OPEN_FILES.is_dir():
+        parent = Path("/tmp")  # noqa: S108  # the directory inside it is private
     for old in parent.glob(f"{PREFIX}[0-9]*-*"):
         with contextlib.suppress(OSError):
             if old.stat().st_uid == os.getuid() and _is_abandoned(old):
@@ -84,8 +91,9 @@ def new_path(directory: Path) -> Path:
 def address_of(path: Path) -> str:
     """Return a socket's address via the directory's file descriptor, because its path could be taken over."""
     held = _LOCKED_DIRS.get(path.parent)
-    own = Path("/proc/self/fd")
-    return f"unix:{own / str(held) / path.name if held is not None and own.is_dir() else path}"
+    if held is not None and _OPEN_FILES.is_dir():
+        return f"unix:{_OPEN_FILES / str(held) / path.name}"
+    return f"unix:{path}"
 
 
 def _is_abandoned(directory: Path) -> bool:

@@ -120,3 +120,26 @@ def test_a_temporary_directory_may_have_a_long_path(place: Path, monkeypatch: py
     with socket.socket(socket.AF_UNIX) as near:
         near.connect(address_of(listener.path).removeprefix("unix:"))
     listener.close()
+
+
+@pytest.mark.parametrize("has_proc", [True, False])
+def test_socket_works_when_tmpdir_is_longer_than_a_socket_path(tmp_path, monkeypatch, has_proc):
+    long_directory = tmp_path / ("d" * 150)
+    long_directory.mkdir()
+    monkeypatch.setattr(tempfile, "tempdir", str(long_directory))
+    if not has_proc:
+        monkeypatch.setattr(sockets, "_OPEN_FILES", tmp_path / "missing")
+
+    def greet(connection):
+        with connection:
+            connection.sendall(b"hello")
+
+    directory = sockets.make_directory()
+    listener = sockets.Listener(sockets.new_path(directory), greet)
+    try:
+        with socket.socket(socket.AF_UNIX) as client:
+            client.connect(sockets.address_of(listener.path).removeprefix("unix:"))
+            assert client.recv(5) == b"hello"
+    finally:
+        listener.close()
+        sockets.delete_directory(directory)
