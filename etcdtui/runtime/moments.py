@@ -182,11 +182,16 @@ class ClusterHistory:
             try:
                 self._read_history(prefix)
             except EtcdError as error:
-                if not was_compacted(error):
+                if was_compacted(error):
+                    # A compaction has just run, so the next one is minutes away.
+                    self.first = self._cluster.first_revision(self._prefix)
+                    self._read_history(prefix)
+                elif self._is_optional:
+                    # The review shows the revisions as unknown.
+                    self.first, self._loaded = 0, (b"",)
+                    self._deleted.clear()
+                else:
                     raise
-                # A compaction has just run, so the next one is minutes away.
-                self.first = self._cluster.first_revision(self._prefix)
-                self._read_history(prefix)
 
     def _read_history(self, prefix: bytes) -> None:
         if self.first < self._cluster.revision and not self._replay(prefix):

@@ -20,6 +20,8 @@ from etcdtui.ops.undelete.objects import body_of, field, is_terminating, read_vo
 
 _NOT_YET = 1 << 62
 """Stands for the revision that will remove a terminating object."""
+_CONDITIONS_SIZE = 500
+"""A namespace grows by more bytes than this when the namespace controller adds its conditions."""
 
 
 class Deletion(NamedTuple):
@@ -100,6 +102,7 @@ class Deletions:
     def __init__(self, source: Source, catalog: Catalog) -> None:
         self._log, self._time_of, self._catalog = source.log, source.time_of, catalog
         self._known: dict[bytes, Deletion] = {}
+        self._terminating: dict[tuple[bytes, int], int] = {}
 
     def of(self, key: bytes) -> Deletion:
         """Return the last deletion of a key."""
@@ -111,13 +114,10 @@ class Deletions:
 
     def of_container(self, key: bytes) -> Deletion:
         """Return the last deletion of a namespace or definition, even if it has not finished yet."""
-        current, now = self._catalog.current(key), self._catalog.now
-        if current is None or now is None or not is_terminating(current.value):
+        current = self._catalog.current(key)
+        if current is None or not (began := self._terminating_since(current)):
             return self.of(key)
-        if key not in self._known or self._known[key].revision != _NOT_YET:
-            _, began = before_terminating(current, now.get)
-            self._known[key] = Deletion(_NOT_YET, began, began, b"", _deletion_time(current))
-        return self._known[key]
+        return Deletion(_NOT_YET, began, began, b"", _deletion_time(current))
 
     def last_value(self, key: bytes) -> KeyValue | None:
         """Return a key as it was just before it was removed; None if that is not known."""
@@ -139,35 +139,63 @@ class Deletions:
         return Deletion(revision, began, began, b"", time)
 
     def _guess_began(self, last: KeyValue, parts: KubernetesKey) -> int:
-        """Return when an encrypted namespace became terminating; 0 for other objects.
+        """Return when an encrypted namespace became terminating; 0 for other objects, or without a clue.
 
-        The namespace controller deletes the default ServiceAccount before it first updates the namespace.
-        So the version of the namespace at that revision is the one that began the deletion.
+        There are two clues, and the earlier one is the safe one: the first status update of the namespace
+        controller, and the deletion of the default ServiceAccount.
         """
         if self._log is None or parts.resource != NAMESPACES or identity(last.value) is not None:
             return 0
         removed = self._log.deleted_at(parts.key_of("serviceaccounts", parts.name, "default"))
         is_same_deletion = last.create_revision < removed < self._log.deleted_at(last.key)
         version = self._log.get(last.key, removed) if is_same_deletion else None
-        return version.mod_revision if version is not None and version.version > 1 else 0
+        by_account = version.mod_revision if version is not None and version.version > 1 else 0
+        return min(filter(None, (by_account, _before_conditions(last, self._log.get))), default=0)
+
+    def is_terminating(self, current: KeyValue) -> bool:
+        """Return whether an existing object is being deleted. For an encrypted namespace this is a guess."""
+        return self._terminating_since(current) > 0
+
+    def _terminating_since(self, current: KeyValue) -> int:
+        now = self._catalog.now
+        if (current.key, current.mod_revision) not in self._terminating and now is not None:
+            _, began = before_terminating(current, now.get)
+            parts = self._catalog.parse(current) if identity(current.value) is None else None
+            if parts is not None and parts.resource == NAMESPACES:
+                # Kubernetes recreates this ServiceAccount in every active namespace.
+                account = self._catalog.current(parts.key_of("serviceaccounts", parts.name, "default"))
+                began = 0 if account else _before_conditions(current, now.get)
+            self._terminating[current.key, current.mod_revision] = began
+        return self._terminating.get((current.key, current.mod_revision), 0)
 
     def _parents(self, last: KeyValue, parts: KubernetesKey, began: int) -> Iterator[tuple[bytes, Deletion]]:
         """Yield the deletions that may have caused the deletion of an object."""
         for key in parts.containers:
-            if not self._has_survived(key, began) and began <= (deletion := self.of_container(key)).revision:
+            if not self.has_survived(key, began) and began <= (deletion := self.of_container(key)).revision:
                 yield key, deletion
         stored = identity(last.value)
         keys = [self._catalog.find_owner(owner, parts) for owner in (stored.owners if stored else ())]
         if parts.resource == VOLUMES and (volume := read_volume(last.value)) and volume.is_released:
             keys.append(volume.claim_key(last.key))
-        yield from ((key, self.of(key)) for key in keys if key and not self._has_survived(key, began))
+        yield from ((key, self.of(key)) for key in keys if key and not self.has_survived(key, began))
 
-    def _has_survived(self, key: bytes, revision: int) -> bool:
+    def has_survived(self, key: bytes, revision: int) -> bool:
         """Return whether an object has existed since before a revision. Then its history need not be read."""
         current = self._catalog.current(key)
-        return (
-            current is not None and current.create_revision < revision and not is_terminating(current.value)
-        )
+        return current is not None and current.create_revision < revision and not self.is_terminating(current)
+
+
+def _before_conditions(namespace: KeyValue, get: Callable[[bytes, int], KeyValue | None]) -> int:
+    """Return the revision of the version that preceded a namespace's deletion conditions; 0 if there is none.
+
+    That version has the deletionTimestamp. Encryption hides the conditions, but not their size.
+    """
+    revision, later = 0, namespace
+    while later.version > 2 and (earlier := get(later.key, later.mod_revision - 1)) is not None:
+        if len(later.value) - len(earlier.value) > _CONDITIONS_SIZE:
+            revision = earlier.mod_revision
+        later = earlier
+    return revision
 
 
 def _deletion_time(kv: KeyValue) -> float | None:

@@ -91,7 +91,7 @@ class Review:
         if needed := sorted(self._selection.needed):
             names = join_names([self._catalog.describe(key) for key in needed])
             lines.append(f"included because they belong to the selected keys: {names}")
-        if with_keys and len(self._selection.restored) > limit:
+        if with_keys and any(sum(len(group.keys) for group in run) > limit for run in runs):
             lines.append("`etcdtui undelete --dry-run -o json` lists every key")
         return lines
 
@@ -110,7 +110,7 @@ class Review:
 
     def _count_kinds(self, keys: Sequence[bytes]) -> str:
         kinds = Counter(kind_of(parts) for parts in map(self._catalog.parse_name, keys) if parts)
-        counts = [f"{count} {sanitize(kind)}" for kind, count in kinds.most_common()]
+        counts = [f"{sanitize(kind)}: {count}" for kind, count in kinds.most_common()]
         return plural(len(keys), "key") + (f" ({join_names(counts, _MAX_KINDS)})" if kinds else "")
 
     def to_json(self) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
+from functools import cache
 
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes_keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
@@ -13,7 +14,7 @@ from etcdtui.ops.keys import to_text
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import Deletions
-from etcdtui.ops.undelete.objects import body_of, field, read_volume
+from etcdtui.ops.undelete.objects import body_of, field, read_volume, uid_of
 
 OWN_PREFIX = b"/etcdtui/"
 """etcdtui's change lock and write probe are below it."""
@@ -74,6 +75,7 @@ class Scope:
         self.options, self.source = options, source
         self.catalog = Catalog(source.then, now)
         self.deletions = Deletions(source, self.catalog)
+        self._namespace_began = cache(self._read_namespace_began)
         self.undated_namespaces = set[str]()
         """Deleted namespaces of the filter for which the start of the deletion is not known."""
 
@@ -142,7 +144,9 @@ class Scope:
         if parts is None or namespace not in options.namespaces:
             return ""
         key = parts.key_of(NAMESPACES, namespace)
-        began = self.deletions.of_container(key).began
+        if self.deletions.has_survived(key, deletion.began or latest_possible):
+            return ""
+        began = self._namespace_began(key)
         if not began and self.catalog.now is not None and self.catalog.current(key) is None:
             self.undated_namespaces.add(namespace)
         if 0 < (deletion.began or latest_possible) < began:
@@ -151,3 +155,11 @@ class Scope:
                 " (an earlier --since includes them)"
             )
         return ""
+
+    def _read_namespace_began(self, key: bytes) -> int:
+        """Return the revision at which the deletion of the source's namespace began; 0 if it is not known."""
+        began, log = self.deletions.of_container(key).began, self.source.log
+        old, last = self.source.then.get(key), self.deletions.last_value(key)
+        # The namespace may have been recreated and deleted a second time.
+        is_another = old is not None and last is not None and uid_of(old.value) != uid_of(last.value)
+        return 0 if is_another or log is None or began <= log.first else began

@@ -300,7 +300,7 @@ class Selector:
     def _require(self, dependent: _Candidate, key: bytes, uid: str = "") -> None:
         """Make sure that an object exists when `dependent` is written. Raises _BlockedError."""
         now, name = self._catalog.current(key), self._catalog.describe(key)
-        if now is not None and objects.is_terminating(now.value):
+        if now is not None and self._scope.deletions.is_terminating(now):
             if key not in self._terminating:
                 self._terminating[key] = risks.explain_terminating(now, self._catalog.parse(now), self._now)
             raise _BlockedError(self._terminating[key])

@@ -180,7 +180,7 @@ class UndeleteScreen(ListSheet[bool]):
             Slot("before", "before", 8, right=True),
             *[Slot("now", "now", 8, right=True)] * is_wide,
         ]
-        used = sum(slot.width + 2 for slot in (*before, *after))
+        used = sum(slot.width + 1 for slot in (*before, *after))
         slots = (*before, Slot("key", "key", max(10, self.size.width - 4 - used)), *after)
         columns, visible = tuple(slot.key for slot in slots), self._visible()
         rows = tuple((name, self._cells(name, columns)) for name in visible)

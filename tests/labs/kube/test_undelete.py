@@ -24,7 +24,7 @@ KINDS = ("deployment", "configmap", "secret", "serviceaccount", "service")
 
 @pytest.fixture
 def etcd() -> Iterator[EtcdWriter]:
-    """The store of the API server."""
+    """A client for the etcd of the API server."""
     url = f"http://127.0.0.1:{settings.from_environment().etcd_port}"
     api = dial(Target(url, url.removeprefix("http://")))
     yield api
@@ -32,7 +32,7 @@ def etcd() -> Iterator[EtcdWriter]:
 
 
 def objects(place: Place) -> list[dict[str, Any]]:
-    """A Deployment with a pod, what it uses, and a custom resource with its definition."""
+    """Return a CustomResourceDefinition, and a Deployment with its ConfigMap, Secret and Service."""
     group = f"{place.name}.example.com"
     names = {"plural": "widgets", "singular": "widget", "kind": "Widget"}
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
@@ -71,14 +71,14 @@ def objects(place: Place) -> list[dict[str, Any]]:
 
 
 def identities(place: Place) -> set[tuple[str, str, str]]:
-    """Kind, name and UID of what must come back."""
-    found = place.get(",".join((*KINDS, f"widgets.{place.name}.example.com")))["items"]
-    return {(each["kind"], each["metadata"]["name"], each["metadata"]["uid"]) for each in found}
+    """Return kind, name and UID of the objects that must come back."""
+    items = place.get(",".join((*KINDS, f"widgets.{place.name}.example.com")))["items"]
+    return {(item["kind"], item["metadata"]["name"], item["metadata"]["uid"]) for item in items}
 
 
 @pytest.fixture
 def filled(place: Place) -> Iterator[Place]:
-    """All of `objects`, with a pod that runs and three custom resources."""
+    """A namespace with `objects`, a running pod and three custom resources."""
     definition, *others = objects(place)
     name, group = definition["metadata"]["name"], definition["spec"]["group"]
     place.apply([definition])
@@ -111,7 +111,7 @@ def test_deleted_namespace_comes_back_from_a_snapshot(
     source = ("/registry/", "--from", str(snapshot), "--only", filled.name)
     assert run("undelete", *source, "--to-files", str(files)) == 0
     written = [yaml.safe_load(file.read_text()) for file in files.rglob("*.yaml")]
-    assert {"Deployment", "Widget", "ConfigMap", "Secret", "Service"} <= {each["kind"] for each in written}
+    assert {"Deployment", "Widget", "ConfigMap", "Secret", "Service"} <= {body["kind"] for body in written}
     filled.run("apply", "--dry-run=server", "-R", "-f", str(files))
     filled.run("delete", "namespace", filled.name, timeout=150)
     assert run("undelete", *source, "--endpoints", etcd.target.url, "--yes") == 0
@@ -119,7 +119,7 @@ def test_deleted_namespace_comes_back_from_a_snapshot(
     wait_until(lambda: _listed(filled, before), "the namespace is back with all of them", 60)
     capsys.readouterr()
     assert run("diff", *source, "--endpoints", etcd.target.url, "-o", "json") == 0
-    assert not [each for each in json.loads(capsys.readouterr().out) if each["change"] == "deleted"]
+    assert not [row for row in json.loads(capsys.readouterr().out) if row["change"] == "deleted"]
 
 
 def _listed(place: Place, expected: set[tuple[str, str, str]]) -> bool:
@@ -171,3 +171,31 @@ def test_namespace_comes_back_without_earlier_deletions(place, etcd, tmp_path, c
     place.run("apply", "-R", "-f", str(tmp_path / "files"))
     assert set(place.run("get", "jobs,rolebindings,pods,endpointslices", "-o", "name").split()) == expected
     assert place.get("lease", "leader")["spec"]["renewTime"] == "2026-12-24T05:00:00.120000Z"
+
+
+def test_claim_binds_to_its_retained_volume_again(place, etcd, tmp_path):
+    size, modes = {"storage": "1Mi"}, {"accessModes": ["ReadWriteOnce"], "storageClassName": ""}
+    volume = {**modes, "capacity": size, "hostPath": {"path": f"/tmp/hostpath_pv/{place.name}"}}
+    claim = {**modes, "resources": {"requests": size}, "volumeName": place.name}
+    place.apply([
+        {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": place.name}, "spec": volume},
+        {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": claim},
+    ])  # fmt: skip
+
+    def wait_for(phase, *names):
+        place.run("wait", f"--for=jsonpath={{.status.phase}}={phase}", *names, "--timeout=90s")
+
+    def delete_claim():
+        wait_for("Bound", "pvc/data", f"pv/{place.name}")
+        place.run("delete", "pvc", "data")
+        wait_for("Released", f"pv/{place.name}")
+
+    undelete = ("undelete", "/registry/", "--in-namespace", place.name, "--endpoints", etcd.target.url)
+    delete_claim()
+    assert run(*undelete, "--to-files", str(tmp_path / "files")) == 0
+    assert run(*undelete, "--yes") == 0
+    delete_claim()
+    place.run("apply", "-R", "-f", str(tmp_path / "files"))
+    place.run("patch", "pv", place.name, "--type=json", "-p", '[{"op":"remove","path":"/spec/claimRef/uid"}]')
+    delete_claim()
+    place.run("delete", "pv", place.name)

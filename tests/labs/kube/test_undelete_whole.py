@@ -23,7 +23,7 @@ from tests.labs.kube.cluster import _apiserver
 from tests.labs.kube.procs import Processes
 from tests.labs.kube.test_undelete import etcd, objects
 from tests.support.kube import Kube, Place, wait_until
-from tests.support.tools import etcd as program
+from tests.support.tools import etcd as binary
 
 __all__ = ["etcd"]
 pytestmark = [
@@ -36,8 +36,8 @@ ENCRYPTED = b"k8s:enc:aescbc:"
 WIDGETS = int(os.environ.get("LAB_OBJECTS", "1000"))
 KINDS = "deployments,statefulsets,configmaps,secrets,services,persistentvolumeclaims"
 OWNERS = "deployments,replicasets,statefulsets,pods"
-REMADE = "kube-root-ca.crt"
-"""Kubernetes makes this one itself in every new namespace, maybe before the old one is back."""
+RECREATED = "kube-root-ca.crt"
+"""Kubernetes creates this ConfigMap in every namespace."""
 
 
 @pytest.fixture
@@ -60,13 +60,13 @@ def encrypting(kube: Kube, etcd: EtcdWriter, tmp_path: Path) -> Iterator[Kube]:
 
     restart(f"--encryption-provider-config={file}")
     yield kube
-    # Without the key it could not delete them.
+    # The API server needs the key to delete the encrypted Secrets.
     wait_until(lambda: not any(kv.value.startswith(ENCRYPTED) for kv in stored()), "secrets are gone", 300, 1)
     restart()
 
 
 def stateful(place: Place) -> list[dict[str, Any]]:
-    """A pod with a volume that outlives its claim."""
+    """Return a StatefulSet whose volume outlives its claim."""
     labels = {"app": "store"}
     container = {
         "name": "app", "image": place.kube.image(), "volumeMounts": [{"name": "data", "mountPath": "/data"}],
@@ -93,13 +93,13 @@ def stateful(place: Place) -> list[dict[str, Any]]:
     ]  # fmt: skip
 
 
-def found(place: Place) -> dict[str, dict[str, Any]]:
-    """Everything that must come back, by UID; empty while the API server does not serve it."""
+def restorable(place: Place) -> dict[str, dict[str, Any]]:
+    """Return the objects that must come back, by UID; none while the API server does not serve them."""
     try:
         items = place.get(f"{KINDS},widgets.{place.name}.example.com")["items"]
     except RuntimeError:
         return {}
-    return {each["metadata"]["uid"]: each for each in items if each["metadata"]["name"] != REMADE}
+    return {item["metadata"]["uid"]: item for item in items if item["metadata"]["name"] != RECREATED}
 
 
 def test_whole_namespace(
@@ -124,11 +124,11 @@ def test_whole_namespace(
     secret = etcd.get(f"/registry/secrets/{place.name}/web".encode(), 5)
     assert secret is not None
     assert secret.value.startswith(ENCRYPTED)
-    before, snapshot, member = found(place), tmp_path / "backup.db", tmp_path / "member"
+    before, snapshot, member = restorable(place), tmp_path / "backup.db", tmp_path / "member"
     assert len(before) > WIDGETS
     snapshot.write_bytes(b"".join(etcd.snapshot(60)))
     subprocess.run(
-        [program(tool="etcdutl"), "snapshot", "restore", snapshot, "--data-dir", member],
+        [binary(tool="etcdutl"), "snapshot", "restore", snapshot, "--data-dir", member],
         check=True,
         capture_output=True,
     )
@@ -137,20 +137,23 @@ def test_whole_namespace(
         place.run("delete", "namespace", place.name, timeout=600)
         place.run("delete", "crd", crd, timeout=600)
         assert run("undelete", "/registry/", *source, *only, "--yes") == 0
-        wait_until(lambda: before.keys() <= found(place).keys(), "all objects are back", 180, 1)
+        wait_until(lambda: before.keys() <= restorable(place).keys(), "all objects are back", 180, 1)
         place.wait_ready(2)
-        now = {each["metadata"]["uid"]: each["metadata"] for each in place.get(OWNERS)["items"]}
-        owners = {owner["uid"] for each in now.values() for owner in each.get("ownerReferences", ())}
+        now = {item["metadata"]["uid"]: item["metadata"] for item in place.get(OWNERS)["items"]}
+        owners = {owner["uid"] for item in now.values() for owner in item.get("ownerReferences", ())}
         assert owners
         assert owners <= now.keys()
         capsys.readouterr()
         assert run("diff", "/registry/", "--from", str(snapshot), *only, "-o", "json") == 0
         changes = json.loads(capsys.readouterr().out)
-        # What controllers have made anew, maybe before the old one was back, and nothing else.
-        anew = (f"/registry/replicasets/{place.name}/", f"/registry/serviceaccounts/{place.name}/default")
-        changed = [each["key"] for each in changes if each["change"] != "created"]
-        assert [key for key in changed if not key.startswith(anew)] == [], source
-    volumes = [each["spec"]["volumeName"] for each in place.get("persistentvolumeclaims")["items"]]
+        # Controllers may have recreated these objects, but no others.
+        recreated = (
+            f"/registry/replicasets/{place.name}/",
+            f"/registry/serviceaccounts/{place.name}/default",
+        )
+        changed = [item["key"] for item in changes if item["change"] != "created"]
+        assert [key for key in changed if not key.startswith(recreated)] == [], source
+    volumes = [item["spec"]["volumeName"] for item in place.get("persistentvolumeclaims")["items"]]
     place.run("delete", "persistentvolume", *volumes, "--wait=false")
     place.run("delete", "crd", crd, timeout=600)
     place.run("delete", "storageclass", place.name)

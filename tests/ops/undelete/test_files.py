@@ -1,4 +1,4 @@
-"""Every key gets a file of its own below the directory, whatever it is called."""
+"""Every key gets its own file below the directory, and Kubernetes objects are safe to apply."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def test_no_two_keys_share_a_file(keys: set[bytes]) -> None:
         where = Path(directory) / "new"
         write_files((KeyValue(key, key, 1, 1, 1, 0) for key in sorted(keys)), where)
         assert {file.read_bytes() for file in where.rglob("*") if file.is_file()} == keys
-        assert [each.name for each in Path(directory).iterdir()] == ["new"]
+        assert [path.name for path in Path(directory).iterdir()] == ["new"]
 
 
 def manifest(tmp_path, value):

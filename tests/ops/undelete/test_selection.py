@@ -126,6 +126,17 @@ def test_in_namespace_restores_only_the_deletion_of_the_namespace(source):
     assert JOB in Planned(store, source=source, namespaces=("shop",), since=cancelled).keys
 
 
+def test_second_deletion_of_a_namespace_does_not_exclude_the_objects_of_the_first():
+    store = Store({SHOP: stored("Namespace", "first"), SECRET: stored()})
+    snapshot = store.snapshot()
+    store.delete(SHOP, SECRET)
+    store.put(SHOP, stored("Namespace", "second"))
+    store.delete(SHOP)
+    planned = Planned(store, source=snapshot, namespaces=("shop",))
+    assert planned.keys == [SHOP, SECRET]
+    assert "objects deleted earlier come back too: shop" in planned.warnings
+
+
 def test_separate_deletions_are_separate_groups():
     store = Store({SHOP: stored("Namespace", "n"), JOB: stored("Job"), SECRET: stored(), WEB: stored()})
     cancelled = store.delete(JOB)
@@ -134,7 +145,7 @@ def test_separate_deletions_are_separate_groups():
     assert lines[0].startswith("2 separate deletions")
     assert lines[1].startswith(f"revisions {began}-{store.revision} (2026-12-2")
     assert "with namespaces shop: 3 keys" in lines[1]
-    assert lines[2] == f"revision {cancelled}: 1 key (1 jobs)"
+    assert lines[2] == f"revision {cancelled}: 1 key (jobs: 1)"
     assert set(Planned(store, since=began).keys) == {SHOP, SECRET, WEB}
     store.put(SHOP, stored("Namespace", "n"))
     assert Planned(store, until=cancelled).keys == [JOB]
@@ -262,6 +273,17 @@ def test_encrypted_objects_come_back_as_they_were_before_the_deletion_began(is_n
     assert (planned.chosen[SHOP].value, planned.chosen[SECRET].value) == (namespace, encrypted("intact"))
     assert planned.keys.index(WEB) < planned.keys.index(SECRET), "the Deployment may be its owner"
     assert "cannot be decoded" in planned.warnings
+
+
+def test_encrypted_namespace_is_recognized_as_terminating_by_its_size():
+    """Kubernetes 1.34 adds the conditions after it has deleted the pods, and before everything else."""
+    store = Store({SHOP: encrypted("active"), ACCOUNT: encrypted(""), SECRET: encrypted("")})
+    store.put(SHOP, encrypted("terminating"))
+    store.put(SHOP, encrypted("conditions" * 100))
+    store.delete(ACCOUNT, SECRET)
+    assert "namespaces shop is still being deleted" in Planned(store).warnings
+    store.delete(SHOP)
+    assert Planned(store).chosen[SHOP].value == encrypted("active")
 
 
 def test_encrypted_volume_comes_back_only_with_all_claims():
