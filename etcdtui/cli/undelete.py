@@ -1,4 +1,4 @@
-"""The commands `undelete` and `diff`: list what was deleted or changed, and restore it."""
+"""The commands `undelete` and `diff`: list deleted and changed keys, and restore them."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def _arguments(command: Any) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="only this Kubernetes namespace and what it owned, without earlier deletions; may be repeated",
+        help="only this Kubernetes namespace and the objects it owned, without earlier deletions; may be repeated",
     )
     command.add_argument("--since", metavar="MOMENT", help="only deletions from this revision or time on")
     command.add_argument("--until", metavar="MOMENT", help="only deletions up to this revision or time")

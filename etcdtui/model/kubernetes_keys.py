@@ -1,4 +1,4 @@
-"""Where the Kubernetes API server stores objects in etcd.
+"""The keys under which the Kubernetes API server stores objects in etcd.
 
 A key is ``/registry/RESOURCE/NAMESPACE/NAME``. Cluster-scoped objects have no namespace, and custom resources
 have their API group before the resource. The flag ``--etcd-prefix`` replaces the root ``/registry/``.

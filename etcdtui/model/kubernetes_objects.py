@@ -30,7 +30,7 @@ LARGEST = 4 << 20
 
 
 class Write(NamedTuple):
-    """Who wrote a part of an object, and when."""
+    """An entry of ``managedFields``: a client and the time of its write."""
 
     manager: str
     time: str
@@ -195,7 +195,7 @@ def decode(value: bytes) -> KubernetesObject | None:
 
 
 def last_write(value: bytes) -> Write | None:
-    """Return who wrote the object in a value last; None if that is not known."""
+    """Return the latest write to the object in a value; None if that is not known."""
     decoded = decode(value)
     return decoded.writes[0] if decoded is not None and decoded.writes else None
 

@@ -44,7 +44,7 @@ _UPGRADE = (
 
 
 class Position(NamedTuple):
-    """Where a key is in the write order; lower positions are written first."""
+    """The place of a key in the write order; lower positions are written first."""
 
     rank: int = 0
     unit: bytes = b""

@@ -55,7 +55,7 @@ class TracksRecreation(Protocol):
 
 
 class Source(NamedTuple):
-    """Where the old values come from."""
+    """The origin of the old values."""
 
     then: Moment
     name: str
@@ -64,7 +64,7 @@ class Source(NamedTuple):
     time_of: Callable[[int], float | None] = lambda _revision: None
     """Returns the time of a revision in Unix seconds, if it is known."""
     hint: str = ""
-    """Where else to look if nothing is found."""
+    """Suggests another source if no key is found."""
 
 
 class Difference(NamedTuple):

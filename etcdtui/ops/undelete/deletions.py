@@ -25,7 +25,7 @@ _CONDITIONS_SIZE = 500
 
 
 class Deletion(NamedTuple):
-    """How a key was deleted. The revisions are 0 if they are not known."""
+    """The deletion of one key. The revisions are 0 if they are not known."""
 
     revision: int = 0
     """The revision that removed the key."""

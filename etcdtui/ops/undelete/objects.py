@@ -26,7 +26,7 @@ def body_of(value: bytes) -> Any:
 
 
 class Volume(NamedTuple):
-    """How a PersistentVolume is bound."""
+    """The binding of a PersistentVolume."""
 
     claim_namespace: str
     claim_name: str

@@ -1,4 +1,4 @@
-"""Names what may go wrong, or may surprise the operator, once Kubernetes sees the restored objects."""
+"""The risks that the review names: effects of restored objects that may surprise the operator."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ WEBHOOKS = "admission webhooks that will intercept requests again"
 NO_VOLUME = "claims whose volume is gone, so their data does not come back"
 ADDRESS_TAKEN = "Services left out because another Service has their address"
 RECREATED = "recreated since and left as they are (--changed replaces them)"
-REPLACED = "recreated since and replaced by the old version (Kubernetes deletes what the new objects own)"
+REPLACED = "recreated since and replaced by the old version (Kubernetes deletes their new dependents)"
 NO_OWNER = "objects whose owner was not found, so Kubernetes may delete them again"
 NO_LEASE = "keys restored without their expired lease, so they never expire"
 UNDECODED = (
