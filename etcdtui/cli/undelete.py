@@ -95,7 +95,7 @@ def _arguments(command: Any) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="only this Kubernetes namespace and the objects it owned, without earlier deletions; may be repeated",
+        help="only this Kubernetes namespace and its objects, without earlier deletions; may be repeated",
     )
     command.add_argument("--since", metavar="MOMENT", help="only deletions from this revision or time on")
     command.add_argument("--until", metavar="MOMENT", help="only deletions up to this revision or time")

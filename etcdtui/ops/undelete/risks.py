@@ -55,7 +55,9 @@ def side_effects(kv: KeyValue, parts: KubernetesKey) -> Iterator[tuple[str, str]
         body = body_of(kv.value)
         has_finished = field(body, "status", "phase") in ("Succeeded", "Failed")
         if not has_finished and not field(body, "metadata", "ownerReferences"):
-            yield PODS, ""
+            # The kubelet does not find the old containers, and restarts them only if the policy allows it.
+            will_fail = field(body, "spec", "restartPolicy") == "Never" and field(body, "spec", "nodeName")
+            yield PODS, "fails instead, because of restartPolicy Never: use --to-files" if will_fail else ""
 
 
 def _grant(binding: Any) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import json
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,19 +16,22 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from tests.cli.test_undelete import run
 from tests.labs.kube import settings
-from tests.support.kube import Place, wait_until
+from tests.support.kube import Kube, Place, wait_until
 
-pytestmark = [pytest.mark.kube, pytest.mark.timeout(240), pytest.mark.usefixtures("in_the_lab")]
+pytestmark = [pytest.mark.kube, pytest.mark.timeout(600), pytest.mark.usefixtures("in_the_lab")]
 
 KINDS = ("deployment", "configmap", "secret", "serviceaccount", "service")
 
 
 @pytest.fixture
-def etcd() -> Iterator[EtcdWriter]:
-    """A client for the etcd of the API server."""
-    url = f"http://127.0.0.1:{settings.from_environment().etcd_port}"
+def etcd(kube: Kube) -> Iterator[EtcdWriter]:
+    """A client for the API server's etcd. Its tests take turns, because they share one change lock."""
+    lab = settings.from_environment()
+    url = f"http://127.0.0.1:{lab.etcd_port}"
     api = dial(Target(url, url.removeprefix("http://")))
-    yield api
+    with (lab.state_dir / "undelete.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield api
     api.close()
 
 
@@ -130,9 +134,15 @@ def _listed(place: Place, expected: set[tuple[str, str, str]]) -> bool:
         return False
 
 
+def _running_container(place):
+    status = place.get("pod", "bare")["status"]["containerStatuses"][0]
+    return status["containerID"] if "running" in status["state"] else None
+
+
 def test_namespace_comes_back_without_earlier_deletions(place, etcd, tmp_path, capsys):
-    pod = {"restartPolicy": "Never", "containers": [{"name": "app", "image": place.kube.image()}]}
-    job = {"apiVersion": "batch/v1", "kind": "Job", "spec": {"parallelism": 0, "template": {"spec": pod}}}
+    pod = {"containers": [{"name": "app", "image": place.kube.image()}]}
+    template = {"spec": {**pod, "restartPolicy": "Never"}}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "spec": {"parallelism": 0, "template": template}}
     place.run("create", "rolebinding", "revoked", "--clusterrole=admin", "--user=eve")
     place.apply([
         {**job, "metadata": {"name": "cancelled"}},
@@ -152,6 +162,7 @@ def test_namespace_comes_back_without_earlier_deletions(place, etcd, tmp_path, c
         },
     ])  # fmt: skip
     place.wait_ready(1)
+    old_container = _running_container(place)
     place.run("delete", "job/cancelled", "rolebinding/revoked")
     place.run("delete", "namespace", place.name, timeout=150)
     undelete = ("undelete", "/registry/", "--in-namespace", place.name, "--endpoints", etcd.target.url)
@@ -162,7 +173,8 @@ def test_namespace_comes_back_without_earlier_deletions(place, etcd, tmp_path, c
     assert f"RISK: Jobs that will run again: jobs {place.name}/unfinished\n" in output
     assert f"jobs {place.name}/cancelled" in output
     assert f"rolebindings {place.name}/revoked" in output
-    place.wait_ready(1)
+    # The restored status is the old one until the kubelet replaces it.
+    wait_until(lambda: _running_container(place) not in (None, old_container), "the pod runs again", 90, 1)
     expected = {"job.batch/unfinished", "pod/bare", "endpointslice.discovery.k8s.io/manual"}
     assert set(place.run("get", "jobs,rolebindings,pods,endpointslices", "-o", "name").split()) == expected
     assert place.get("serviceaccount", "default")["imagePullSecrets"] == [{"name": "registry"}]

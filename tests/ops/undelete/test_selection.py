@@ -187,6 +187,7 @@ def test_every_risk_is_named():
                 status={"conditions": [{"type": "Complete", "status": "True"}]}
             ),
             "/registry/rolebindings/shop/admin": binding,
+            POD: stored("Pod", spec={"restartPolicy": "Never", "nodeName": "n1"}),
             "/registry/services/specs/shop/ip": service(clusterIP="10.0.0.7"),
             "/registry/services/specs/shop/port": service(clusterIP="10.0.0.8", ports=[{"nodePort": 30080}]),
             "/registry/services/specs/shop/headless": service(clusterIP="None"),
@@ -204,7 +205,7 @@ def test_every_risk_is_named():
         "shop/job-59", "shop/job-9", "rolebindings shop/admin (role admin for User eve)",
         "persistentvolumeclaims shop/data (persistentvolumes pv is missing)",
         "services shop/ip (ClusterIP 10.0.0.7 belongs to services other/a)", "node port 30080",
-        "(--changed replaces them): secrets shop/db",
+        "(--changed replaces them): secrets shop/db", "pods shop/web (fails instead",
     ):  # fmt: skip
         assert text in planned.warnings
     assert "shop/done" not in planned.warnings
