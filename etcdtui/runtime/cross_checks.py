@@ -44,6 +44,10 @@ def quorum_in_doubt(known: Known) -> bool:
 
 def needs_comparison(known: Known) -> bool:
     """Return whether revisions or member IDs look contradictory and have not been compared yet."""
+    answers = [status for reading in known.readings.values() if (status := reading.answer) is not None]
+    if len({s.revision for s in answers}) < 2 and len({s.member_id for s in answers}) == len(answers):
+        # The usual case of an idle cluster, checked on every poll.
+        return False
     return any(_suspected_gaps(known)) or any(unresolved_twins(known))
 
 

@@ -332,8 +332,9 @@ def plan_free_space(request: Request) -> Plan:
     """Plan to compact, defragment all members, disarm the alarm and verify writes."""
     snapshot, options = request.snapshot, request.options
     name = sanitize(snapshot.name)
-    if not any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
-        hint = "compact and defrag do the same without an alarm"
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ())
+    if not has_alarm and not options.get("before_alarm"):
+        hint = "use --before-alarm to compact and defragment anyway"
         if snapshot.alarms is None:
             raise UsageError(f"{name}: the alarms are not known", hint)
         raise AlreadyDone(f"{name}: no NOSPACE alarm is raised", hint)
@@ -351,7 +352,7 @@ def plan_free_space(request: Request) -> Plan:
     steps = (
         *_after_snapshot(request, compact),
         *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
-        maintenance_steps.disarm_step("NOSPACE", quota),
+        *([maintenance_steps.disarm_step("NOSPACE", quota)] if has_alarm else []),
         maintenance_steps.verify_writes_step(request.plan_id),
         maintenance_steps.quiet_step("NOSPACE", ALARM_WATCH_PERIOD),
     )
@@ -382,6 +383,13 @@ FREE_SPACE = Action(
             kind=Kind.INT,
             help="0 frees most space",
             default=0,
+        ),
+        Field(
+            name="before_alarm",
+            label="Without an alarm",
+            kind=Kind.BOOL,
+            help="compact and defragment before the database reaches its quota",
+            in_form=False,
         ),
         maintenance_steps.PAUSE_FIELD,
         maintenance_steps.QUOTA_FIELD,
