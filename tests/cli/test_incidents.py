@@ -292,6 +292,19 @@ def test_full_database(cli, tmp_path):
 
 
 @pytest.mark.slow
+def test_database_near_its_quota(cli, tmp_path):
+    with running(tmp_path / "c", extra=["--quota-backend-bytes=4000000"]) as cluster:
+
+        def is_near_the_quota():
+            cluster.etcdctl("put", "key", "x" * 100_000)
+            statuses = json.loads(cluster.etcdctl("endpoint", "status", "-w", "json"))
+            return max(status["Status"]["dbSize"] for status in statuses) > 3_250_000
+
+        wait_until(is_near_the_quota, "81 % of the quota are used", 60)
+        resolve_incident("Old revisions fill most of the quota.", cli, *endpoints(cluster))
+
+
+@pytest.mark.slow
 def test_alarm_outlives_its_member(demo):
     """https://github.com/etcd-io/etcd/issues/14379"""
     url = demo.rows()[0]["endpoint"]

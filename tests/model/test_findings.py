@@ -20,6 +20,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import cause_of
+from etcdtui.model.findings.startup import recognize
 from etcdtui.model.health import Finding
 from etcdtui.model.topology import join_rows
 from tests.model import build
@@ -268,3 +269,8 @@ def test_errors_that_members_report_are_cleaned() -> None:
     severity, message = one(snapshot(changes={2: {"errors": ("\x1b[2Jno leader",)}}), "errors")
     assert severity is Severity.WARNING
     assert message == "n2 reports: \ufffd[2Jno leader"
+
+
+def test_exit_without_file_descriptors_is_not_taken_for_lost_data():
+    error = "failed to purge wal file: open /var/lib/etcd/member/wal: too many open files"
+    assert recognize(error).check == "open files"

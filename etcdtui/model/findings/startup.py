@@ -59,6 +59,9 @@ FAILURES = (
     Failure(r"(open|mkdir|stat|WAL|directory)\b[^;·]*permission denied|without desired file permission",
             "startup", "its account may not access a file",
             "give etcd's account the ownership of that path (chown -R), then start the member"),
+    # Before "failed to purge": etcd also exits with that message if it has no file descriptor left.
+    Failure(r"too many open files", "open files", "it reached its limit of open files",
+            "stop the client that leaks connections or raise LimitNOFILE, then start the member"),
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory",
             "lost data", "its data files are gone", _REPLACE),
     Failure(r"crc mismatch|max entry size limit exceeded|wal: (file|snapshot) not found|wal: slice bounds|"
@@ -92,8 +95,6 @@ FAILURES = (
             r"incompatible with current running",
             "startup", "its etcd version does not fit its data or the cluster",
             "install the etcd version that the other members run, then start the member"),
-    Failure(r"too many open files", "open files", "it reached its limit of open files",
-            "raise LimitNOFILE of its unit, then start the member"),
 )  # fmt: skip
 """The first match counts."""
 

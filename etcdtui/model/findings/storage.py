@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from etcdtui.model.cluster import ClusterSnapshot
-from etcdtui.model.findings.base import critical, not_checked, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.space import low_disks, measured_quota, summary
@@ -85,29 +85,37 @@ def _corrupt(snapshot: ClusterSnapshot, text: str, member_ids: list[int]) -> Fin
 
 def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report databases that are near their quota or fragmented."""
-    name, bad = "database size", False
+    check, results, without_quota = "database size", [], []
+    # Defragmenting the only member blocks the cluster, and its safety check always says so.
+    alone = len(snapshot.members) == 1
     for row, status in snapshot.answering:
-        who, size = sanitize(row.name, 60), status.db_size
-        if quota_bytes := status.db_size_quota or measured_quota(snapshot, row):
-            percent = size * 100 / quota_bytes
-            if percent > QUOTA_WARNING:
-                bad = True
-                make = critical if percent > QUOTA_CRITICAL else warning
-                quota = f"{si_bytes(size)} of {si_bytes(quota_bytes)}"
-                yield make(
-                    name,
-                    f"{who} has used {percent:.0f} % of its quota: {quota}",
-                    Remedy("compact"),
-                    Remedy("free-space"),
-                    manual="compact and defragment, or raise quota-backend-bytes",
-                )
-        used = status.db_size_in_use
-        if used is not None and used > IN_USE_BYTES and used * 100 < size * IN_USE_PERCENT:
-            bad = True
-            text = f"uses {si_bytes(used)} of {si_bytes(size)}; defragment it to reclaim the rest"
-            yield warning("fragmentation", f"{who} {text}", Remedy("defrag"))
-    if not bad and snapshot.answers:
-        yield ok(name, f"{sanitize(summary(snapshot), 200)}; nothing worth defragmenting")
+        size, used = status.db_size, status.db_size_in_use
+        quota = status.db_size_quota or measured_quota(snapshot, row)
+        if not quota and row.endpoint in snapshot.metrics_errors:
+            without_quota.append(row)
+        if quota and (percent := size * 100 / quota) > QUOTA_WARNING:
+            report = critical if percent > QUOTA_CRITICAL else warning
+            sizes = f"{si_bytes(size)} of {si_bytes(quota)}"
+            text = f"{names([row])} has used {percent:.0f} % of its quota: {sizes}"
+            if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
+                results.append(report(check, text, follows="alarms"))
+                continue
+            if used is not None and used * 100 < quota * IN_USE_PERCENT:
+                remedy = Remedy("defrag", options=(("min_free_bytes", "0"), ("min_free_percent", "25")))
+            else:
+                remedy = Remedy("free-space", options=(("before_alarm", "yes"),))
+            cause = "At the quota etcd rejects writes. If live keys fill it, delete keys or raise the quota."
+            results.append(report(check, text, remedy._replace(override=alone), cause=cause))
+        elif used is not None and used > IN_USE_BYTES and used * 100 < size * IN_USE_PERCENT:
+            text = (
+                f"{names([row])} uses {si_bytes(used)} of {si_bytes(size)}; defragment it to reclaim the rest"
+            )
+            results.append(warning("fragmentation", text, Remedy("defrag", override=alone)))
+    yield from results
+    if without_quota:
+        yield not_checked(check, f"the quota of {names(without_quota)} is unknown without metrics")
+    elif not results and snapshot.answers:
+        yield ok(check, f"{sanitize(summary(snapshot), 200)}; nothing worth defragmenting")
 
 
 def snapshots(snapshot: ClusterSnapshot) -> Iterator[Finding]:
