@@ -52,7 +52,7 @@ def needs_comparison(known: Known) -> bool:
 
 
 def _statuses(known: Known) -> dict[str, EndpointStatus]:
-    """Return the current statuses by URL, without those of proxies and clones."""
+    """Return the current statuses by URL, except for proxies and clones."""
     return {
         url: reading.answer
         for url, reading in known.readings.items()
@@ -95,7 +95,7 @@ def unresolved_twins(known: Known) -> Iterator[tuple[str, str]]:
 
 
 def without_outdated(known: Known) -> CrossCheckResults:
-    """Return the results without those that the latest poll has disproved or made irrelevant."""
+    """Return the results that are still valid after the latest poll."""
     results = known.cross
     if results.quorum_confirmed and not quorum_in_doubt(known):
         results = replace(results, quorum_confirmed=False)

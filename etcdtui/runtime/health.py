@@ -71,7 +71,7 @@ def check(
 def add_provider_findings(
     polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterSnapshot
 ) -> tuple[Finding, ...]:
-    """Return the findings together with those of the provider. Known issues stay one finding."""
+    """Return the polled findings plus the provider's findings. Known issues stay one finding."""
     try:
         own = provider.findings(snapshot) if isinstance(provider, Inspected) else ()
     except EtcdtuiError as error:

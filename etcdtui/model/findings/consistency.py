@@ -134,7 +134,7 @@ def compare_hashes(snapshot: ClusterSnapshot, revision: int, hashes: Mapping[str
 def _diverged(message: str, row: EndpointRow | None) -> Finding:
     """Return a finding about diverged data. `row` is the member to replace; None if no majority agrees."""
     if row is None:
-        manual = "save a snapshot from each member, decide which one has the right data, and restore that one"
+        manual = "save a snapshot from each member, decide which member has the right data, and restore it"
         return critical("data", message, manual=manual)
     return critical("data", message, replace_diverged(row), manual=replace_manually(row))
 

@@ -68,7 +68,7 @@ def _were_removed(snapshot: ClusterSnapshot, member_ids: list[int]) -> bool:
 
 
 def _corrupt(snapshot: ClusterSnapshot, text: str, member_ids: list[int]) -> Finding:
-    cause = "A member's data differs from that of the others. etcd rejects reads and writes."
+    cause = "A member's data differs from the other members. etcd rejects reads and writes."
     disarm = "etcdctl alarm disarm"
     rows = [row for row in snapshot.rows if row.member is not None and row.member.id in member_ids]
     if snapshot.revision_gaps:
