@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
+import itertools
 import time
 from collections.abc import Callable
 from dataclasses import replace
@@ -19,7 +20,7 @@ from etcdtui.runtime.worker import Worker
 
 FIRST_READ_DELAY = 2.0
 HANDSHAKE_INTERVAL = 30.0
-"""Seconds between handshakes with the client ports. Open connections do not notice a new certificate."""
+"""Seconds between handshakes with a client port. Open connections do not notice a new certificate."""
 FULL_READ_INTERVAL = 300.0
 """Seconds between full reads. Hosts log each sudo, and etcd may log each handshake on a peer port."""
 MIN_READ_INTERVAL = 10.0
@@ -52,6 +53,7 @@ class FactsWatcher:
         self._snapshot = ClusterSnapshot(provider.name)
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
+        self._turns = itertools.count()
         self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
         self._checked_at = time.monotonic()
 
@@ -94,19 +96,20 @@ class FactsWatcher:
             self.read(snapshot, READ_TIMEOUT)
 
     def _serves_another_certificate(self, snapshot: ClusterSnapshot) -> bool:
+        """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
         known = {
             (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
         }
-        urls = {url for url, _ in known}
-        for row, _ in snapshot.answering:
-            if row.endpoint in urls:
-                try:
-                    certificate = self._reader_of(row.endpoint).certificate(HANDSHAKE_TIMEOUT)
-                except EtcdtuiError:
-                    return True
-                if (row.endpoint, hashlib.sha256(certificate).hexdigest()) not in known:
-                    return True
-        return False
+        known_urls = {url for url, _ in known}
+        urls = [row.endpoint for row, _ in snapshot.answering if row.endpoint in known_urls]
+        if not urls:
+            return False
+        url = urls[next(self._turns) % len(urls)]
+        try:
+            certificate = self._reader_of(url).certificate(HANDSHAKE_TIMEOUT)
+        except EtcdtuiError:
+            return True
+        return (url, hashlib.sha256(certificate).hexdigest()) not in known
 
     def _credential_stamp(self) -> object:
         return self._provider.credential_files() if isinstance(self._provider, Credentialed) else None
