@@ -214,4 +214,9 @@ class ReadOnlyEtcd:
         for name in READ_CALLS:
             if name != "target":
                 setattr(self, name, getattr(inner, name))
-        self.target = inner.target
+        self._target = lambda: inner.target
+
+    @property
+    def target(self) -> Target:
+        """The current settings. An endpoint behind SSH learns its TLS files only when it connects."""
+        return self._target()
