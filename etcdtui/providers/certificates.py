@@ -170,7 +170,7 @@ def _client_facts(member: MemberTls) -> Iterator[CertificateFact]:
         return
     if chain := load(client.cert):
         problems = [
-            *_usage_problems(chain[0], ["clientAuth"]),
+            *usage_problems(chain[0], ["clientAuth"]),
             *_distrust(chain, [member], "trusted-ca-file"),
         ]
         yield from _chain_facts(CertificateFact(Role.CLIENT, "", None, client.cert_file), chain, problems)
@@ -249,8 +249,8 @@ def _leaf_problems(
     if describe(leaf).is_auto_tls:
         return
     if role is Role.SERVER:
-        yield from _usage_problems(leaf, ["serverAuth"])
-        yield from _name_problems(leaf, filter(None, [member.client_host]))
+        yield from usage_problems(leaf, ["serverAuth"])
+        yield from name_problems(leaf, filter(None, [member.client_host]))
         client = member.client
         trusted = load(client.ca) if client is not None and client.verify else []
         if client and trusted and (has_chain or not member.is_answering) and not trust_anchor(chain, trusted):
@@ -261,8 +261,8 @@ def _leaf_problems(
     if not member.peer_hosts or not others:
         return
     if role is Role.PEER:
-        yield from _usage_problems(leaf, ["serverAuth"])
-        yield from _name_problems(leaf, member.peer_hosts)
+        yield from usage_problems(leaf, ["serverAuth"])
+        yield from name_problems(leaf, member.peer_hosts)
     if has_chain:
         yield from _distrust(chain, others, "peer-trusted-ca-file")
     if role is Role.PEER_CLIENT or not member.settings.get("peer-client-cert-file"):
@@ -278,24 +278,31 @@ def _peer_client_problems(
         for other in others
     )
     if is_verified or not all(other.settings.is_complete for other in others):
-        for problem in _usage_problems(leaf, ["clientAuth"]):
+        for problem in usage_problems(leaf, ["clientAuth"]):
             text = f"{problem.text}, which a member needs to connect to its peers"
             yield Problem(text, is_fatal=is_verified and member.config is not None)
+    yield from common_name_problems(leaf, (other.settings for other in others))
+
+
+def common_name_problems(leaf: x509.Certificate, peers: Iterable[MemberSettings]) -> Iterator[Problem]:
+    """Yield a problem for each ``peer-cert-allowed-cn`` that excludes a certificate."""
     common_names = [str(name.value) for name in leaf.subject.get_attributes_for_oid(NameOID.COMMON_NAME)]
-    for allowed in dict.fromkeys(other.settings.get("peer-cert-allowed-cn") for other in others):
+    for allowed in dict.fromkeys(settings.get("peer-cert-allowed-cn") for settings in peers):
         if allowed and not set(common_names) & {allowed, *allowed.split(",")}:
             own = sanitize(", ".join(common_names), 80)
             yield Problem(f"has the common name {own!r}, but peer-cert-allowed-cn is {sanitize(allowed, 80)}")
 
 
-def _usage_problems(leaf: x509.Certificate, required: Iterable[str]) -> Iterator[Problem]:
+def usage_problems(leaf: x509.Certificate, required: Iterable[str]) -> Iterator[Problem]:
+    """Yield a problem for each extended key usage that a certificate lacks."""
     usages = describe(leaf).usages
     for usage in required:
         if usages and usage not in usages:
             yield Problem(f"lacks the extended key usage {usage}")
 
 
-def _name_problems(leaf: x509.Certificate, hosts: Iterable[str]) -> Iterator[Problem]:
+def name_problems(leaf: x509.Certificate, hosts: Iterable[str]) -> Iterator[Problem]:
+    """Yield a problem for each host that a certificate is not valid for."""
     names = alternative_names(leaf)
     for host in hosts:
         if not any(covers(name, host) for name in names):

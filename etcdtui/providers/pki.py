@@ -83,20 +83,22 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
         usages.insert(0, ExtendedKeyUsageOID.SERVER_AUTH)
     builder = builder.add_extension(x509.ExtendedKeyUsage(usages), critical=False)
     if names.hosts:
-        builder = builder.add_extension(_subject_alt_names(names.hosts), critical=False)
+        builder = builder.add_extension(subject_alt_names(names.hosts), critical=False)
     return _pem(builder.sign(parent_key, hashes.SHA256()), key)
 
 
 def is_reusable(pair: Pair, ca: Pair, names: Names, now: datetime.datetime) -> bool:
     """Return whether a certificate was issued by this CA, has the same names and does not expire soon."""
     from cryptography import x509
-    from cryptography.exceptions import InvalidSignature
+
+    from etcdtui.providers.certificates import load, trust_anchor
 
     try:
         cert, key = _load_pair(pair)
-        parent, _ = _load_pair(ca)
-        cert.verify_directly_issued_by(parent)
-    except (ProviderError, ValueError, TypeError, InvalidSignature):
+    except ProviderError:
+        return False
+    # During a rotation, the CA file also has the old CA.
+    if trust_anchor([cert], load(ca.cert)) is None:
         return False
     if cert.public_key() != key.public_key() or cert.subject != _name(names.common):
         return False
@@ -106,7 +108,7 @@ def is_reusable(pair: Pair, ca: Pair, names: Names, now: datetime.datetime) -> b
         alt_names = cert.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
         return not names.hosts
-    return set(alt_names) == set(_subject_alt_names(names.hosts))
+    return set(alt_names) == set(subject_alt_names(names.hosts))
 
 
 def _load_pair(pair: Pair) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
@@ -162,7 +164,8 @@ def _usage(*, ca: bool) -> x509.KeyUsage:
     )  # fmt: skip
 
 
-def _subject_alt_names(hosts: Sequence[str]) -> x509.SubjectAlternativeName:
+def subject_alt_names(hosts: Sequence[str]) -> x509.SubjectAlternativeName:
+    """Return the extension for host names and IP addresses."""
     from cryptography import x509
 
     out: list[x509.GeneralName] = []
@@ -226,7 +229,8 @@ class PkiStore:
     def client(self) -> ClientTls:
         """Return the CA and the client certificate of the operator's console."""
         pair = self.pair("client", OPERATOR)
-        return ClientTls(self.ca().cert, pair.cert, pair.key, "")
+        ca_file, cert_file, _ = map(str, self.bundle)
+        return ClientTls(self.ca().cert, pair.cert, pair.key, ca_file=ca_file, cert_file=cert_file)
 
     @property
     def bundle(self) -> tuple[Path, Path, Path]:

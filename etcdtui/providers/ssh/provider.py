@@ -31,6 +31,7 @@ from etcdtui.providers.ssh.connection.hop import Hop, parse_host
 from etcdtui.providers.ssh.urls import own_urls, served_at
 
 if TYPE_CHECKING:
+    from etcdtui.config.profiles import TlsPaths
     from etcdtui.providers.ssh.connection.connection import Connection, Status
     from etcdtui.providers.ssh.connection.route import Route
     from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.node_lock import NodeLock
     from etcdtui.providers.ssh.host.provisioning import Provisioning
+    from etcdtui.providers.tls_files import TlsLayout
 
 CLIENT_PORT = 2379
 DISCOVERY_INTERVAL = 10.0
@@ -414,6 +416,28 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def host_tls(self, host: EtcdHost) -> HostTls | None:
         """Return the TLS files that the profile names on a host."""
         return self._host_tls.get(host.name, self.profile.host_tls)
+
+    def local_tls(self) -> TlsPaths | None:
+        """See `HasTlsFiles`."""
+        return self.profile.tls
+
+    def tls_layout(self, node: str) -> TlsLayout:
+        from etcdtui.providers.ssh.endpoint import tls_files
+        from etcdtui.providers.ssh.host.tls_files import read_layout
+
+        host = self._host(node)
+        host.probe(full=True)
+        return read_layout(host, tls_files(host, self.host_tls(host)) or HostTls())
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        from etcdtui.providers.ssh.host.tls_files import sign
+
+        return sign(self._host(node), key_path, data)
+
+    def kubeadm_renew(self, node: str, name: str) -> None:
+        from etcdtui.providers.ssh.host.tls_files import kubeadm_renew
+
+        kubeadm_renew(self._host(node), name)
 
     def renew_credentials(self) -> None:
         """See `etcdtui.providers.base.Credentialed`. TLS files on the hosts are reread on next use."""

@@ -31,6 +31,7 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
 
     Raises ProviderError if they are missing or a value is not base64.
     """
+    data = without_backups(data)
     decoded = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
     certificates = {key: text for key, text in decoded.items() if _CERTIFICATE.search(text)}
     keys = {key: text for key, text in decoded.items() if _PRIVATE.search(text)}
@@ -48,6 +49,11 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
             f"{what} holds a client {'certificate but no key' if cert else 'key but no certificate'}"
         )
     return ClientTls(ca, cert, key, ca_file=what, cert_file=what)
+
+
+def without_backups(data: Mapping[str, str]) -> dict[str, str]:
+    """Return a Secret's data without the copies that etcdtui keeps of replaced values."""
+    return {key: text for key, text in data.items() if ".before-" not in key}
 
 
 def _decoded(text: str, what: str) -> bytes:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui import paths
+from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
@@ -117,6 +118,11 @@ class SshBootstrapProvider(SshProvider):
         if self.boot.tls is Tls.GENERATED:
             return self._store.client()
         return super().client_tls(host)
+
+    def local_tls(self) -> TlsPaths | None:
+        """Return the profile's TLS files, else the generated ones."""
+        is_generated = self.boot.tls is Tls.GENERATED and self._store.bundle[1].exists()
+        return self.profile.tls or (TlsPaths(*self._store.bundle) if is_generated else None)
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
         """Return whether the member uses auto TLS. This also works before its first start."""

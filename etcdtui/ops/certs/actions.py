@@ -1,0 +1,61 @@
+"""The actions. Their planners are imported late, because cryptography loads slowly."""
+
+from __future__ import annotations
+
+from etcdtui.ops.certs import checks, executors  # noqa: F401  # they register the steps
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
+from etcdtui.ops.engine.plan import Plan
+from etcdtui.providers.base import Provider
+from etcdtui.providers.node_files import HasNodeFiles
+from etcdtui.providers.tls_files import HasTlsFiles
+
+
+def _plan_renewal(request: Request) -> Plan:
+    from etcdtui.ops.certs.renew import plan_renewal
+
+    return plan_renewal(request)
+
+
+def _plan_rotation(request: Request) -> Plan:
+    from etcdtui.ops.certs.rotate import plan_rotation
+
+    return plan_rotation(request)
+
+
+def _is_offered(provider: Provider) -> bool:
+    return isinstance(provider, HasTlsFiles) and isinstance(provider, HasNodeFiles)
+
+
+CA_KEY_FIELD = Field("ca_key", "CA key", Kind.PATH, "default: search next to the certificates")
+_DAYS_FIELD = Field("days", "Days of validity", Kind.INT, "default: as before, but at least 365")
+
+RENEW = Action(
+    id="certs-renew",
+    title="Renew certificates",
+    help="Renew the members' certificates and the profile's own, without a restart",
+    scope=Scope.CLUSTER,
+    offered=_is_offered,
+    plan=_plan_renewal,
+    fields=(
+        CA_KEY_FIELD,
+        Field("from", "Directory with new files", Kind.PATH, "install certificates from your own CA instead"),
+        _DAYS_FIELD,
+        Field("only", "Only this node", Kind.TEXT, "default: all"),
+    ),
+    group="maintenance",
+)
+
+ROTATE_CA = Action(
+    id="certs-rotate-ca",
+    title="Rotate the CA",
+    help="Replace the CA in three rounds; each call runs the next round",
+    scope=Scope.CLUSTER,
+    offered=_is_offered,
+    plan=_plan_rotation,
+    fields=(
+        Field("clients_have_bundle", "All clients trust the new CA", Kind.BOOL, "required for round 2"),
+        Field("clients_have_certs", "All clients have new certificates", Kind.BOOL, "required for round 3"),
+        _DAYS_FIELD,
+    ),
+    group="maintenance",
+)

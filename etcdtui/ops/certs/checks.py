@@ -1,0 +1,22 @@
+"""Registers the handshake check, and the guard for supplied certificates."""
+
+from __future__ import annotations
+
+from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.ops.reconfigure import verifier
+
+
+@verifier("certs.served")
+def _served(node: str, args: Args, context: Context) -> CheckResult:
+    from etcdtui.ops.certs.files import is_served
+
+    return is_served(node, args, context)
+
+
+@guard("certs-differ")
+def _differ(args: Args, _state: object) -> Answer:
+    """Refuse a certificate that other clients may reject, unless the operator overrides. Args: ``reason``."""
+    return Answer(False, args["reason"], True)

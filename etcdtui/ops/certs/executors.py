@@ -1,0 +1,33 @@
+"""Registers the steps. `files` implements them, and is imported late because cryptography loads slowly."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.reconfigure import producer
+
+
+@producer("certs.files")
+def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
+    from etcdtui.ops.certs import files
+
+    if "kubeadm" in args:
+        return files.renew_with_kubeadm(node, args, context)
+    return (files.new_leaves if "leaves" in args else files.new_bundles)(node, args, context)
+
+
+@executor("certs.local")
+def _local(args: Args, context: Context) -> str:
+    """Replace files on this machine. Args: ``paths``, ``backup``, and ``args`` unless it restores them."""
+    from etcdtui.ops.certs.files import change_here
+
+    return change_here(_files("", args["args"], context) if "args" in args else None, args, context)
+
+
+@executor("certs.round")
+def _round(args: Args, context: Context) -> str:
+    from etcdtui.ops.certs.files import record_round
+
+    return record_round(args, context)

@@ -1,0 +1,234 @@
+"""Produces certificates when a step runs, so that no plan contains a private key, and verifies them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import secrets
+import time
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, field
+from functools import partial
+from pathlib import Path
+
+from etcdtui import paths
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.model.text import sanitize
+from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
+from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.providers import pki
+from etcdtui.providers.base import Credentialed, Provider
+from etcdtui.providers.certificates import describe, load, public_key_of
+from etcdtui.providers.facts import HANDSHAKE_TIMEOUT
+from etcdtui.providers.local.reconfigure import LocalFiles
+from etcdtui.providers.node_files import HasNodeFiles, node_files
+from etcdtui.providers.reissue import pem, public_pem, reissue, sign_with
+from etcdtui.providers.tls import clean_pem
+from etcdtui.providers.tls_files import HasKubeadm, MountsTlsFiles
+
+MOUNT_REFRESH_INTERVAL = 1.0
+
+
+class _ThisMachine(LocalFiles):
+    directory = Path("/")
+
+
+def files_of(provider: Provider, node: str) -> HasNodeFiles:
+    """Return the access to the files of a node, or of this machine."""
+    return _ThisMachine() if node == HERE else node_files(provider)
+
+
+def _read(provider: Provider, node: str, path: str) -> bytes:
+    content = files_of(provider, node).read_file(node or "this machine", path)
+    if content is None:
+        raise NodeError(f"{File(node, path)} does not exist")
+    return clean_pem(content)
+
+
+# -- leaves ------------------------------------------------------------------------------------
+
+
+def new_leaves(node: str, args: Args, context: Context) -> dict[str, bytes]:
+    """Return new certificates and keys by path.
+
+    Args: ``leaves``, each with ``cert`` and ``key``, and either ``source`` (files on this machine) or ``ca``.
+    """
+    provider, files = context.provider, {}
+    for leaf in args["leaves"]:
+        pair = _supplied(provider, leaf) if "source" in leaf else _issued(provider, node, leaf, args)
+        files[leaf["cert"]] = pair.cert
+        if leaf["key"]:
+            files[leaf["key"]] = (pair.cert if leaf["key"] == leaf["cert"] else b"") + pair.key
+    return files
+
+
+def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> pki.Pair:
+    old, ca, key = (
+        load(_read(provider, node, leaf["cert"])),
+        load(leaf["ca"].encode())[0],
+        File(*leaf["ca_key"]),
+    )
+    if not old:
+        raise NodeError(f"{File(node, leaf['cert'])} is not a certificate")
+    if key.node == HERE:
+        sign = partial(sign_with, _read(provider, HERE, key.path))
+    else:
+        sign = partial(tls_provider(provider).sign_with, key.node, key.path)
+    pair = reissue(old[0], ca, sign, days=args["days"], names=leaf["names"], keep_key=not leaf["key"])
+    intermediates = old[1:] if old[0].issuer == ca.subject else []
+    return pki.Pair(pair.cert + pem(*intermediates), pair.key)
+
+
+def _supplied(provider: Provider, leaf: Args) -> pki.Pair:
+    cert, key = leaf["source"]
+    chain, content = load(_read(provider, HERE, cert)), _read(provider, HERE, key)
+    is_same = bool(chain) and describe(chain[0]).fingerprint == leaf["fingerprint"]
+    if not is_same or public_key_of(content).pem != public_pem(chain[0]):
+        raise NodeError(f"{sanitize(cert, 300)} or its key has changed since the review", "make a new plan")
+    return pki.Pair(pem(*chain), content)
+
+
+def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, bytes]:
+    """Let kubeadm replace the files, after a backup. Args: ``kubeadm`` (names), ``paths``, ``backup``."""
+    provider, files = context.provider, node_files(context.provider)
+    assert isinstance(provider, HasKubeadm)  # noqa: S101  # only its layouts name kubeadm
+    before = {path: content for path in args["paths"] if (content := files.read_file(node, path))}
+    files.replace_files(node, before, args["backup"])
+    try:
+        for name in args["kubeadm"]:
+            provider.kubeadm_renew(node, name)
+        # kubeadm skips a certificate without an error, for example if it considers the CA external.
+        if same := [path for path in args["certs"] if files.read_file(node, path) == before[path]]:
+            raise NodeError(f"{node}: kubeadm did not renew {sanitize(same[0], 200)}")
+    except EtcdtuiError:
+        files.restore_files(node, args["paths"], args["backup"])
+        raise
+    return {}
+
+
+def handshake(provider: Provider, url: str) -> bytes:
+    """Return the certificate that a new connection gets. Empty if the connection does not expose it."""
+    with contextlib.closing(provider.dial(url)) as reader:
+        return reader.certificate(HANDSHAKE_TIMEOUT)
+
+
+def is_served(_node: str, args: Args, context: Context) -> CheckResult:
+    """Check that each port presents the certificate in its file. Args: ``ports``, each node, URL, path."""
+    provider = context.provider
+    waiting = [
+        (node, url)
+        for node, url, path in args["ports"]
+        if load(handshake(provider, url)) != load(_read(provider, node, path))[:1]
+    ]
+    if not waiting:
+        urls = " and ".join(sanitize(url) for _, url, _ in args["ports"])
+        return CheckResult(True, f"a new handshake gets the new certificate at {urls}")
+    if isinstance(provider, MountsTlsFiles):
+        for node in dict(waiting):
+            provider.refresh_mounts(node)
+        time.sleep(MOUNT_REFRESH_INTERVAL)
+    return CheckResult(False, f"{sanitize(waiting[0][1])} still presents the old certificate")
+
+
+def change_here(files: Mapping[str, bytes] | None, args: Args, context: Context) -> str:
+    """Replace files on this machine, or with None restore them, and reload the credentials."""
+    here, name = files_of(context.provider, HERE), "this machine"
+    if files is None:
+        result = here.restore_files(name, args["paths"], args["backup"])
+    else:
+        result = here.replace_files(name, files, args["backup"])
+    if isinstance(context.provider, Credentialed):
+        context.provider.renew_credentials()
+    return result
+
+
+# -- the CA ------------------------------------------------------------------------------------
+
+
+@dataclass(slots=True)
+class Rotation:
+    """The progress of a CA rotation, stored on this machine between its rounds. It has no private keys."""
+
+    rounds: int = 0
+    """The number of completed rounds."""
+    cas: dict[str, str] = field(default_factory=dict)
+    """The new CA certificate for each old one, both in PEM format."""
+
+    @classmethod
+    def load(cls, provider: Provider) -> Rotation:
+        """Raises UsageError if the file is damaged."""
+        file = store_directory(provider) / "rotation.json"
+        try:
+            rotation = cls(**json.loads(file.read_bytes()))
+            if rotation.rounds in (0, 1, 2) and all(
+                load(ca.encode()) for pair in rotation.cas.items() for ca in pair
+            ):
+                return rotation
+        except FileNotFoundError:
+            return cls()
+        except (OSError, ValueError, TypeError, AttributeError):
+            pass
+        raise UsageError(f"{file} is damaged or unreadable", "delete it to start the rotation again")
+
+    def save(self, provider: Provider) -> None:
+        """Store the progress, and the CA bundle for clients. Raises NodeError."""
+        directory = store_directory(provider)
+        try:
+            directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+            if self.rounds < 3:
+                paths.replace_file(directory / "rotation.json", json.dumps(asdict(self)))
+            bundle = [*self.cas.values(), *(self.cas if self.rounds < 3 else ())]
+            paths.replace_file(bundle_file(provider), "".join(bundle))
+            if self.rounds == 3:
+                (directory / "rotation.json").unlink(missing_ok=True)
+        except OSError as error:
+            raise NodeError(f"{directory}: {error.strerror}") from None
+
+
+def bundle_file(provider: Provider) -> Path:
+    """Return the file with the CA certificates that clients need during a rotation."""
+    return store_directory(provider) / "bundle.pem"
+
+
+def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
+    """Return CA files that have the new CAs.
+
+    Args: ``bundles`` (paths), ``drop`` (whether to remove the old CAs), ``keys`` (for each CA to create, the
+    old certificate and the path for the new key), ``old`` (with ``keys``: all CAs that are replaced).
+    """
+    provider, rotation, files = context.provider, Rotation.load(context.provider), {}
+    if args["keys"]:
+        # Forget an abandoned rotation of other CAs.
+        rotation = Rotation(cas={old: new for old, new in rotation.cas.items() if old in args["old"]})
+    for old, path in args["keys"]:
+        # If this step is repeated, its CA may be in place already.
+        key = files_of(provider, node).read_file(node, path) or b""
+        if old not in rotation.cas or public_key_of(key).pem != public_pem(
+            load(rotation.cas[old].encode())[0]
+        ):
+            now = pki.utc_now()
+            ca = pki.make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now)
+            rotation.cas[old], files[path] = ca.cert.decode(), ca.key
+            rotation.save(provider)
+    successors = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
+    if not successors:
+        raise NodeError(f"{store_directory(provider)}: the state of the rotation is gone", "make a new plan")
+    for path in args["bundles"]:
+        present = load(_read(provider, node, path))
+        # The new CA comes first, because openssl and kubeadm sign with the first certificate in a file.
+        new = [successor for ca, successor in successors.items() if ca in present or successor in present]
+        others = [ca for ca in present if ca not in new and not (args["drop"] and ca in successors)]
+        files[path] = pem(*new, *others)
+    return files
+
+
+def record_round(args: Args, context: Context) -> str:
+    """Store that a round is complete. Args: ``round``, ``message``."""
+    rotation = Rotation.load(context.provider)
+    # Only a repeated last step finds no state.
+    if rotation.cas:
+        rotation.rounds = args["round"]
+        rotation.save(context.provider)
+    return str(args["message"])

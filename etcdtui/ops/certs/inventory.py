@@ -1,0 +1,213 @@
+"""Finds the certificates, CA files and CA keys of a cluster. It does not need etcd's API."""
+
+from __future__ import annotations
+
+import contextlib
+import posixpath
+from collections.abc import Iterable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from cryptography import x509
+
+from etcdtui import paths
+from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.facts import Role
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Request
+from etcdtui.providers.base import Provider
+from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
+from etcdtui.providers.reissue import public_pem
+from etcdtui.providers.tls import clean_pem
+from etcdtui.providers.tls_files import HasTlsFiles, PublicFile, TlsLayout
+from etcdtui.user_files import read_user_file
+
+HERE = ""
+"""The node name of this machine."""
+LEAF_SETTINGS = {
+    "cert-file": Role.SERVER,
+    "peer-cert-file": Role.PEER,
+    "peer-client-cert-file": Role.PEER_CLIENT,
+}
+CA_SETTINGS = ("trusted-ca-file", "peer-trusted-ca-file")
+MAX_LISTED = 8
+
+
+class File(NamedTuple):
+    """A file on a node or on this machine. A file that all nodes share belongs to the first one."""
+
+    node: str
+    path: str
+
+    def __str__(self) -> str:
+        is_shared = self.path.startswith(("secret/", "configmap/"))
+        return sanitize(self.path if is_shared or not self.node else f"{self.node}:{self.path}", 300)
+
+
+@dataclass(slots=True)
+class Leaf:
+    """A certificate file that a member or one of etcdtui's clients uses."""
+
+    file: File
+    key: File
+    chain: list[x509.Certificate]
+    uses: list[tuple[str, Role]] = field(default_factory=list)
+    """The nodes that use it, each with its role."""
+
+    @property
+    def is_client(self) -> bool:
+        return all(role is Role.CLIENT for _, role in self.uses)
+
+
+def tls_provider(provider: Provider) -> HasTlsFiles:
+    """Return the provider if it has this capability. Raises NotOffered."""
+    if not isinstance(provider, HasTlsFiles):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot change certificates")
+    return provider
+
+
+def store_directory(provider: Provider) -> Path:
+    """Return the directory on this machine for the cluster's CA. Bootstrapping uses the same."""
+    return paths.data_dir() / "pki" / provider.name.replace("/", "_")
+
+
+def read_public(path: Path) -> PublicFile:
+    """Return the public content of a file on this machine. Raises UsageError."""
+    try:
+        content = clean_pem(read_user_file(path))
+    except OSError as error:
+        raise UsageError(f"{sanitize(str(path), 300)}: {error.strerror}") from None
+    return PublicFile(content, public_key_of(content).pem)
+
+
+def member_rows(request: Request) -> dict[str, EndpointRow]:
+    """Return the rows of all members by node. Raises GuardRefused if a member has no known node."""
+    state, rows = request.snapshot, {}
+    for row in state.rows:
+        if row.member is not None and row.node is None:
+            raise GuardRefused(f"{sanitize(row.name)}: no node is known to run it", "add it to the profile")
+        if row.node is None or state.is_foreign(row):
+            continue
+        # Without a member list, a spare host is recognized by having no etcd.
+        is_spare = row.node.run_state.has_ended and not row.node.peer_urls and not row.node.data_dir
+        if row.member is not None or not (state.members_known or is_spare):
+            rows[row.node.name] = row
+    if not rows:
+        raise UsageError(f"{sanitize(state.name)}: no member is known", sanitize(state.provider_error))
+    return dict(sorted(rows.items()))
+
+
+def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
+    """Return a member's https URLs by the role of the certificate that is presented there."""
+    source = row.member or row.node
+    urls = {
+        Role.SERVER: (row.endpoint, *(source.client_urls if source else ())),
+        Role.PEER: source.peer_urls if source else (),
+    }
+    return {
+        role: [url for url in dict.fromkeys(own) if url.startswith("https://")] for role, own in urls.items()
+    }
+
+
+def hosts_of(urls: Iterable[str]) -> list[str]:
+    """Return the host names and addresses in URLs."""
+    return [host for url in urls if (host := urlsplit(url).hostname)]
+
+
+class Inventory:
+    """The TLS files of a cluster and of the profile.
+
+    Args:
+        nodes: the nodes to read; all members by default.
+
+    Raises an error that names the node if one cannot be read.
+    """
+
+    def __init__(self, request: Request, nodes: Iterable[str] = ()) -> None:
+        provider = tls_provider(request.provider)
+        self.rows = member_rows(request)
+        names = list(nodes or self.rows)
+        with ThreadPoolExecutor(len(names)) as pool:
+            self.layouts: dict[str, TlsLayout] = dict(
+                zip(names, pool.map(provider.tls_layout, names), strict=True)
+            )
+        self.files: dict[File, PublicFile] = {}
+        self.leaves: dict[File, Leaf] = {}
+        self.member_cas: dict[File, None] = {}
+        self.client_cas: dict[File, None] = {}
+        for node, layout in self.layouts.items():
+            if layout.refusal is not None:
+                raise layout.refusal
+            self.files |= {self.file(node, path): content for path, content in layout.files.items()}
+            for setting, role in LEAF_SETTINGS.items():
+                if path := layout.paths.get(setting):
+                    key = layout.paths.get(setting.replace("cert", "key"), path)
+                    self._add(self.file(node, path), self.file(node, key), node, role)
+            for cert, key in layout.clients:
+                self._add(self.file(node, cert), self.file(node, key), node, Role.CLIENT)
+            trusted = (layout.paths[setting] for setting in CA_SETTINGS if setting in layout.paths)
+            self.member_cas |= dict.fromkeys(self.file(node, path) for path in trusted)
+            self.client_cas |= dict.fromkeys(self.file(node, path) for path in layout.client_cas)
+        self._add_local_files(request)
+
+    def file(self, node: str, path: str) -> File:
+        """Return the file that a path means on a node."""
+        if not self.layouts[node].is_shared:
+            return File(node, path)
+        return File(next(name for name, layout in self.layouts.items() if path in layout.files), path)
+
+    def _add(self, file: File, key: File, node: str, role: Role) -> None:
+        self.leaves.setdefault(file, Leaf(file, key, self.certificates(file))).uses.append((node, role))
+
+    def _add_local_files(self, request: Request) -> None:
+        def read(path: Path) -> File:
+            file = File(HERE, str(path.expanduser().absolute()))
+            self.files[file] = read_public(Path(file.path))
+            return file
+
+        own = tls_provider(request.provider).local_tls()
+        if own is not None and own.ca:
+            self.client_cas[read(own.ca)] = None
+        if own is not None and own.cert and own.key:
+            self._add(read(own.cert), read(own.key), HERE, Role.CLIENT)
+        for path in sorted(store_directory(request.provider).glob("ca*-key.pem")):
+            with contextlib.suppress(UsageError):
+                read(path)
+        self.given_key = read(Path(given)) if (given := request.options.get("ca_key")) else None
+        if self.given_key and not self.files[self.given_key].public_key:
+            raise UsageError(f"{self.given_key}: not a private key in PEM format, or encrypted")
+
+    def certificates(self, *files: File) -> list[x509.Certificate]:
+        """Return the certificates in files."""
+        return [certificate for file in files for certificate in load(self.files[file].certificates)]
+
+    def issuer_of(self, leaf: Leaf) -> x509.Certificate | None:
+        """Return the CA that signed a certificate, if any file has it."""
+        cas = [ca for ca in self.certificates(*self.files) if describe(ca).is_ca and ca != leaf.chain[0]]
+        return trust_anchor(leaf.chain[:1], cas)
+
+    def key_of(self, ca: x509.Certificate, near: str = HERE) -> File | None:
+        """Return a file with the key of a CA: the one that the operator gave, or else one on node `near`."""
+        keys = [file for file, content in self.files.items() if content.public_key == public_pem(ca)]
+        return min(keys, key=lambda file: (file != self.given_key, file.node != near), default=None)
+
+    def other_certificates(
+        self, cas: Iterable[x509.Certificate], replaced: Iterable[Leaf]
+    ) -> tuple[str, ...]:
+        """Return a line for the review that lists the certificates of these CAs that are left as they are."""
+        cas, done = list(cas), {leaf.file for leaf in replaced}
+        others = [
+            f"{file} (until {chain[0].not_valid_after_utc:%Y-%m-%d})"
+            for file in self.files
+            if file not in done and (chain := self.certificates(file)) and not describe(chain[0]).is_ca
+            if file in self.leaves or trust_anchor(chain, cas)
+        ]
+        lines = [f"not renewed: {other}" for other in others[:MAX_LISTED]]
+        if rest := others[MAX_LISTED:]:
+            directories = dict.fromkeys(posixpath.dirname(other) for other in rest)
+            lines.append(f"not renewed: {len(rest)} more in {', '.join(directories)}")
+        return tuple(lines)

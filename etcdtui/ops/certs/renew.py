@@ -1,0 +1,262 @@
+"""Plans the renewal of leaf certificates. It needs neither a restart nor etcd's API."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from typing import Any
+
+from cryptography import x509
+
+from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.model.facts import Role
+from etcdtui.model.quorum import quorum_status
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.certs.actions import RENEW
+from etcdtui.ops.certs.files import files_of, handshake
+from etcdtui.ops.certs.inventory import HERE, File, Inventory, Leaf, tls_urls
+from etcdtui.ops.certs.supplied import supplied_files
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
+from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
+from etcdtui.providers.certificates import alternative_names, covers, describe, trust_anchor
+from etcdtui.providers.pki import utc_now
+from etcdtui.providers.reissue import pem
+from etcdtui.providers.tls_files import MountsTlsFiles
+
+MAX_DAYS = 36_500
+HANDSHAKE_WAIT, MOUNT_WAIT, RECOVERY_WAIT = 15.0, 240.0, 90.0
+"""Seconds until a member presents a new file, until a pod does, and until a cluster responds again."""
+Sources = Mapping[File, Mapping[str, Any]]
+"""For each certificate to replace, the arguments that tell `new_leaves` where the new one comes from."""
+
+
+def plan_renewal(request: Request) -> Plan:
+    """Plan to reissue the certificates, or to install those that the operator supplies."""
+    options, guards = request.options, tuple[Check, ...]()
+    if options.get("from") and (options.get("ca_key") or "days" in options):
+        raise UsageError("--from installs finished certificates", "omit --ca-key and --days")
+    inventory = read_inventory(request)
+    leaves = _selected(inventory, options.get("only", ""))
+    if options.get("from"):
+        sources, guards = supplied_files(request, inventory, leaves)
+        notes: Iterable[str] = (
+            f"{file} is replaced by {source['source'][0]}" for file, source in sources.items()
+        )
+    else:
+        sources = _issuers(inventory, leaves)
+        notes = _signing_notes(sources)
+    changes = [
+        _with_kubeadm(request, inventory, change) for change in leaf_changes(request, inventory, sources)
+    ]
+    steps, unproven = verified_steps(request, inventory, changes)
+    renewed = [inventory.leaves[file] for file in sources]
+    is_complete = all(leaf in renewed or _is_valid(leaf) for leaf in inventory.leaves.values())
+    all_run = all(row.node and row.node.run_state.may_serve for row in inventory.rows.values())
+    if not quorum_status(request.snapshot).has_quorum and is_complete and all_run:
+        steps.append(wait_step("wait until the cluster responds", Check("quorum"), RECOVERY_WAIT))
+    steps[0] = replace(steps[0], guards=(*steps[0].guards, *guards))
+    others = inventory.other_certificates(inventory.certificates(*inventory.member_cas), renewed)
+    consequences = (
+        "no member is restarted, and open connections stay open; the old files are kept as *.before-ID",
+        *notes,
+        *unproven,
+        *others,
+        *(
+            ["an installer such as Ansible or Helm may put its own copies back: renew those too"]
+            if others
+            else []
+        ),
+    )
+    title = f"renew {plural(len(sources), 'certificate')}"
+    return make_plan(request, RENEW.id, title, tuple(steps), consequences, ())
+
+
+def read_inventory(request: Request) -> Inventory:
+    """Return the inventory. Raises UsageError if the members have no certificate files."""
+    if not 1 <= request.options.get("days", 1) <= MAX_DAYS:
+        raise UsageError(f"--days {request.options['days']}: expected 1 to {MAX_DAYS}")
+    inventory = Inventory(request)
+    if all(leaf.is_client for leaf in inventory.leaves.values()):
+        hint = "for --auto-tls, delete fixtures/ in the data directory and restart the member"
+        raise UsageError(f"{sanitize(request.snapshot.name)}: the members have no certificate files", hint)
+    return inventory
+
+
+def _selected(inventory: Inventory, only: str) -> list[Leaf]:
+    nodes = [node for node, row in inventory.rows.items() if only in (node, row.name)]
+    if only and not nodes:
+        raise UsageError(f"node {sanitize(only)!r} not found", f"available: {', '.join(inventory.rows)}")
+    return [leaf for leaf in inventory.leaves.values() if not only or nodes[0] in dict(leaf.uses)]
+
+
+def _is_valid(leaf: Leaf) -> bool:
+    return bool(leaf.chain) and leaf.chain[0].not_valid_after_utc > utc_now()
+
+
+def issued_by(ca: x509.Certificate, key: File, names: Sequence[str] = ()) -> dict[str, Any]:
+    """Return the source of a certificate that a CA reissues."""
+    return {"ca": pem(ca).decode(), "ca_key": list(key), "names": list(names)}
+
+
+def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[str, Any]]:
+    """Find the CA key for each certificate. A client certificate of another CA is left out."""
+    sources, given = {}, inventory.given_key
+    trusted = inventory.certificates(*inventory.member_cas, *inventory.client_cas)
+    for leaf in leaves:
+        if not leaf.chain:
+            raise GuardRefused(f"{leaf.file} is damaged, so its names are unknown", "use --from DIR")
+        ca = inventory.issuer_of(leaf)
+        for link in (ca, trust_anchor(leaf.chain, trusted)):
+            if link is not None and link.not_valid_after_utc <= utc_now():
+                problem = f"the CA of {leaf.file} expired on {link.not_valid_after_utc:%Y-%m-%d}"
+                raise GuardRefused(problem, "run `etcdtui certs rotate-ca`")
+        key = inventory.key_of(ca, leaf.file.node) if ca else None
+        if ca and key:
+            sources[leaf.file] = issued_by(ca, key)
+        elif not leaf.is_client:
+            issuer = f"{sanitize(describe(leaf.chain[0]).issuer, 120)}, which issued {leaf.file}"
+            if ca is None:
+                raise GuardRefused(f"no file has the certificate of {issuer}", "use --from DIR")
+            problem = f"{given} is not the key of {issuer}" if given else f"found no key of {issuer}"
+            raise GuardRefused(
+                problem, "give that key with --ca-key FILE, or new certificates with --from DIR"
+            )
+    if given and all(File(*source["ca_key"]) != given for source in sources.values()):
+        raise GuardRefused(f"{given} is not the key of a CA that issued these certificates", "omit --ca-key")
+    return sources
+
+
+def _signing_notes(sources: Sources) -> Iterable[str]:
+    keys = dict.fromkeys(str(File(*source["ca_key"])) for source in sources.values())
+    yield f"subjects, names and usages stay the same; signed with {', '.join(keys)}"
+    for text in dict.fromkeys(source["ca"] for source in sources.values()):
+        ca = x509.load_pem_x509_certificate(text.encode())
+        if describe(ca).needs_renewal(utc_now().timestamp()):
+            yield f"warning: the CA expires on {ca.not_valid_after_utc:%F}: run `etcdtui certs rotate-ca`"
+
+
+def leaf_changes(request: Request, inventory: Inventory, sources: Sources) -> list[NodeChange]:
+    """Return one change for each node, and last the one for this machine."""
+    by_node: dict[str, list[dict[str, Any]]] = {}
+    for file, source in sources.items():
+        key = inventory.leaves[file].key
+        # A new key would break the other certificates of the same key.
+        keeps_key = "ca" in source and sum(other.key == key for other in inventory.leaves.values()) > 1
+        by_node.setdefault(file.node, []).append(
+            {**source, "cert": file.path, "key": "" if keeps_key else key.path}
+        )
+    changes = []
+    for node, leaves in sorted(by_node.items(), key=lambda item: item[0] == HERE):
+        users = (user for leaf in leaves for user, _ in inventory.leaves[File(node, leaf["cert"])].uses)
+        title = (
+            f"replace the certificates of {sanitize(', '.join(dict.fromkeys(users)), 200) or 'this profile'}"
+        )
+        paths = tuple(dict.fromkeys(path for leaf in leaves for path in (leaf["cert"], leaf["key"]) if path))
+        args = {"leaves": leaves, "days": request.options.get("days", 0)}
+        changes.append(NodeChange(node, title, paths, "certs.files", args=args))
+    return changes
+
+
+def _with_kubeadm(request: Request, inventory: Inventory, change: NodeChange) -> NodeChange:
+    """Let kubeadm renew a node's certificates if it knows all of them and the CA key is on that node."""
+    names = inventory.layouts[change.node].kubeadm if change.node else None
+    leaves, own_key = change.args["leaves"], [change.node, "/etc/kubernetes/pki/etcd/ca.key"]
+    if (
+        not names
+        or change.args["days"]
+        or any(leaf.get("ca_key") != own_key or leaf["cert"] not in names for leaf in leaves)
+    ):
+        return change
+    certs = [leaf["cert"] for leaf in leaves]
+    args = {"kubeadm": [names[cert] for cert in certs], "certs": certs, "paths": list(change.paths)}
+    title = f"{change.title} with `kubeadm certs renew` for {', '.join(args['kubeadm'])}"
+    return replace(change, title=title, args={**change.args, **args, "backup": request.plan_id})
+
+
+def file_steps(request: Request, changes: Iterable[NodeChange], tag: str = "") -> list[Step]:
+    """Return steps that replace files without a restart, on nodes and on this machine."""
+    steps: list[Step] = []
+    for change in changes:
+        if change.node != HERE:
+            steps += change_steps(request, [change], Restart.NONE, tag=tag)
+            continue
+        # etcdtui's own directory is created when it is needed.
+        here = files_of(request.provider, HERE)
+        here.check_files("this machine", [path for path in change.paths if here.read_file(HERE, path)])
+        args: Args = {"paths": list(change.paths), "backup": request.plan_id + tag}
+        listed = sanitize(", ".join(change.paths), 1000)
+        undo = Step("certs.local", args, "restore the previous files here", f"restore {listed}", again=True)
+        call = f"back up and replace {listed}"
+        steps.append(
+            Step("certs.local", {**args, "args": change.args}, change.title, call, undo=undo, again=True)
+        )
+    return steps
+
+
+def verified_steps(
+    request: Request, inventory: Inventory, changes: Sequence[NodeChange], tag: str = ""
+) -> tuple[list[Step], list[str]]:
+    """Return the steps with a handshake on each port, and warnings about ports that cannot be checked."""
+    ports = {
+        (node, url, leaf["cert"]): change.node
+        for change in changes
+        for leaf in change.args["leaves"]
+        for node, role in inventory.leaves[File(change.node, leaf["cert"])].uses
+        if role in (Role.SERVER, Role.PEER)
+        for url in tls_urls(inventory.rows[node])[role][:1]
+    }
+
+    def probe(port: tuple[str, str, str]) -> bytes | None:
+        with contextlib.suppress(EtcdtuiError):
+            return handshake(request.provider, port[1])
+        return None
+
+    with ThreadPoolExecutor(8) as pool:
+        presented = dict(zip(ports, pool.map(probe, ports), strict=True))
+    timeout = MOUNT_WAIT if isinstance(request.provider, MountsTlsFiles) else HANDSHAKE_WAIT
+    verified, warnings, later = [], [], []
+    for change in changes:
+        own = [list(port) for port, owner in ports.items() if owner == change.node and presented[port]]
+        args = {**change.args, "ports": own}
+        verified.append(replace(change, verifier="certs.served" if own else "", args=args, timeout=timeout))
+    for port in (port for port in ports if not presented[port]):
+        row = inventory.rows[port[0]]
+        if presented[port] is None and not row.reading.answered and row.node and row.node.run_state.may_serve:
+            # etcd 3.6 closes client connections until it has joined a quorum, which may need the others.
+            later.append(list(port))
+        else:
+            warnings.append(
+                f"warning: no handshake is possible with {sanitize(port[1])}, so it is not checked"
+            )
+    if later:
+        title = f"check the certificates of {sanitize(', '.join(dict.fromkeys(port[0] for port in later)))}"
+        wait = max(timeout, RECOVERY_WAIT)
+        verified.append(
+            NodeChange(later[0][0], title, verifier="certs.served", args={"ports": later}, timeout=wait)
+        )
+    return file_steps(request, verified, tag), warnings
+
+
+def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -> list[NodeChange]:
+    """Return the changes that add host names or addresses, by node, to server and peer certificates.
+
+    The old names stay. Raises GuardRefused if a certificate lacks a name and its CA key is not found.
+    """
+    rows = [row for row in map(request.snapshot.row_of_node, names) if row is not None]
+    if not any(urls for row in rows for urls in tls_urls(row).values()):
+        return []
+    inventory, missing = Inventory(request), dict[File, list[str]]()
+    for leaf in inventory.leaves.values():
+        present = alternative_names(leaf.chain[0]) if leaf.chain else []
+        wanted = (name for node, role in leaf.uses if role is not Role.CLIENT for name in names.get(node, ()))
+        if lacking := [name for name in wanted if not any(covers(own, name) for own in present)]:
+            missing[leaf.file] = lacking
+    if not missing:
+        return []
+    sources = _issuers(inventory, [inventory.leaves[file] for file in missing])
+    return leaf_changes(
+        request, inventory, {file: {**sources[file], "names": missing[file]} for file in missing}
+    )

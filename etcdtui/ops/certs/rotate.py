@@ -1,0 +1,196 @@
+"""Plans the next round of a CA rotation: trust both CAs, replace the leaves, drop the old CA."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from cryptography import x509
+
+from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ops.certs.actions import ROTATE_CA
+from etcdtui.ops.certs.files import Rotation, bundle_file
+from etcdtui.ops.certs.inventory import HERE, File, Leaf, store_directory
+from etcdtui.ops.certs.renew import (
+    RECOVERY_WAIT,
+    file_steps,
+    issued_by,
+    leaf_changes,
+    read_inventory,
+    verified_steps,
+)
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
+from etcdtui.ops.restart_check import check_restart
+from etcdtui.ops.rolling.steps import order_sentences, plan_order
+from etcdtui.providers.certificates import describe, load, trust_anchor
+from etcdtui.providers.pki import utc_now
+from etcdtui.providers.reissue import pem, public_pem
+
+_AGAIN = "run `etcdtui certs rotate-ca` with"
+
+
+def plan_rotation(request: Request) -> Plan:
+    """Plan the first round that is not complete, according to the stored progress and the files."""
+    return _Planner(request).plan()
+
+
+class _Planner:
+    def __init__(self, request: Request) -> None:
+        self.request, self.inventory = request, read_inventory(request)
+        inventory, rotation = self.inventory, Rotation.load(request.provider)
+        stored = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
+        trusted = inventory.certificates(*(inventory.member_cas or inventory.client_cas))
+        anchors = (trust_anchor(leaf.chain, trusted) for leaf in inventory.leaves.values() if leaf.chain)
+        self.new = {old: new for old, new in stored.items() if old in trusted or new in trusted}
+        """The new CA for each old one, as far as it exists."""
+        if not rotation.rounds:
+            # An undone first round leaves CAs behind whose keys are gone.
+            self.new = {old: new for old, new in self.new.items() if inventory.key_of(new)}
+        is_running = bool(self.new and rotation.rounds)
+        self.old = list(self.new if is_running else dict.fromkeys(filter(None, anchors)))
+        if not self.old:
+            raise UsageError("no CA file has the issuer of the members' certificates", "run `etcdtui certs`")
+        self.leaves = [leaf for leaf in inventory.leaves.values() if self._old_ca(leaf)]
+        contents = [inventory.certificates(file) for file in inventory.member_cas]
+        is_trusted = all(new in cas for cas in contents for old, new in self.new.items() if old in cas)
+        self.round = 1 if not (is_running and is_trusted) else 2 if self.leaves else rotation.rounds + 1
+        self.is_expired = any(ca.not_valid_after_utc <= utc_now() for ca in self.old)
+
+    def _old_ca(self, leaf: Leaf) -> x509.Certificate | None:
+        return trust_anchor(leaf.chain, self.old) if leaf.chain else None
+
+    def plan(self) -> Plan:
+        return (self._trust_both, self._replace_leaves, self._drop_old)[self.round - 1]()
+
+    def _trust_both(self) -> Plan:
+        request, inventory = self.request, self.inventory
+        if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
+            raise GuardRefused(f"{damaged[0]} is damaged", "run `etcdtui certs renew --from DIR` first")
+        keys, notes = dict[str, list[list[str]]](), []
+        for number, old in enumerate(ca for ca in self.old if ca not in self.new):
+            # Installers keep working if the new key takes the place of the old one.
+            own = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
+            key = inventory.key_of(old) or File(HERE, str(own))
+            keys.setdefault(key.node, []).append([pem(old).decode(), key.path])
+            notes.append(
+                f"a new CA replaces {sanitize(describe(old).subject, 120)}; its key is written to {key}"
+            )
+            copies = (
+                file for file, content in inventory.files.items() if content.public_key == public_pem(old)
+            )
+            if stale := ", ".join(str(file) for file in copies if file != key):
+                notes.append(
+                    f"warning: the new key is not copied to {stale}: installers cannot sign with those"
+                )
+        creations = [self._bundle_change(node, keys=own_keys) for node, own_keys in keys.items()]
+        steps = file_steps(request, creations, "-ca")
+        if self.is_expired:
+            steps += file_steps(request, self._bundle_changes([*inventory.rows, HERE]))
+            notes.append("the CA has expired, so no member is restarted before round 2")
+        else:
+            restarts = self._rolling(notes, drop=False)
+            steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
+            # If the first restart would be refused, refuse before anything is written.
+            steps[0] = replace(steps[0], guards=next(step.guards for step in restarts if step.verb == VERB))
+        needs = "the new CA and a certificate from it" if self.is_expired else "both CAs"
+        bundle = bundle_file(request.provider)
+        after = f"give all clients {needs} ({bundle}), then {_AGAIN} --clients-have-bundle"
+        return self._plan("trust the old and the new CA", steps, notes, after)
+
+    def _replace_leaves(self) -> Plan:
+        request, inventory = self.request, self.inventory
+        if not request.options.get("clients_have_bundle"):
+            raise GuardRefused(
+                "round 2 of 3 gives the members certificates of the new CA, which clients must trust first",
+                f"give them {bundle_file(request.provider)}, then add --clients-have-bundle",
+            )
+        sources = {}
+        for leaf in self.leaves:
+            ca = self.new[self._old_ca(leaf) or self.old[0]]
+            if (key := inventory.key_of(ca)) is None:
+                hint = (
+                    f"put it next to the CA file, or into {store_directory(request.provider)} as ca-key.pem"
+                )
+                raise GuardRefused(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
+            sources[leaf.file] = issued_by(ca, key)
+        steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
+        notes += inventory.other_certificates(self.old, self.leaves)
+        if not self.is_expired:
+            keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
+            after = f"give all clients certificates signed with {keys}, then {_AGAIN} --clients-have-certs"
+            return self._plan("replace the certificates", steps, ["no member is restarted", *notes], after)
+        # A restarted member cannot join those that still trust only the old CA, so health is checked last.
+        restarts = [self._bundle_change(node, drop=True) for node in inventory.rows]
+        steps += file_steps(request, self._bundle_changes([HERE], drop=True), "-drop")
+        steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
+        steps.append(wait_step("wait until all members are healthy", Check("cluster-healthy"), RECOVERY_WAIT))
+        self.round = 3
+        outage = (
+            "warning: the CA has expired: all members are restarted, and writes fail until most of them are"
+        )
+        return self._plan("replace the certificates and drop the expired CA", steps, [outage, *notes], "")
+
+    def _drop_old(self) -> Plan:
+        if not self.request.options.get("clients_have_certs"):
+            raise GuardRefused(
+                "round 3 of 3 locks out every client that still has a certificate of the old CA",
+                "give them certificates of the new CA, then add --clients-have-certs",
+            )
+        notes = ["clients with a certificate of the old CA are rejected from now on"]
+        notes += (
+            f"warning: {line}"
+            for line in self.inventory.other_certificates(self.old, self.inventory.leaves.values())
+        )
+        steps = [
+            *self._rolling(notes, drop=True),
+            *file_steps(self.request, self._bundle_changes([HERE], drop=True)),
+        ]
+        return self._plan("drop the old CA", steps, notes, "")
+
+    def _rolling(self, notes: list[str], *, drop: bool) -> tuple[Step, ...]:
+        """Return the steps that change the CA files and restart one member at a time. Adds to `notes`."""
+        state, nodes = self.request.snapshot, list(self.inventory.rows)
+        if not quorum_status(state).has_quorum:
+            hint = "if certificates have expired, run `etcdtui certs renew` first"
+            raise GuardRefused(
+                f"this round restarts the members, but {quorum_status(state).sentence()}", hint
+            )
+        notes += (*order_sentences(plan_order(state)), *check_restart(self.request.provider, state, nodes))
+        return change_steps(
+            self.request, [self._bundle_change(node, drop=drop) for node in nodes], Restart.ROLLING
+        )
+
+    def _bundle_changes(self, nodes: Iterable[str], *, drop: bool = False) -> list[NodeChange]:
+        return [change for node in nodes if (change := self._bundle_change(node, drop=drop)).paths]
+
+    def _bundle_change(self, node: str, *, drop: bool = False, keys: Sequence[list[str]] = ()) -> NodeChange:
+        inventory, ours = self.inventory, {*self.old, *self.new.values()}
+        shared = inventory.layouts[node].files if node and inventory.layouts[node].is_shared else ()
+        bundles = [
+            file.path
+            for file in inventory.member_cas | inventory.client_cas
+            if (file.node == node or file.path in shared) and ours & set(inventory.certificates(file))
+        ]
+        args: dict[str, Any] = {"bundles": bundles, "drop": drop, "keys": list(keys)}
+        args["old"] = [pem(ca).decode() for ca in self.old if keys]
+        what = "create the new CA" if keys else "drop the old CA" if drop else "trust the new CA"
+        paths = (*(path for _, path in keys), *bundles)
+        return NodeChange(
+            node, f"{what} on {sanitize(node) or 'this machine'}", paths, "certs.files", args=args
+        )
+
+    def _plan(self, title: str, steps: list[Step], notes: list[str], after: str) -> Plan:
+        message = f"round {self.round} of 3 is complete; {after or 'the CA is replaced'}"
+        file = store_directory(self.request.provider) / "rotation.json"
+        args = {"round": self.round, "message": message}
+        steps.append(Step("certs.round", args, f"record round {self.round}", f"update {file}", again=True))
+        consequences = (*notes, *([f"afterwards, {after}"] if after else []))
+        title = f"rotate the CA, round {self.round} of 3: {title}"
+        return make_plan(
+            self.request, ROTATE_CA.id, title, tuple(steps), consequences, (), dangerous=self.round == 3
+        )

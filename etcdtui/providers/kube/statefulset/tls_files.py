@@ -1,0 +1,105 @@
+"""Finds the Secrets and ConfigMaps from which a pod's TLS files are mounted."""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import posixpath
+import time
+from collections.abc import Mapping
+from typing import Any
+
+from etcdtui.errors import GuardRefused, NodeError, ProviderError
+from etcdtui.model.text import sanitize
+from etcdtui.providers.certificates import describe, load, public_key_of
+from etcdtui.providers.kube.statefulset.node_config import read_config
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.resources import container_of
+from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
+from etcdtui.providers.node_config import tls_paths
+from etcdtui.providers.reissue import pem, public_pem
+from etcdtui.providers.tls_files import PublicFile, TlsLayout
+
+Json = Mapping[str, Any]
+REFRESH_INTERVAL = 2.0
+
+
+def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> TlsLayout:
+    """See `HasTlsFiles.tls_layout`. The paths are ``secret/NAME/KEY`` and ``configmap/NAME/KEY``."""
+    reader, settings = provider.reader(), read_config(provider, node).settings
+    statefulset, objects = reader.api.get(reader.set_path), dict[str, Json]()
+
+    def data_of(source: str) -> Json:
+        if source not in objects:
+            kind, name = source.split("/")
+            objects[source] = reader.api.get(f"{reader.core}/{kind}s/{name}")
+        return without_backups(objects[source].get("data") or {})
+
+    paths = {}
+    for setting, path in tls_paths(settings).items():
+        sources = _sources(statefulset, posixpath.normpath(path))
+        source, key = next(((source, key) for source, key in sources if key in data_of(source)), ("", ""))
+        if not source:
+            raise NodeError(
+                f"{node}: {setting} {sanitize(path, 200)} is not mounted from a Secret or ConfigMap"
+            )
+        paths[setting] = f"{source}/{key}"
+    client_data = data_of(f"secret/{client_secret}") if client_secret else {}
+    files, refusal = {}, None
+    for source, content in objects.items():
+        if certificate := (content["metadata"].get("annotations") or {}).get(
+            "cert-manager.io/certificate-name"
+        ):
+            command = f"cmctl renew -n {reader.namespace} {sanitize(certificate)}"
+            refusal = GuardRefused(f"cert-manager manages {source}", f"run `{command}`")
+        for key, text in data_of(source).items():
+            data = base64.b64decode(text) if source.startswith("secret/") else text.encode()
+            files[f"{source}/{key}"] = PublicFile(pem(*load(data)), public_key_of(data).pem)
+    own = {path: file for path, file in files.items() if path.startswith(f"secret/{client_secret}/")}
+    chain = load(tls_in_secret(client_data, f"Secret {client_secret}").cert) if client_data else []
+    certs = [path for path, file in own.items() if chain and load(file.certificates) == chain]
+    keys = [path for path, file in own.items() if chain and file.public_key == public_pem(chain[0])]
+    cas = [
+        path for path, file in own.items() if any(describe(ca).is_ca for ca in load(file.certificates)[:1])
+    ]
+    return TlsLayout(
+        settings,
+        paths,
+        files,
+        tuple(zip(certs, keys, strict=False)),
+        tuple(cas),
+        is_shared=True,
+        refusal=refusal,
+    )
+
+
+def _sources(statefulset: Json, path: str) -> list[tuple[str, str]]:
+    """Return the objects, such as ``secret/NAME``, and their keys that may be mounted at a path."""
+    mounts = container_of(statefulset).get("volumeMounts") or ()
+    above = [mount for mount in mounts if f"{path}/".startswith(mount["mountPath"].rstrip("/") + "/")]
+    if not above:
+        return []
+    mount = max(above, key=lambda mount: len(mount["mountPath"]))
+    if mount.get("subPath") or mount.get("subPathExpr"):
+        raise GuardRefused(
+            f"{sanitize(path, 200)} is mounted with subPath, so running pods would never see a new file",
+            "mount the whole volume, or update the Secret yourself and run `etcdtui rolling-restart`",
+        )
+    volumes = statefulset["spec"]["template"]["spec"].get("volumes") or ()
+    volume: Json = next((volume for volume in volumes if volume["name"] == mount["name"]), {})
+    file, sources = posixpath.relpath(path, mount["mountPath"]), []
+    for entry in (volume.get("projected") or {}).get("sources") or [volume]:
+        for kind in ("secret", "configMap"):
+            if source := entry.get(kind):
+                keys = [item["key"] for item in source.get("items") or () if item["path"] == file]
+                name = f"{kind.lower()}/{source.get('secretName') or source['name']}"
+                sources += [(name, key) for key in (keys if source.get("items") else [file])]
+    return sources
+
+
+def refresh_mounts(provider: KubeProviderBase, node: str) -> None:
+    """Annotate a pod. The kubelet then updates its volumes at once, instead of within a minute or two."""
+    reader = provider.reader()
+    annotations = {"etcdtui/mounts-refreshed": str(int(time.time() // REFRESH_INTERVAL))}
+    with contextlib.suppress(ProviderError):
+        reader.api.patch(f"{reader.core}/pods/{node}", {"metadata": {"annotations": annotations}})

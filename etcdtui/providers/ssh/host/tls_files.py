@@ -1,0 +1,104 @@
+"""Locates the TLS files on a host, and signs with a CA key there. Private keys stay on the host."""
+
+from __future__ import annotations
+
+import posixpath
+
+from etcdtui.config.remote import HostTls
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.text import sanitize
+from etcdtui.providers.certificates import load
+from etcdtui.providers.node_config import KEY_SETTINGS, tls_paths
+from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.node_config import read_config
+from etcdtui.providers.tls_files import PublicFile, TlsLayout
+
+KUBEADM = "/etc/kubernetes/pki/etcd"
+KUBEADM_TIMEOUT = 120.0
+"""kubeadm first tries to read its configuration from the API server, which may be down."""
+_OWNERS = {
+    "k3s": "on each server run `systemctl stop k3s && k3s certificate rotate --service etcd && "
+    "systemctl start k3s`; for the CA, `k3s certificate rotate-ca`",
+    "RKE2": "on each server run `systemctl stop rke2-server && rke2 certificate rotate --service etcd && "
+    "systemctl start rke2-server`; for the CA, `rke2 certificate rotate-ca`",
+    "k0s": "on each controller run `k0s stop && k0s start`: k0s reissues them when it starts",
+    "OpenShift": "its etcd operator rotates them: see `oc get secrets -n openshift-etcd`",
+    "kOps": "its etcd-manager reissues them when it starts: run `kops rolling-update cluster --force`",
+}
+_KUBEADM_NAMES = {
+    f"{KUBEADM}/server.crt": "etcd-server",
+    f"{KUBEADM}/peer.crt": "etcd-peer",
+    f"{KUBEADM}/healthcheck-client.crt": "etcd-healthcheck-client",
+    "/etc/kubernetes/pki/apiserver-etcd-client.crt": "apiserver-etcd-client",
+}
+# Arguments: files and directories. Prints "@ PATH" for each file, its certificates, "%" and its public key.
+_SURVEY = r"""
+command -v kubeadm >/dev/null && echo kubeadm
+for given; do for file in "$given" "$given"/*; do
+    case $file in *.before-* | *.undone-* | *[!\ -~]*) continue;; esac
+    [ -f "$file" ] && [ -r "$file" ] && [ "$(wc -c < "$file")" -lt 1000000 ] || continue
+    printf '\n@ %s\n' "$file"
+    tr -d '@%' < "$file" | awk '
+        /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
+        on
+        /-----END/ && !/BEGIN/ { on = 0 }'
+    printf %%
+    ! grep -q 'PRIVATE KEY' "$file" || openssl pkey -pubout -passin pass: -in "$file" 2>/dev/null </dev/null
+done; done
+exit 0
+"""
+
+
+def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
+    """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
+    if (supervisor := host.etcd.supervisor) is not None and supervisor.name in _OWNERS:
+        raise GuardRefused(
+            f"{host.name}: {supervisor.name} manages these certificates", _OWNERS[supervisor.name]
+        )
+    host.shell.unlock()
+    config = read_config(host)
+    paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in tls_paths(config.settings).items()}
+    clients = [(client.cert, client.key)] if client.cert and client.key else []
+    is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"
+    if is_kubeadm:
+        clients += [(path, path.removesuffix("crt") + "key") for path in _KUBEADM_NAMES if "client" in path]
+    used = [*paths.values(), *(path for pair in clients for path in pair), *filter(None, [client.ca])]
+    places = dict.fromkeys([*used, *filter(None, map(posixpath.dirname, paths.values()))])
+    result = checked(host.shell.run_privileged(["sh", "-c", _SURVEY, "sh", *places], timeout=30.0), host.name)
+    tools, *sections = result.text.split("\n@ ")
+    files = {}
+    for section in sections:
+        path, _, content = section.partition("\n")
+        certificates, _, public_key = content.partition("%")
+        files[path] = PublicFile(certificates.encode(), public_key.encode())
+    for name, path in paths.items():
+        # `config` has the files as etcd sees them, which in a container may be other ones.
+        seen = config.files[name]
+        if path not in files or (
+            name not in KEY_SETTINGS and seen.pem and load(seen.pem) != load(files[path][0])
+        ):
+            reason = seen.error or seen.unchecked or "is only inside etcd's container"
+            raise NodeError(f"{host.name}: {name} {sanitize(path, 200)}: {reason}", "nothing was changed")
+    return TlsLayout(
+        config.settings,
+        paths,
+        files,
+        tuple(pair for pair in dict.fromkeys(clients) if set(pair) <= files.keys()),
+        (client.ca,) if client.ca in files else (),
+        kubeadm=_KUBEADM_NAMES if is_kubeadm and "kubeadm" in tools else None,
+    )
+
+
+def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:
+    """See `HasTlsFiles.sign_with`."""
+    host.shell.unlock()
+    argv = ["openssl", "dgst", "-sha256", "-passin", "pass:", "-sign", key_path]
+    what = f"{host.name}: cannot sign with {sanitize(key_path, 200)}"
+    return checked(host.shell.run_privileged(argv, stdin=data), what).out
+
+
+def kubeadm_renew(host: EtcdHost, name: str) -> None:
+    """See `HasKubeadm`."""
+    result = host.shell.sudo(["kubeadm", "certs", "renew", name], timeout=KUBEADM_TIMEOUT)
+    checked(result, f"{host.name}: kubeadm certs renew {name}")

@@ -1,0 +1,72 @@
+"""The capability to locate the TLS files of a node, so that they can be renewed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, NamedTuple, Protocol, runtime_checkable
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.facts import MemberSettings
+
+if TYPE_CHECKING:
+    from etcdtui.config.profiles import TlsPaths
+
+
+class PublicFile(NamedTuple):
+    """The public content of a file, in PEM format."""
+
+    certificates: bytes = b""
+    public_key: bytes = b""
+    """The public part of the private key in the file, if it has one."""
+
+
+@dataclass(frozen=True, slots=True)
+class TlsLayout:
+    """The TLS files of one node. All paths are those of `HasNodeFiles`."""
+
+    settings: MemberSettings
+    paths: Mapping[str, str]
+    """By the name of the setting, such as ``peer-cert-file``."""
+    files: Mapping[str, PublicFile]
+    """By path: the files that are in use, and their neighbors, among which the CA key may be."""
+    clients: tuple[tuple[str, str], ...] = ()
+    """The certificate and key of each client that belongs to the installation, such as etcdctl on a host."""
+    client_cas: tuple[str, ...] = ()
+    """The CA files of these clients."""
+    is_shared: bool = False
+    """Whether a path means the same file on all nodes, as a key of a Secret does."""
+    kubeadm: Mapping[str, str] | None = None
+    """kubeadm's name for each certificate by its path, if kubeadm is installed and created them."""
+    refusal: GuardRefused | None = None
+    """Set if another tool must renew the files."""
+
+
+@runtime_checkable
+class HasTlsFiles(Protocol):
+    """A provider whose certificates can be replaced. All methods raise ProviderError."""
+
+    def tls_layout(self, node: str) -> TlsLayout:
+        """Locate a node's TLS files. Changes nothing. Raises GuardRefused if they cannot be replaced."""
+
+    def local_tls(self) -> TlsPaths | None:
+        """Return the files on this machine with which etcdtui connects."""
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        """Sign data with a key of a node. A key on a host does not leave it."""
+
+
+@runtime_checkable
+class HasKubeadm(Protocol):
+    """A provider whose nodes may have kubeadm."""
+
+    def kubeadm_renew(self, node: str, name: str) -> None:
+        """Run ``kubeadm certs renew NAME``."""
+
+
+@runtime_checkable
+class MountsTlsFiles(Protocol):
+    """A provider whose nodes see a changed file only after a delay."""
+
+    def refresh_mounts(self, node: str) -> None:
+        """Ask for the node's files to be updated now. Never raises."""

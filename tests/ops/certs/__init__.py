@@ -1,0 +1,1 @@
+"""Tests of certificate renewal and CA rotation."""
