@@ -214,7 +214,7 @@ class ReadOnlyEtcd:
         for name in READ_CALLS:
             if name != "target":
                 setattr(self, name, getattr(inner, name))
-        self._target = lambda: inner.target
+        self._target: Callable[[], Target] = lambda: inner.target
 
     @property
     def target(self) -> Target:

@@ -105,7 +105,7 @@ def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, byt
     except EtcdtuiError:
         files.restore_files(node, args["paths"], args["backup"])
         raise
-    return {}
+    return {path: content for path in before if (content := files.read_file(node, path))}
 
 
 def handshake(provider: Provider, url: str) -> bytes:
