@@ -1,4 +1,4 @@
-"""Why a cluster is unhealthy, and the exit code that says so."""
+"""Lists the problems of an unhealthy cluster and chooses the exit code."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _BAD = (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED)
 
 
 def problems(snapshot: ClusterSnapshot) -> list[str]:
-    """Return why a cluster is unhealthy, most important first."""
+    """Return the cluster's problems, most important first."""
     found = []
     quorum = quorum_status(snapshot)
     if not snapshot.rows:

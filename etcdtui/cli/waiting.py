@@ -1,4 +1,4 @@
-"""The command `wait`, which ends once a cluster is healthy, has quorum or has a leader."""
+"""The `wait` command, which exits once a cluster is healthy, has quorum or has a leader."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ CONDITIONS: dict[str, Callable[[ClusterSnapshot], list[str]]] = {
     "quorum": _without_quorum,
     "leader": _without_leader,
 }
-"""Conditions by name; each function returns what is still missing."""
+"""The conditions by name. Each function returns the problems that still prevent its condition."""
 
 
 def wait(args: argparse.Namespace) -> int:
@@ -53,7 +53,7 @@ def wait(args: argparse.Namespace) -> int:
 
         stop = Stop()
         work = partial(_reply, args.condition, stop)
-        # Each may take any time, so that none may have to wait for another.
+        # A wait can take any time, so all clusters must run in parallel.
         return run_on_each(profiles, args, work, at_once=len(profiles), patient=True, stop=stop)
     missing = ["not read yet"]
     try:
@@ -81,11 +81,11 @@ def _until(
     stop: threading.Event,
     name: str = "",
 ) -> ClusterSnapshot:
-    """Return a snapshot in which the condition holds, or the last one once `stop` is set.
+    """Return a cluster state that meets the condition, or the last state once `stop` is set.
 
     Args:
-        missing: gets what is still missing.
-        name: of the cluster, for messages; empty for the only one.
+        missing: updated in place with the problems that still prevent the condition.
+        name: the cluster's prefix for messages; empty if there is only one cluster.
     """
     reported = False
     while True:

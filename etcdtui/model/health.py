@@ -12,14 +12,14 @@ from etcdtui.model.text import sanitize
 
 @dataclass(frozen=True, slots=True)
 class EndpointHealth:
-    """``etcdctl endpoint health`` of one endpoint."""
+    """The result of ``etcdctl endpoint health`` for one endpoint."""
 
     endpoint: str
     name: str
     health: bool | None
     """None if it was not checked: a learner serves no linearizable reads, or a load balancer hides it."""
     took: float | None = None
-    """Seconds the linearizable read took."""
+    """Duration of the linearizable read in seconds."""
     error: str = ""
     note: str = ""
     """Additional information that is not an error, such as ``learner``."""
@@ -35,7 +35,7 @@ class Remedy(NamedTuple):
     options: tuple[tuple[str, str], ...] = ()
     """Names of the action's fields and their values, as an operator would type them."""
     override: bool = False
-    """Whether it may be offered with ``--override``. After planning: whether it needs that."""
+    """Before planning: whether ``--override`` is allowed. After planning: whether it is required."""
 
     @property
     def key(self) -> str:
@@ -51,27 +51,27 @@ class Finding:
     """The name of the rule: ``leader agreement``, ``alarms``, ``quorum``, ..."""
     severity: Severity
     message: str
-    """One line."""
+    """A one-line description."""
     remedy: str = ""
-    """ID of the offered action; empty for none. Until the planner was asked, it is the first candidate."""
+    """ID of the offered action, or empty. Before planning, it is the first candidate."""
     row: str = ""
     """`EndpointRow.key` of the affected member; empty if the finding concerns the whole cluster."""
     cause: str = ""
     """The cause in a sentence; empty for the usual cause of the rule."""
     follows: str = ""
-    """`check` of the finding that this one is a consequence of; empty for a root cause."""
+    """`check` of the finding that caused this finding; empty for a root cause."""
     candidates: tuple[Remedy, ...] = ()
-    """Actions that fix the problem, the best first. The first one that can be planned is offered."""
+    """Actions that fix the problem, best first. The first action that can be planned is offered."""
     manual: str = ""
     """The command or instruction to show if no candidate can be planned."""
     details: tuple[str, ...] = ()
-    """More lines, shown behind Enter in the console and included in JSON."""
+    """Additional lines. The console shows them on Enter, and JSON output includes them."""
     refusals: tuple[str, ...] = ()
-    """Why the planner refused each candidate, if it refused all of them."""
+    """The planner's reason for refusing each candidate, if it refused all of them."""
 
     @property
     def remedies(self) -> tuple[Remedy, ...]:
-        """The candidates. A finding that has only `remedy` and `row` has that one candidate."""
+        """The candidates, or a single remedy built from `remedy` and `row` if there are none."""
         return self.candidates or ((Remedy(self.remedy, self.row),) if self.remedy else ())
 
     @property
@@ -87,7 +87,7 @@ class HealthReport:
     endpoints: tuple[EndpointHealth, ...]
     findings: tuple[Finding, ...]
     wall_time: float
-    """Unix seconds when it ran."""
+    """Time of the run, in Unix seconds."""
 
     @property
     def healthy(self) -> bool:
@@ -99,7 +99,7 @@ class HealthReport:
         )
 
     def objects(self) -> list[dict[str, Json]]:
-        """Return the endpoints as JSON, etcdctl's keys (endpoint, health, took, error) and the name."""
+        """Return the endpoints as JSON objects with etcdctl's keys, plus ``name`` and ``note``."""
         return [
             {
                 "endpoint": e.endpoint,

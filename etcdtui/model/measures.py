@@ -1,4 +1,4 @@
-"""Performance figures of a member, of its last minute and quarter of an hour, from its metrics."""
+"""A member's performance figures for the last minute and the last 15 minutes, computed from its metrics."""
 
 from __future__ import annotations
 
@@ -6,63 +6,64 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 MINUTE = 60.0
-"""Seconds that speeds are measured over: shorter, and the slowest of a hundred is the slowest of all."""
+"""Window in seconds for latencies and rates. A shorter window has too few samples for a p99."""
 QUARTER = 900.0
-"""Seconds that rare things are counted over, as etcd's own alerts do."""
+"""Window in seconds for rare events, the same as in etcd's own alerts."""
 SLOW_FSYNC, SLOW_COMMIT = 0.5, 0.25
-"""Seconds: the limits of etcd's own alerts for the 99th percentile."""
+"""The p99 latency thresholds of etcd's own alerts, in seconds."""
 
 
 @dataclass(frozen=True, slots=True)
 class Measures:
-    """Performance figures of a member. None: not known, or nothing of the kind happened."""
+    """A member's performance figures. A value is None if it is unknown or there were no samples."""
 
     at: float
-    """Monotonic seconds."""
+    """Time of the scrape, in monotonic seconds."""
     member: str = ""
     """Hex ID of the member that served the metrics. Behind a load balancer it can be any member."""
     started: float | None = None
-    """Unix seconds when its process started."""
+    """Start time of the etcd process, in Unix seconds."""
     seconds: float = 0.0
-    """How much of the last minute the speeds and rates are of; 0 before the second reading."""
+    """Length of the period that the latencies and rates cover; 0 until the second scrape."""
     fsync: float | None = None
-    """Seconds within which 99 % of the log's writes reached the disk."""
+    """p99 WAL fsync latency in seconds."""
     slow_fsyncs: tuple[int, int] = (0, 0)
-    """How many took longer than `SLOW_FSYNC`, and how many there were."""
+    """The number of fsyncs slower than `SLOW_FSYNC`, and the total number."""
     commit: float | None = None
-    """Seconds within which 99 % of the database's commits were done."""
+    """p99 backend commit latency in seconds."""
     slow_commits: tuple[int, int] = (0, 0)
     round_trips: Mapping[str, float] = field(default_factory=dict)
-    """Mean seconds to each peer, by its ID in hex."""
+    """Mean round-trip time in seconds to each peer, by hex ID."""
     active_peers: frozenset[str] | None = None
-    """IDs in hex of the peers that it is connected to; None where it has none to tell of."""
+    """Hex IDs of the connected peers; None if the member does not publish this metric."""
     lost_messages: Mapping[str, float] = field(default_factory=dict)
-    """Messages a second that did not reach a peer, by its ID in hex."""
+    """Failed sends per second to each peer, by hex ID."""
     proposals: float | None = None
-    """Committed a second."""
+    """Committed proposals per second."""
     calls: float = 0.0
-    """gRPC calls of the last minute."""
+    """Number of gRPC requests in the last minute."""
     failed_calls: float = 0.0
     leader_changes: float = 0.0
-    """In the last quarter of an hour."""
+    """Number of leader changes in the last 15 minutes."""
     size: float | None = None
-    """Bytes of the database, as `in_use` and `quota`."""
+    """Database size in bytes. `in_use` and `quota` are in bytes too."""
     in_use: float | None = None
     quota: float | None = None
     growth: float | None = None
-    """Bytes a second that came into use in the last quarter of an hour; None for less than half of it."""
+    """Growth of `in_use` in bytes per second over 15 minutes; None until half of that time has been observed.
+    """
     memory: float | None = None
-    """Resident bytes."""
+    """Resident memory in bytes."""
     own_memory: float | None = None
-    """Bytes that the system cannot take back from it, as it can those of the database file."""
+    """Bytes of memory that the kernel cannot reclaim. Excludes the memory-mapped database file."""
     files: float | None = None
     max_files: float | None = None
     received: float | None = None
-    """Bytes a second from clients."""
+    """Bytes per second received from clients."""
     watchers: float | None = None
     slow_watchers: float | None = None
     keys: float | None = None
     compact_revision: float | None = None
     """The revision of the last compaction. Zero or negative if the store was never compacted."""
     clock: tuple[float, float] | None = None
-    """Seconds that its clock is ahead of ours, at least and at most."""
+    """Lower and upper bound in seconds of how far the member's clock is ahead of the local clock."""

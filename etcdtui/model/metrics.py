@@ -1,7 +1,7 @@
-"""What a member publishes on `/metrics`, and how it did between two readings of them.
+"""Parses a member's `/metrics` and computes performance figures from two scrapes.
 
-Why a parser of our own: of 1,700 lines some 100 matter, and a general one takes 60 times as long, for each
-member and reading. Families come sorted by name, so one pass finds them.
+Only about 100 of the 1,700 lines are needed, and a general parser takes 60 times as long for each scrape, so
+this module has its own. etcd sorts the families by name, so one pass finds them all.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from functools import lru_cache
 from etcdtui.model.measures import MINUTE, QUARTER, SLOW_COMMIT, SLOW_FSYNC, Measures
 
 Series = Mapping[tuple[str, ...], float]
-"""Values of one family by what distinguishes them: the suffix of the name, then the values of the labels."""
+"""The values of one metric family. The key is the suffix of the sample name, followed by the label values."""
 
 FSYNC = "etcd_disk_wal_fsync_duration_seconds"
 COMMIT = "etcd_disk_backend_commit_duration_seconds"
@@ -50,26 +50,26 @@ _WANTED = tuple(
     )
 )
 MOST = 5000
-"""Series of a member with a value; a real one has some hundred of these families."""
+"""Limit of non-zero series per member. A real member has a few hundred in the wanted families."""
 _LABEL = re.compile(rb'\w+="((?:[^"\\]|\\.)*)"')
 
 
 @dataclass(frozen=True, slots=True)
 class Scrape:
-    """One reading of `/metrics`; a series whose value is 0 is left out."""
+    """One scrape of `/metrics`. Series with the value 0 are omitted."""
 
     at: float
-    """Monotonic seconds."""
+    """Time of the scrape, in monotonic seconds."""
     families: Mapping[str, Series]
 
     def value(self, family: str) -> float | None:
-        """Return the sum of a family's values; None where the member does not publish it."""
+        """Return the sum of a family's values, or None if the member does not publish it."""
         series = self.families.get(family)
         return None if series is None else math.fsum(series.values())
 
 
 def parse(text: bytes, at: float) -> Scrape:
-    """Return the wanted families. Raises ValueError if a number is none, or there are too many."""
+    """Parse the wanted families. Raises ValueError for an invalid number or too many series."""
     families: dict[str, Series] = {}
     position = 0
     for name in _WANTED:
@@ -93,7 +93,7 @@ def _series(family: str, lines: Iterable[bytes]) -> Iterator[tuple[tuple[str, ..
 
 @lru_cache(maxsize=2 * MOST)
 def _key(family: str, text: bytes) -> tuple[str, ...]:
-    """Return the key of a series: the same object for all readings, of which many are kept."""
+    """Return the key of a series. It is cached so that the many retained scrapes share one object."""
     sample, _, labels = text.partition(b"{")
     suffix = sample[len(family) :].decode(errors="replace")
     return (suffix, *(value.decode(errors="replace") for value in _LABEL.findall(labels)))
@@ -101,12 +101,12 @@ def _key(family: str, text: bytes) -> tuple[str, ...]:
 
 def _number(text: bytes) -> float:
     number = float(text)
-    # Larger ones cannot be added up.
+    # Summing larger values could overflow.
     return number if abs(number) < 1e100 else 0.0
 
 
 def _bound(text: str) -> float:
-    """Return the upper bound of a bucket; what is none counts as infinite."""
+    """Return the upper bound of a bucket, or infinity if the text is not a number."""
     try:
         return float(text)
     except ValueError:
@@ -115,18 +115,18 @@ def _bound(text: str) -> float:
 
 @dataclass(frozen=True, slots=True)
 class Period:
-    """What happened between two scrapes of one run of a member."""
+    """The period between two scrapes of the same etcd process."""
 
     before: Scrape
     after: Scrape
 
     @property
     def seconds(self) -> float:
-        """Return how long it was."""
+        """The length of the period."""
         return self.after.at - self.before.at
 
     def increase(self, family: str, *labels: str) -> float:
-        """Return by how much a counter grew; only its series with these labels, where some are given."""
+        """Return a counter's increase. If labels are given, only the matching series are included."""
         return math.fsum(
             value - self._old(family, key)
             for key, value in self.after.families.get(family, {}).items()
@@ -134,14 +134,14 @@ class Period:
         )
 
     def rate(self, family: str) -> float | None:
-        """Return how much a counter grew a second; None where the member does not publish it."""
+        """Return a counter's increase per second, or None if the member does not publish it."""
         return self.increase(family) / self.seconds if family in self.after.families else None
 
     def _old(self, family: str, key: tuple[str, ...]) -> float:
         return self.before.families.get(family, {}).get(key, 0.0)
 
     def buckets(self, family: str) -> Sequence[tuple[float, float]]:
-        """Return upper bounds of a histogram, ascending, each with how many of the period were within it."""
+        """Return a histogram's ascending upper bounds, each with its cumulative count for the period."""
         found = [
             (_bound(key[-1]), value - self._old(family, key))
             for key, value in self.after.families.get(family, {}).items()
@@ -150,9 +150,9 @@ class Period:
         return sorted(found)
 
     def quantile(self, share: float, family: str) -> float | None:
-        """Return the bound within which this share of the period was; None if nothing was observed.
+        """Return the upper bound of the bucket that contains a quantile, or None without observations.
 
-        The last bound is infinite: then it is the one before.
+        For the +Inf bucket, return the highest finite bound.
         """
         buckets = self.buckets(family)
         if not buckets or buckets[-1][1] <= 0:
@@ -163,7 +163,7 @@ class Period:
         return bounds[0] if math.isfinite(bounds[0]) else max(finite, default=None)
 
     def slower(self, family: str, bound: float) -> tuple[int, int]:
-        """Return how many observations took longer than a bound, and how many there were."""
+        """Return the number of observations above a bound, and the total number."""
         buckets = self.buckets(family)
         if not buckets:
             return 0, 0
@@ -187,11 +187,11 @@ _FAILURES = frozenset(
     ("Unknown", "FailedPrecondition", "ResourceExhausted", "Internal", "Unavailable", "DataLoss",
      "DeadlineExceeded")
 )  # fmt: skip
-"""gRPC codes that etcd's own alerts count; the others are answers."""
+"""The gRPC codes that etcd's own alerts treat as failures. Other codes are normal responses."""
 
 
 def measure(scrapes: Sequence[Scrape]) -> Measures:
-    """Return how a member does, from its scrapes of the last quarter of an hour, oldest first."""
+    """Compute a member's performance figures from its scrapes of the last 15 minutes, oldest first."""
     last = scrapes[-1]
     run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
     minute = Period(_since(run, last.at - MINUTE), last)
@@ -239,7 +239,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
 
 
 def keep(scrapes: Sequence[Scrape], new: Scrape) -> tuple[Scrape, ...]:
-    """Return the scrapes that `measure` needs later: all of the last minute, and one of each before it."""
+    """Return the scrapes to retain for `measure`: all of the last minute, and one per minute before that."""
     recent = [s for s in scrapes if new.at - s.at <= MINUTE + 10]
     old = [s for s in scrapes if MINUTE + 10 < new.at - s.at <= QUARTER]
     thinned: list[Scrape] = []
@@ -250,7 +250,7 @@ def keep(scrapes: Sequence[Scrape], new: Scrape) -> tuple[Scrape, ...]:
 
 
 def _since(run: Sequence[Scrape], moment: float) -> Scrape:
-    """Return the last scrape before a moment, else the first."""
+    """Return the last scrape at or before `moment`, or the first scrape if there is none."""
     return next((s for s in reversed(run) if s.at <= moment), run[0])
 
 
@@ -274,7 +274,7 @@ def _member(scrape: Scrape) -> str:
 
 def _active_peers(scrape: Scrape) -> frozenset[str] | None:
     series = scrape.families.get(ACTIVE_PEERS)
-    # Its labels are the member itself and the peer.
+    # The labels are the IDs of the member and of the peer.
     return None if series is None else frozenset(key[2] for key in series if len(key) > 2)
 
 

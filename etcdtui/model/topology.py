@@ -1,4 +1,4 @@
-"""Joins members, nodes and readings into the rows of the endpoint table."""
+"""Joins members, nodes and poll results into the rows of the endpoint table."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def _shares(a: Iterable[str], b: Iterable[str]) -> bool:
 
 
 def _evidence(member: Member, node: Node) -> tuple[bool, bool, bool]:
-    """Return whether they share a peer URL, a client URL, a name: the best evidence first."""
+    """Return whether a member and a node share a peer URL, a client URL and a name (strongest first)."""
     return (
         _shares(node.peer_urls, member.peer_urls),
         _shares(node.client_urls, member.client_urls),
@@ -30,9 +30,9 @@ def _ports(urls: Iterable[str]) -> set[int | None]:
 def _is_of_another_cluster(
     node: Node, member: Member, readings: Mapping[str, Reading], listed: set[int]
 ) -> bool:
-    """Return whether a node runs another etcd than a member of the same name.
+    """Return whether a node belongs to another cluster although it has the same name as a member.
 
-    It answers as a member that is not listed, or has other ports altogether.
+    That is the case if it responds with an unlisted member ID, or if all its ports differ.
     """
     statuses = [readings[url].status for url in node.client_urls if url in readings]
     if any(status is not None and status.member_id not in listed for status in statuses):
@@ -68,7 +68,7 @@ def _nodes_of(
 def _urls_of(
     member: Member, node: Node | None, readings: Mapping[str, Reading], listed: set[int]
 ) -> tuple[list[str], str]:
-    """Return the URLs a member is read at, the best first, and why there is none.
+    """Return the URLs at which a member is polled, best first, and the reason if there are none.
 
     A URL at which another listed member responds is skipped even if this member advertises it. It is common
     that all members advertise ``http://localhost:2379``.
@@ -94,13 +94,13 @@ def _urls_of(
 def join_rows(
     members: Iterable[Member], nodes: Iterable[Node], readings: Mapping[str, Reading]
 ) -> tuple[EndpointRow, ...]:
-    """Join members, nodes and readings into the table's rows.
+    """Join members, nodes and poll results into the table's rows.
 
-    Every member has a row, in the member list's order by name; then the endpoints that no member
-    claims (before the member list is known, or foreign ones); then nodes without a member.
+    First come the members, sorted by name. Then come endpoints without a member, because the member list is
+    not known yet or they belong to another cluster. Nodes without a member come last.
 
     Args:
-        readings: by endpoint URL.
+        readings: the poll results by endpoint URL.
     """
     rows: list[EndpointRow] = []
     nodes = tuple(nodes)
@@ -130,7 +130,7 @@ def join_rows(
 
 
 def mark_unreachable(rows: Iterable[EndpointRow], seeds: Collection[str]) -> tuple[EndpointRow, ...]:
-    """Return the rows of a cluster with a confirmed quorum: its silent members are unknown, not down.
+    """Mark unresponsive members as unknown instead of down. For a cluster with a confirmed quorum.
 
     Args:
         seeds: the endpoints that the operator named. They are expected to respond, so they are never hidden.
@@ -174,7 +174,7 @@ def _unclaimed(
 
 
 def moved(row: EndpointRow | None, snapshot: ClusterSnapshot) -> str | None:
-    """Return the new key of a row of an earlier snapshot if it changed, as when its member became known."""
+    """Return a row's new key if it has changed, for example because its member became known."""
     if row is None or snapshot.row_by_key(row.key) is not None:
         return None
     for new in snapshot.rows:

@@ -1,4 +1,4 @@
-"""The one version parser, with comparisons, and what is known to be wrong with releases."""
+"""Parses and compares etcd versions, and lists their known issues."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from functools import cache
 
 
 class Version(tuple[int, ...]):
-    """The numbers of a release (3.5.1) or of a minor version (3.5); compares with plain tuples."""
+    """A full version (3.5.1) or a minor version (3.5). Can be compared with plain tuples."""
 
     __slots__ = ()
 
@@ -23,34 +23,34 @@ class Version(tuple[int, ...]):
 
 
 OLDEST_PATCHED = Version((3, 5, 0))
-"""Since June 2026 releases before it get no more patches."""
+"""Older versions have received no patches since June 2026."""
 _VERSION = re.compile(r"v?(\d+)\.(\d+)(?:\.(\d+))?")
 
 
 def parse_version(text: str) -> Version | None:
-    """Return the version that a text such as ``3.5.1`` or ``v3.6.0-rc.1`` begins with, None for none.
+    """Parse the version at the start of a text such as ``3.5.1`` or ``v3.6.0-rc.1``; None if there is none.
 
-    A pre-release counts as its release.
+    A pre-release suffix is ignored.
     """
     found = _VERSION.match(text)
     return Version((int(found[1]), int(found[2]), int(found[3] or 0))) if found else None
 
 
 def minor_version(text: str) -> Version:
-    """Return the minor version that a version string belongs to, which is an empty tuple if unreadable."""
+    """Return the minor version of a version string, or an empty tuple if it cannot be parsed."""
     return (parse_version(text) or Version()).minor
 
 
 def version_key(text: str) -> tuple[Version, bool]:
-    """Return the key to sort version strings by: unreadable ones first, a pre-release before its release."""
+    """Return a sort key for version strings: invalid ones first, and a pre-release before its release."""
     return parse_version(text) or Version(), "-" not in text
 
 
 def range_of(ranges: str, version: Version) -> tuple[Version, Version | None] | None:
-    """Return the range that a release is in, without its end if that is open; None if it is in none.
+    """Return the range that contains a version, or None. The end of an open range is None.
 
     Args:
-        ranges: each from its first release to the first one after it: ``3.5.0<3.5.3 3.6.0<``.
+        ranges: ranges with an inclusive start and an exclusive end, such as ``3.5.0<3.5.3 3.6.0<``.
     """
     for each in ranges.split():
         first, end = map(parse_version, each.split("<"))
@@ -61,17 +61,17 @@ def range_of(ranges: str, version: Version) -> tuple[Version, Version | None] | 
 
 @dataclass(frozen=True, slots=True)
 class _Issue:
-    """What may go wrong with some releases."""
+    """A known bug or vulnerability of some etcd versions."""
 
     text: str
-    """What they do, after ``etcd 3.5.1``."""
+    """The description, worded to follow ``etcd 3.5.1``."""
     releases: str
-    """Those that have it, as `range_of` takes them: each range ends with the release that fixes it."""
+    """The affected versions in the format of `range_of`. Each range ends at the version with the fix."""
     notices: str = ""
-    """Under which numbers it was published, for a security notice."""
+    """The IDs of the security advisories, if any."""
 
     def fixed(self, version: Version) -> Version | None:
-        """Return the release that fixes it; None if this one does not have it."""
+        """Return the version with the fix, or None if `version` is not affected."""
         found = range_of(self.releases, version)
         return found[1] if found else None
 
@@ -108,7 +108,7 @@ _ISSUES = (
     _Issue("can bring removed members back once it is upgraded to 3.6", "3.5.0<3.5.26"),
     _Issue("can hide events from watchers during a compaction", "0.0<3.4.36 3.5.0<3.5.18"),
     _Issue("can answer with old data while the leader changes", "0.0<3.4.42 3.5.0<3.5.28 3.6.0<3.6.9"),
-    # Security notices: github.com/etcd-io/etcd/security/advisories.
+    # Security advisories: github.com/etcd-io/etcd/security/advisories.
     _Issue(
         "lets clients call some APIs without authentication",
         "0.0<3.4.42 3.5.0<3.5.28 3.6.0<3.6.9",
@@ -150,13 +150,14 @@ _ISSUES = (
     ),
     _Issue("accepts a certificate instead of a password", "3.2.0<3.2.26 3.3.0<3.3.11", "CVE-2018-16886"),
 )
-"""The worst first: data, service, security. From etcd's changelogs and notices up to 3.5.36, 3.6.17 and
-3.7.4, without those of its dependencies. New ones belong here, and nowhere else."""
+"""The known issues, most severe first: data loss, availability, security. Taken from etcd's changelogs and
+advisories up to 3.5.36, 3.6.17 and 3.7.4, excluding issues of its dependencies. Add new issues only here.
+"""
 
 
 @cache
 def known_issues(version: Version) -> tuple[str, ...]:
-    """Return all that is known to be wrong with a release, and where it is fixed; the worst first."""
+    """Return a version's known issues and the versions that fix them, most severe first."""
     return tuple(
         f"{issue.text} ({issue.notices}{', ' if issue.notices else ''}fixed in {fixed})"
         for issue in _ISSUES
@@ -172,17 +173,17 @@ def first_fixed(version: Version) -> Version:
 
 
 def known_defect(version: Version) -> str:
-    """Return the worst of the known issues of a release; empty if it has none."""
+    """Return a version's most severe known issue, or "" if it has none."""
     return next(iter(known_issues(version)), "")
 
 
 def forces_soundly(version: Version) -> bool:
-    """Return whether ``--force-new-cluster`` keeps all writes of a release and removes all other members."""
+    """Return whether this version's ``--force-new-cluster`` keeps all writes and removes all other members."""
     return _FORCED.fixed(version) is None
 
 
 def learner_fault(versions: Iterable[Version]) -> str:
-    """Return why no member should join a cluster of these releases as a learner; empty if it may."""
+    """Return the reason that learners are unsafe in a cluster with these versions, or "" if they are safe."""
     known = sorted(versions)
     if known and known[0] < (3, 4, 0):
         return "learners require etcd 3.4 or newer"
@@ -196,17 +197,17 @@ def learner_fault(versions: Iterable[Version]) -> str:
 
 
 def promotes_by_update(versions: Iterable[Version]) -> Version | None:
-    """Return which of these releases makes a learner a voter when its peer URLs change; None if none does."""
+    """Return the first of these versions that promotes a learner when its peer URLs change, or None."""
     return next((version for version in versions if _PROMOTED_BY_UPDATE.fixed(version)), None)
 
 
 def safe_defrag(version: Version) -> Version | None:
-    """Return the release that fixes defragmentation, where this one corrupts a member that catches up."""
+    """Return the fixed version if defragmenting `version` can corrupt a member that is catching up."""
     return _DEFRAG_WHILE_CATCHING_UP.fixed(version)
 
 
 def defrag_defects(version: Version) -> tuple[str, ...]:
-    """Return what may go wrong when a member of this release is defragmented; nothing for a fixed one."""
+    """Return the known defragmentation bugs of a version."""
     out = []
     if fixed := safe_defrag(version):
         out.append(f"can corrupt a member that is catching up (fixed in {fixed}): it is waited for first")

@@ -30,7 +30,7 @@ _NO_LEARNER = "rpc not supported for learner"
 _REDIAL_INTERVAL = 0.1
 """Seconds between two attempts while the endpoint is not connected."""
 _RETRY_INTERVAL = 0.025
-"""Seconds between two attempts while there is no leader, etcd's client's back-off."""
+"""Seconds between two attempts while there is no leader, the same as in etcd's client."""
 _DEADLINE = "context deadline exceeded"
 """etcdctl's message for a request that timed out."""
 
@@ -47,11 +47,11 @@ def check(
     """Check all endpoints in parallel, within dial_timeout + timeout seconds.
 
     Args:
-        reader_of: the connection to an endpoint, by its URL as the rows have it; may raise EtcdtuiError.
+        reader_of: returns the connection for a row's endpoint URL; may raise EtcdtuiError.
         dial_timeout: seconds to retry while an endpoint refuses the connection.
-        timeout: seconds for the reads of one endpoint, etcdctl's --command-timeout.
-        wall_time: Unix seconds to stamp the report with.
-        told: called with the result of each endpoint as it comes, from another thread.
+        timeout: seconds for the reads of one endpoint, like etcdctl's --command-timeout.
+        wall_time: the report's timestamp, in Unix seconds.
+        told: called from another thread with each endpoint's result as soon as it is available.
     """
     rows = [row for row in snapshot.rows if row.endpoint]
     results: dict[str, EndpointHealth] = {}
@@ -71,7 +71,7 @@ def check(
 def add_provider_findings(
     polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterSnapshot
 ) -> tuple[Finding, ...]:
-    """Return the polled findings plus the provider's findings. Known issues stay one finding."""
+    """Return the polled findings plus the provider's findings. Known issues are merged into one finding."""
     try:
         own = provider.findings(snapshot) if isinstance(provider, Inspected) else ()
     except EtcdtuiError as error:

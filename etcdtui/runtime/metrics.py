@@ -1,4 +1,4 @@
-"""Reads the metrics of the endpoints beside their status, and keeps what measuring them needs."""
+"""Scrapes the metrics of the endpoints and retains the scrapes that are needed to compute rates."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from etcdtui.model.measures import Measures
 from etcdtui.model.metrics import Scrape, keep, measure, parse
 
 AGAIN = 60.0
-"""Seconds until an endpoint that gave no metrics is asked again."""
+"""Seconds until a failed scrape is retried."""
 
 
 class MetricsReader:
-    """The measures of all endpoints; each endpoint has a thread of its own that reads it.
+    """Scrapes metrics and stores the measures of all endpoints. Each endpoint's worker calls `read`.
 
     Args:
-        every: seconds between two readings of an endpoint.
+        every: seconds between two scrapes of an endpoint.
     """
 
     def __init__(self, every: float) -> None:
@@ -29,14 +29,14 @@ class MetricsReader:
         self._measures: dict[str, Measures] = {}
         self._due: dict[str, float] = {}
         self.errors: dict[str, str] = {}
-        """Why the metrics could not be read, by endpoint."""
+        """The error of the last scrape, by endpoint."""
 
     def measures(self) -> Mapping[str, Measures]:
         """Return the latest measures by endpoint."""
         return dict(self._measures)
 
     def read(self, url: str, reader: EtcdReader, timeout: float) -> None:
-        """Read an endpoint if it is due; one that gives no metrics has none."""
+        """Scrape an endpoint if it is due. A failure is recorded in `errors`."""
         now, asked = time.monotonic(), time.time()
         if now < self._due.get(url, 0):
             return
@@ -64,12 +64,13 @@ class MetricsReader:
 def _clock(
     date: str, asked: float, answered: float, before: tuple[float, float] | None
 ) -> tuple[float, float] | None:
-    """Return how far a member's clock is ahead of ours, at least and at most; None if it does not tell.
+    """Return bounds for how far a member's clock is ahead of ours, or None without a valid Date header.
 
-    It tells whole seconds. Each reading meets another part of them, so that several say it more precisely.
+    The header has a resolution of one second. Scrapes hit different fractions of a second, so intersecting
+    their bounds narrows the result.
 
     Args:
-        before: what earlier readings have said.
+        before: the bounds from earlier scrapes.
     """
     try:
         server_time = parsedate_to_datetime(date).timestamp()
@@ -78,5 +79,5 @@ def _clock(
     least, most = server_time - answered, server_time + 1 - asked
     if before is not None and max(least, before[0]) <= min(most, before[1]):
         return max(least, before[0]), min(most, before[1])
-    # The first one, or one of the clocks was set.
+    # This is the first scrape, or one of the clocks was adjusted.
     return least, most

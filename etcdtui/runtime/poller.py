@@ -1,10 +1,10 @@
-"""Reads the endpoints side by side and publishes snapshots.
+"""Polls the endpoints in parallel and publishes the cluster state.
 
-Every tick wakes the workers of all endpoints. The member list is read again only when a member has applied
-something since (it changes by no other way), or after `SLOW` seconds. Alarms are taken from the
-statuses: listing them is a raft proposal, which watching must not cause. The end of a member, which
-`etcdtui.etcd.rpc.disconnects` notices at once, wakes everything before the next tick. While no leader is
-known the ticks come every `HURRY` seconds, so that the new one shows as soon as it is elected.
+Every tick wakes the workers of all endpoints. The member list can only change through a raft entry, so it is
+read again only after a member has applied an entry, or after `MEMBER_LIST_INTERVAL`. Alarms come from the
+status responses, because listing them is a raft proposal and monitoring must not cause writes. When
+`etcdtui.etcd.rpc.disconnects` reports a closed connection, all workers wake before the next tick. While no
+leader is known, ticks use `ELECTION_POLL_INTERVAL`, so that a new leader is shown as soon as it is elected.
 """
 
 from __future__ import annotations
@@ -66,15 +66,15 @@ if TYPE_CHECKING:
     from etcdtui.runtime.metrics import MetricsReader
 
 HURRY = 0.05
-"""Seconds between readings while an election seems under way."""
+"""Seconds between polls while an election seems to be in progress."""
 HURRY_FOR = 10.0
-"""Seconds it may last before the ordinary pace returns."""
+"""Seconds of fast polling after which the normal interval applies again."""
 SLOW = 10.0
-"""Seconds after which the member list is read again though nothing was applied."""
+"""Seconds after which the member list is read again even if no raft entry was applied."""
 GRACE = 0.3
-"""Seconds a tick waits for slower endpoints, as over SSH, unless something has changed."""
+"""Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
 DEADLINES_PER_READING = 4
-"""Deadlines that a reading may last, a lost route included, before its endpoint counts as unknown."""
+"""Number of request timeouts that a poll, including reconnects, may take before the endpoint is unknown."""
 TOO_BUSY = "this machine is too busy to read it in time"
 _ON_DEMAND = ("alarms", "cross")
 """Side workers that do not run with every poll."""
@@ -83,16 +83,16 @@ _T = TypeVar("_T")
 
 
 class Poller:
-    """Reads a cluster until closed.
+    """Polls a cluster until it is closed.
 
-    Nothing is called while its lock is held that may wait or take another one: connections are made and
-    closed outside. See "Locks" in ``docs/architecture.md``.
+    Code that holds the poller's lock must not block or take another lock, so connections are opened and
+    closed outside of it. See "Locks" in ``docs/architecture.md``.
 
     Args:
-        provider: its `dial` and `nodes` are called from workers.
-        publish: receives every snapshot, one after the other, in a shared thread.
+        provider: the workers call its `dial` and `nodes` methods.
+        publish: called with each new cluster state, in order, on a shared thread.
         refresh: seconds between ticks.
-        timeout: deadline of every call in seconds.
+        timeout: timeout of each request in seconds.
     """
 
     def __init__(
@@ -113,14 +113,14 @@ class Poller:
         self._apis: dict[str, EtcdReader] = {}
         self._refusals = Refusals(provider)
         self._workers: dict[str, Worker] = {}
-        """Those of the endpoints, by URL."""
+        """The worker of each endpoint, by URL."""
         self._side: dict[str, Worker] = {}
-        """Those that read members, alarms and nodes."""
+        """The workers that read the member list, alarms and nodes, and run the cross-checks."""
         self._next_tick = _NEVER
         self._turns = Worker(self._turn, self._side_failed("poller"))
-        """Does what is due."""
+        """The worker that runs `_turn`."""
         self._turn_at = _FOREVER
-        """When the next turn is to begin."""
+        """Monotonic time of the next call of `_turn`."""
         self._lateness = Lateness()
         self._tick_began = _NEVER
         self._publish_at: float | None = None
@@ -128,7 +128,7 @@ class Poller:
         self._applied: tuple[int, int] = (-1, -1)
         self._members_woken = _NEVER
         self._held_until: float | None = None
-        """Until when publishing waits for the cross-checks."""
+        """Monotonic time until which publishing waits for the cross-checks."""
         self._compare_all = False
         self.refused_remedies: frozenset[str] = frozenset()
         self._seq = 0
@@ -136,15 +136,15 @@ class Poller:
         self._waiting = 0
         self._closed = False
         self.metrics: MetricsReader | None = None
-        """Reads the metrics too, where somebody wants them."""
+        """If set, the poller also scrapes the metrics."""
         self.facts: ClusterFacts | None = None
         self.backups: BackupState | None = None
-        """What is known of the cluster's snapshots."""
+        """The state of the cluster's backups."""
 
-    # -- start and end ---------------------------------------------------------------------
+    # -- start and stop --------------------------------------------------------------------
 
     def start(self) -> None:
-        """Start reading; does not block."""
+        """Start polling. Does not block."""
         with self._cv:
             work = {"members": self._read_members, "alarms": self._read_alarms, "cross": self._cross_check}
             if isinstance(self.provider, HasNodes):
@@ -157,7 +157,7 @@ class Poller:
             self.provider.on_change(self._read_at_once)
 
     def close(self) -> None:
-        """Stop reading and close all connections; does not block."""
+        """Stop polling and close all connections. Does not block."""
         with self._cv:
             self._closed = True
             workers = [self._turns, *self._workers.values(), *self._side.values()]
@@ -173,11 +173,11 @@ class Poller:
 
     @property
     def patience(self) -> float:
-        """Return the seconds after which an endpoint that is still being read counts as unknown."""
+        """Seconds after which an endpoint with an unfinished poll is reported as unknown."""
         return DEADLINES_PER_READING * self.timeout + 2
 
     def refresh_now(self) -> None:
-        """Read everything now, also endpoints that refuse us; does not block."""
+        """Poll all endpoints now, including endpoints that rejected our credentials. Does not block."""
         self._refusals.ask_now()
         with self._cv:
             self._wake_all(again=True)
@@ -189,9 +189,10 @@ class Poller:
             self._due(time.monotonic())
 
     def fresh(self, timeout: float, *, compare_all: bool = False) -> ClusterSnapshot:
-        """Return a snapshot whose readings all started after this call.
+        """Return a cluster state that only contains polls started after this call.
 
-        Blocks for at most `timeout` seconds; what has not been read again by then is unknown in it.
+        Blocks for at most `timeout` seconds. Endpoints that have not responded by then are reported as
+        unknown.
 
         Args:
             compare_all: whether to compare the revisions of all members even if they look consistent.
@@ -200,7 +201,7 @@ class Poller:
         deadline = asked + timeout
         with self._cv:
             self._wake_all(again=True)
-            # Workers wake this condition only when something is to be published, or somebody waits for them.
+            # Workers notify the condition only while this counter is positive.
             self._waiting += 1
             while True:
                 late = [
@@ -230,14 +231,14 @@ class Poller:
         if api is made:
             made.on_disconnect(self._read_at_once)
         else:
-            # Another thread was faster.
+            # Another thread connected first.
             made.close()
         return api
 
-    # -- the turns -------------------------------------------------------------------------
+    # -- scheduling ------------------------------------------------------------------------
 
     def _turn(self) -> None:
-        """Do what is due, and come back for what is due next."""
+        """Run the tick and publish the state if they are due, then schedule the next call."""
         try:
             with self._cv:
                 now = time.monotonic()
@@ -262,20 +263,20 @@ class Poller:
                 self._turn_by(min(self._next_tick, self._publish_at or self._next_tick))
 
     def _turn_by(self, when: float) -> None:
-        """See that a turn begins at that time, or earlier. Requires the lock."""
+        """Schedule `_turn` to run no later than `when`. Requires the lock."""
         when = max(when, time.monotonic())
         if when < self._turn_at and not self._closed:
             self._turn_at = when
             SHARED.run_at(when, partial(self._turns.wake, again=True))
 
     def _hanging(self, since: float) -> set[str]:
-        """Return the workers whose reading began before that and has not ended: their results are old."""
+        """Return the workers whose current poll started before `since`. Their results are stale."""
         workers = {**self._workers, **self._side}
         return {n for n, w in workers.items() if w.running_since is not None and w.running_since < since}
 
     def _tick(self, now: float) -> None:
         self._tick_began, self._next_tick = now, now + self.refresh
-        # Many clusters that were opened together take turns after their first tick.
+        # Jitter the first tick, so that clusters that were opened together do not all poll at once.
         share = random.uniform(0.2, 1) if self._seq == 0 else 1.0  # noqa: S311
         self._next_tick = now + share * self._pace(now)
         if self.paused:
@@ -320,7 +321,7 @@ class Poller:
         self._side["members"].wake(again=True)
 
     def _read_at_once(self) -> None:
-        """Wake all workers before the next tick: a member has ended, or a node has changed."""
+        """Wake all workers before the next tick, because a connection closed or a node changed."""
         with self._cv:
             if not self._closed and not self.paused:
                 self._wake_all(again=True)
@@ -347,10 +348,10 @@ class Poller:
 
         return failed
 
-    # -- the readings ----------------------------------------------------------------------
+    # -- polling ---------------------------------------------------------------------------
 
     def _match_workers(self) -> None:
-        """Start and stop workers to match the endpoints to read. Requires the lock."""
+        """Start and stop workers so that each endpoint to poll has one. Requires the lock."""
         known = self._known
         # An endpoint is dropped as a duplicate only once it is known to be the same process.
         keep = {
@@ -371,7 +372,7 @@ class Poller:
                 worker.wake()
 
     def _hang_up(self, url: str) -> Callable[[], None]:
-        """Return what closes the connection to an endpoint that is not read any more."""
+        """Return a callback that closes the connection to an endpoint that is no longer polled."""
 
         def close() -> None:
             with self._cv:
@@ -401,14 +402,14 @@ class Poller:
         return read
 
     def _call(self, url: str, purpose: str, call: Callable[[EtcdReader], _T]) -> _T:
-        """Call an endpoint, unless it has just refused us; again where the credentials were replaced."""
+        """Send a request, unless the endpoint just rejected our credentials. Retry if they were replaced."""
         key = f"{purpose} {url}"
         self._refusals.check(key)
         while True:
             try:
                 answer = call(self.api(url))
             except (CertificateRefused, LoginRefused) as error:
-                # The open connection would present the same ones again and again.
+                # The open connection would keep presenting the rejected credentials.
                 self._disconnect(url)
                 if not self._refusals.add(key, error):
                     raise
@@ -427,7 +428,7 @@ class Poller:
 
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
         if isinstance(error, DeadlineExceeded) and self._lateness.excuses(self.timeout):
-            # Unknown, not down: healthy clusters would lose their quorum on a busy jump host.
+            # Report unknown, not down: on a busy jump host, healthy clusters would appear to lose quorum.
             error = NotYet(TOO_BUSY)
         self._store(url, lambda old: lost(old, error, time.monotonic()))
 
@@ -449,7 +450,7 @@ class Poller:
                 # A load balancer has switched to another member.
                 self._match_workers()
             if changed:
-                # Show it without waiting for the slower endpoints of this tick.
+                # Publish the change without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)
                 if self._pace(time.monotonic()) < self.refresh:
                     self._next_tick = min(self._next_tick, time.monotonic() + HURRY)
@@ -457,21 +458,22 @@ class Poller:
                     self._match_workers()
 
     def _refresh_members(self, status: EndpointStatus | None) -> None:
-        """Read the member list again if it may have changed; without a status, if it is not known."""
+        """Reload the member list if it may have changed. Without a status, load it only if it is unknown."""
         with self._cv:
             seen = applied_last(self._known.readings.values()) if status is not None else self._applied
             again = self._known.members_error and not self._known.members_denied
             old = again and time.monotonic() - self._members_woken >= self.refresh
             lacking = old or not (self._known.members_known or self._known.members_denied)
-            # It is lower after another cluster has taken the place of this one.
+            # Compare with !=, because the index goes down when another cluster replaces this one.
             if seen != self._applied or (lacking and not self._side["members"].busy):
                 self._applied = seen
                 self._wake_members(time.monotonic())
 
     def _ask(self, call: Callable[[EtcdReader], _T]) -> tuple[_T | None, EtcdtuiError | None, str]:
-        """Call the most up-to-date endpoint; return its answer or the error, and its URL.
+        """Send a request to the most up-to-date endpoint. Return the response, the error and the URL.
 
-        Some releases refuse the status to a user who may read the member list.
+        Endpoints that denied the status request are tried too: some etcd versions deny it to a user who may
+        read the member list.
         """
         with self._cv:
             known = self._known
@@ -506,7 +508,7 @@ class Poller:
                 self._match_workers()
 
     def _start_cross_checks(self, since: float) -> bool:
-        """Start the cross-checks if results are needed that are newer than `since`. Requires the lock."""
+        """Start the cross-checks if results newer than `since` are needed. Requires the lock."""
         known, worker = self._known, self._side.get("cross")
         known.cross = cross_checks.without_outdated(known)
         if worker is None:
@@ -552,10 +554,10 @@ class Poller:
                 self._known.nodes = nodes
             self._match_workers()
 
-    # -- the snapshot ----------------------------------------------------------------------
+    # -- the cluster state -----------------------------------------------------------------
 
     def _snapshot(self, late: set[str], waited: float) -> ClusterSnapshot:
-        """Return the current snapshot; readings of `late` workers are unknown. Requires the lock."""
+        """Return the current state, with the results of `late` workers as unknown. Requires the lock."""
         known = self._known
         readings = dict(known.readings)
         for url in late & readings.keys():

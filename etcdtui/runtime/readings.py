@@ -1,4 +1,4 @@
-"""What the poller has read, what follows from it, and which endpoints it has to read."""
+"""The poller's state, and functions that derive alarms, revisions and the endpoints to poll from it."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class CrossCheckResults:
 
     quorum_confirmed: bool = False
     quorum_read_at: float = float("-inf")
-    """When the last linearizable read began, in monotonic seconds."""
+    """Start time of the last linearizable read, in monotonic seconds."""
     gaps: tuple[RevisionGap, ...] = ()
     clones: frozenset[str] = frozenset()
     """URLs of processes that have the member ID of another endpoint."""
@@ -60,10 +60,10 @@ def is_proxy_list(members: Collection[Member]) -> bool:
 
 
 def answered(previous: Reading, status: EndpointStatus, began: float, ended: float) -> Reading:
-    """Return the reading of an endpoint that responded."""
+    """Build the `Reading` for an endpoint that responded."""
     rtt = ended - began
     if not previous.answered:
-        # The first call also pays for the connection: it is no measure of the network.
+        # The first request includes connection setup, so it is excluded from the mean round-trip time.
         return Reading(None, status, "", rtt, ended, ended, answering_since=ended)
     since = previous.answering_since if _same_member(previous, status) else ended
     mean = rtt if previous.mean_rtt is None else previous.mean_rtt + (rtt - previous.mean_rtt) / 8
@@ -75,10 +75,10 @@ def _same_member(previous: Reading, status: EndpointStatus) -> bool:
 
 
 def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
-    """Return the reading of an endpoint that did not respond, with its last status.
+    """Build the `Reading` for an endpoint that did not respond, keeping its last status.
 
-    It is not permitted if a permission is missing; unknown without a route to the node, with a refused
-    certificate or without a token; otherwise it is down.
+    The state is NOT_PERMITTED if a permission is missing. It is UNKNOWN if there is no route to the node, the
+    certificate was rejected or there is no token. Otherwise it is DOWN.
     """
     if isinstance(error, NotPermitted):
         outcome = State.NOT_PERMITTED
@@ -103,10 +103,10 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
 def wanted_urls(
     seeds: Iterable[str], members: Iterable[Member], readings: Mapping[str, Reading]
 ) -> tuple[str, ...]:
-    """Return the endpoints to read, one per member where possible.
+    """Return the endpoints to poll, one per member where possible.
 
-    A member that answers at one URL is read only there; one that does not is tried at every client URL it
-    advertises. Seeds stay, whether they answer or not, unless they lead to a member that is read already.
+    A member that responds at one URL is polled only there. Other members are tried at every client URL they
+    advertise. Seeds are always kept, unless they lead to a member that is already polled.
     """
     seeds = tuple(seeds)
     wanted: dict[str, None] = {}
@@ -154,8 +154,8 @@ def before_3_4(readings: Iterable[Reading]) -> bool:
 
 
 def applied_last(readings: Iterable[Reading]) -> tuple[int, int]:
-    """Return raft term and applied index of the member that has applied most; zeros if none answers."""
-    # etcd 3.3 reports the committed index alone.
+    """Return the highest raft term and applied index of the responding members, or zeros."""
+    # etcd 3.3 reports only the committed index.
     applied = (
         (s.raft_term, s.raft_index if s.raft_applied_index is None else s.raft_applied_index)
         for s in _answers(readings)
@@ -172,10 +172,10 @@ def unsettled(readings: Iterable[Reading]) -> bool:
 
 
 def current_revision(readings: Iterable[Reading]) -> tuple[float, int] | None:
-    """Return the highest revision and when it was read (monotonic seconds).
+    """Return the highest revision and the monotonic time at which it was read.
 
-    Members answer from what they have applied: the highest is the nearest to the truth. Answers of
-    different clusters tell nothing together.
+    Each member reports the revision it has applied, so the highest is the most current. Returns None if the
+    responses come from different clusters.
     """
     answers = [(r.answered_at, r.answer) for r in readings]
     known = [(at, s.revision) for at, s in answers if at is not None and s is not None]

@@ -1,7 +1,7 @@
-"""The change lock: a key with a lease in etcd that keeps other consoles from changing the cluster.
+"""The change lock: an etcd key with a lease that stops other consoles from changing the cluster.
 
-A loss of quorum does not end it: without a leader no lease expires, and a new leader extends every lease by
-its full TTL (``server/lease/lessor.go``, Promote).
+The lock survives a loss of quorum: leases do not expire without a leader, and a new leader extends every
+lease by its full TTL (``server/lease/lessor.go``, Promote).
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.providers.base import Lockable, boottime
 
 CALL = 1.5
-"""Seconds a call to etcd about the lock may take."""
+"""Timeout in seconds for each lock request to etcd."""
 T = TypeVar("T")
 
 
 def candidates(snapshot: ClusterSnapshot) -> Iterator[int]:
-    """Yield the IDs of the voters that answer, the leader first."""
+    """Yield the IDs of the responding voters, starting with the leader."""
     rows = [row for row in snapshot.rows if row.reading.answered and row.endpoint and row.is_voter]
     leader = snapshot.leader_id
     for row in sorted(rows, key=lambda row: row.member_id != leader):
@@ -43,9 +43,10 @@ def candidates(snapshot: ClusterSnapshot) -> Iterator[int]:
 
 
 def ask(context: Context, call: Callable[[EtcdWriter], T]) -> T:
-    """Call the voters one after the other and return the first answer. Raises EtcdError.
+    """Try a request on each voter in turn and return the first response. Raises EtcdError.
 
-    What etcd refuses on one member it refuses on all, unless that is due to an election.
+    A rejected request is not tried on other members, because they would reject it too, unless an election
+    caused the rejection.
     """
     error = EtcdError("no endpoint answers")
     for member in candidates(context.snapshot()):
@@ -61,20 +62,20 @@ def ask(context: Context, call: Callable[[EtcdWriter], T]) -> T:
 
 
 def may_succeed_later(error: EtcdError) -> bool:
-    """Return whether another try, or another member, may help: there was no answer, or an election."""
+    """Return whether a retry may succeed: the member did not respond, is overloaded or has no leader."""
     if isinstance(error, Refused):
         return is_transient(error) or error.details.startswith("etcdserver: too many requests")
     return not error.details.startswith("etcdserver:")
 
 
 def find(context: Context, key: str) -> tuple[KeyValue | None, LockOwner | None]:
-    """Return the lock's key and owner, by a linearizable read; None if it is free. Raises EtcdError."""
+    """Return the lock's key and owner from a linearizable read, or Nones if it is free. Raises EtcdError."""
     kv = ask(context, lambda api: api.get(key.encode(), CALL))
     return kv, None if kv is None else LockOwner.decode(kv.value)
 
 
 def remaining(context: Context, kv: KeyValue) -> int | None:
-    """Return the seconds until the lease of a key ends unless renewed; None if unknown."""
+    """Return the remaining TTL of a key's lease in seconds, or None if it is unknown."""
     try:
         return ask(context, lambda api: api.lease_ttl(kv.lease, CALL)) if kv.lease else None
     except EtcdError:
@@ -88,14 +89,14 @@ def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
 
 
 ELECTION_WAIT = 4.0
-"""Seconds to retry calls about the lock while enough voters answer, as during an election."""
+"""Seconds to retry lock requests while enough voters respond, for example during an election."""
 _PAUSE = 0.2
 _ROUNDS = 5
 UNPROTECTED = "other consoles can make changes meanwhile"
 
 
 class LockUnknown(GuardRefused):
-    """The cluster has a leader, and yet the owner of its lock is unknown; the operator may override it."""
+    """The cluster has a leader, but the lock's owner cannot be read. The operator may override this."""
 
     overridable = True
 
@@ -110,7 +111,7 @@ class _Taken(Exception):
 
 
 def check_lock(lock: ChangeLock, context: Context) -> Verdict:
-    """Return whether a plan could take the lock, for its review. Changes nothing; blocks for some seconds."""
+    """Check for the review whether a plan could take the lock. Read-only; may block for a few seconds."""
     check = Check("change-lock", {"key": lock.key})
     if not lock.enabled:
         return Verdict(check, True, f"{UNPROTECTED}: the change lock is switched off", warning=True)
@@ -134,13 +135,13 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
 
 
 def _unwritable(snapshot: ClusterSnapshot) -> str:
-    """Return why the cluster accepts no writes, so that the lock cannot be written; empty if it may."""
+    """Return the reason that the cluster cannot accept the lock write, or "" if it can."""
     figures = quorum_status(snapshot)
     if not snapshot.answers:
         return "no endpoint answers"
     if snapshot.cluster_id is None:
         return "without a leader no member issues a token, and the lock cannot be written"
-    # If enough voters answer and none is healthy, there is an election, which is soon over.
+    # If enough voters respond but none is healthy, an election is in progress and will finish soon.
     too_few = sum(row.reading.answered for row in snapshot.voters) < figures.quorum
     if figures.known and too_few and not figures.confirmed:
         return f"without a quorum the lock cannot be written ({figures.sentence()})"
@@ -154,11 +155,11 @@ def _cannot_write(lock: ChangeLock, error: EtcdError) -> str:
 
 
 def _patiently(context: Context, call: Callable[[], T]) -> T:
-    """Return the result of a call about the lock, retried during an election.
+    """Run a lock request, and retry it during an election.
 
     Raises:
-        EtcdError: the lock cannot be used: there is no quorum, no space or no permission.
-        LockUnknown: the cluster has a leader, and yet all tries failed.
+        EtcdError: the lock is unusable because of missing quorum, space or permissions.
+        LockUnknown: the cluster has a leader, but all attempts failed.
     """
     deadline = time.monotonic() + ELECTION_WAIT
     while True:
@@ -183,12 +184,12 @@ def held(
     *,
     overridden: bool = False,
 ) -> Iterator[HeldLock]:
-    """Hold the lock for a plan. Raises GuardRefused if another console has it, or may have it.
+    """Hold the lock for a plan. Raises GuardRefused if another console holds it or may hold it.
 
     Args:
-        lock: None to use no lock and to report nothing.
-        note: called with what protects the plan, at the beginning and whenever that changes.
-        overridden: whether to go on where the owner of the lock is unknown.
+        lock: None disables locking and reporting.
+        note: called with a description of the plan's protection, at the start and whenever it changes.
+        overridden: whether to continue if the lock's owner is unknown.
     """
     holding = HeldLock(lock, plan, context, note)
     try:
@@ -199,7 +200,7 @@ def held(
 
 
 class HeldLock:
-    """The lock of one plan."""
+    """The change lock as held by one plan."""
 
     def __init__(
         self, lock: ChangeLock | None, plan: Plan, context: Context, note: Callable[[str], None]
@@ -218,10 +219,10 @@ class HeldLock:
         self._ended = threading.Event()
         self._renewal: threading.Thread | None = None
 
-    # -- the runner's calls ----------------------------------------------------------------
+    # -- called by the runner --------------------------------------------------------------
 
     def begin(self, overridden: bool) -> None:
-        """Take the lock, or report why nothing protects the plan. Raises GuardRefused."""
+        """Take the lock, or report that the plan runs unprotected. Raises GuardRefused."""
         if not self._lock.enabled:
             if not self._quiet:
                 self._note(f"{UNPROTECTED}: the change lock is switched off")
@@ -254,13 +255,13 @@ class HeldLock:
             self._note(f"{UNPROTECTED}: {problem}{why}")
 
     def check(self, snapshot: ClusterSnapshot) -> str:
-        """Return why the plan must not go on to its next step; empty if it may.
+        """Return the reason to stop the plan before its next step, or "" to continue.
 
-        Without a quorum only the nodes can be locked. Where even that fails the plan goes on: it may repair
-        the cluster. A lock that was lost is taken again if it is free.
+        Without quorum, only the nodes can be locked. If that is impossible too, the plan continues, because
+        it may repair the cluster. A lost lock is taken again if it is free.
 
         Args:
-            snapshot: a fresh one.
+            snapshot: a freshly polled cluster state.
         """
         if not self._lock.enabled or boottime() - self._asked < 1.0:
             return ""
@@ -288,7 +289,7 @@ class HeldLock:
         return ""
 
     def release(self) -> None:
-        """Release the lock; if that fails, it ends with its lease."""
+        """Release the lock. If that fails, the lock expires with its lease."""
         self._nodes.release()
         self._ended.set()
         if self._renewal is not None:
@@ -300,7 +301,7 @@ class HeldLock:
     # -- the lock itself -------------------------------------------------------------------
 
     def _confirm(self) -> None:
-        """Check that the plan still has the lock; take it again if free. Raises _Taken or EtcdError."""
+        """Check that the plan still holds the lock, and retake it if free. Raises _Taken or EtcdError."""
         kv, holder = find(self._context, self._lock.key)
         if kv is not None and holder == self._holder and kv.lease == self._lease:
             self._asked = boottime()
@@ -329,10 +330,10 @@ class HeldLock:
         raise EtcdError(f"the lock {sanitize(self._lock.key)} changes too fast")
 
     def _stale(self, holder: LockOwner) -> bool:
-        """Return whether a lock has no owner any more: its process has ended, or its key is old data.
+        """Return whether a lock is abandoned: its process has exited, or the key is left over in old data.
 
-        A lock that is older than this plan is old data in a cluster which the plan creates, or starts again
-        while it has the nodes locked: whoever stopped them could not delete the key.
+        A lock older than this plan is a leftover if the plan creates the cluster, or restarts it while
+        holding the node locks. The plan that stopped the nodes could not delete the key.
         """
         own_cluster = self._founds is not None and self._context.snapshot().cluster_id == self._founds
         brought_back = self._began_without and self._nodes.held
@@ -360,7 +361,7 @@ class HeldLock:
         return ask(self._context, lambda api: api.lease_keep_alive(lease, CALL))
 
     def _renew(self) -> None:
-        """Renew the lease until the plan ends. Failures are retried; `check` notices a lost lock."""
+        """Renew the lease until the plan finishes. Failures are retried; `check` detects a lost lock."""
         pause = self._lock.ttl / 3
         while not self._ended.wait(pause):
             lease, sent, pause = self._lease, boottime(), self._lock.ttl / 3

@@ -1,7 +1,7 @@
-"""How the effect of a step is verified.
+"""Verifications, which check that a plan step had its intended effect.
 
-The runner evaluates a verification on fresh snapshots until it succeeds, has become hopeless or times
-out. A new one is one function with `@verification` on it.
+The runner evaluates a verification on fresh cluster states until it succeeds, fails permanently or times out.
+To add one, decorate a function with `@verification`.
 """
 
 from __future__ import annotations
@@ -18,15 +18,15 @@ from etcdtui.ops.engine.plan import Args, Check
 
 @dataclass(frozen=True, slots=True)
 class CheckResult:
-    """What a verification finds in one snapshot."""
+    """The result of evaluating a verification once."""
 
     done: bool
     text: str
-    """What was reached, or what is still missing."""
+    """Describes the state that was reached, or the condition that is still unmet."""
     lost: bool = False
-    """Whether waiting is hopeless."""
+    """Whether the verification has failed permanently, so that waiting longer cannot help."""
     stable_for: float = 0.0
-    """Seconds for which `done` or `lost` must hold without a break before the step ends."""
+    """Seconds for which `done` or `lost` must stay true before the step finishes."""
 
 
 Verification = Callable[[Args, ClusterSnapshot], CheckResult]
@@ -44,7 +44,7 @@ def verification(name: str) -> Callable[[Verification], Verification]:
 
 
 def run_check(check: Check, snapshot: ClusterSnapshot) -> CheckResult:
-    """Return what a verification finds in a snapshot; one that this version does not know is hopeless."""
+    """Evaluate a verification. An unknown verification name fails permanently."""
     function = VERIFICATIONS.get(check.name)
     if function is None:
         return CheckResult(
@@ -54,7 +54,7 @@ def run_check(check: Check, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def _find(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow | None, Node | None]:
-    """Return the row and the node of ``member`` (an ID, may be absent) and ``node`` (a name)."""
+    """Return the row and the node for the arguments ``member`` (an optional ID) and ``node`` (a name)."""
     member = args.get("member")
     row = snapshot.row_of_member(member) if member is not None else None
     if row is None:
@@ -64,7 +64,7 @@ def _find(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow | None, No
 
 
 def _not_running(node: Node | None, name: str) -> CheckResult | None:
-    """Return why a node is not running; None when it is."""
+    """Return a failed result if the node is not running, otherwise None."""
     if node is None:
         return CheckResult(False, f"node {sanitize(name)} is not listed")
     if node.run_state.has_ended:
@@ -74,9 +74,9 @@ def _not_running(node: Node | None, name: str) -> CheckResult | None:
 
 
 def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
-    """Return how many voters answer or have a running process, and how many a quorum needs.
+    """Return the number of voters that respond or have a running process, and the quorum size.
 
-    Without a member list, as while all nodes are down, every node counts as a voter.
+    Without a member list, for example while all nodes are down, every node is treated as a voter.
     """
     if not snapshot.members_known:
         return sum(n.run_state.may_serve for n in snapshot.nodes), quorum_of(len(snapshot.nodes))
@@ -89,9 +89,10 @@ def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
 
 @verification("member-healthy")
 def _member_healthy(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the node runs and its member answers and agrees on the leader.
+    """Check that the node is running and that its member responds and agrees on the leader.
 
-    While too few members run for a quorum none can be healthy; then a process that keeps running is enough.
+    While too few members are running for a quorum, no member can be healthy, so a process that stays up
+    passes.
 
     Args: ``node``, ``member`` (ID or None).
     """
@@ -119,7 +120,7 @@ def _member_healthy(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
-    """Return who has started nodes again while they were stopped; None if nobody has."""
+    """Return a failed result if something else restarted the stopped nodes, otherwise None."""
     back = [node for node in nodes if node is not None and node.set_back]
     text = f"{', '.join(sanitize(node.name) for node in back)}: {sanitize(back[0].set_back)}" if back else ""
     return CheckResult(False, f"{text}: have that changed first", lost=True) if back else None
@@ -127,12 +128,12 @@ def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
 
 @verification("member-down")
 def _member_down(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the node's process has ended, or its service manager has replaced it by another.
+    """Check that the node's process has exited, or that its service manager has replaced it.
 
     Args: ``node``, ``member`` (ID or None); ``pid`` or ``run`` (`Node.run`) of the old process, if known.
     """
     row, node = _find(args, snapshot)
-    # A process that was killed is meant to come back.
+    # A killed process is expected to be restarted.
     if "run" not in args and (undone := undone_stop([node])):
         return undone
     pid = args.get("pid")
