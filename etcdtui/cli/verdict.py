@@ -13,31 +13,31 @@ _BAD = (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED)
 
 def problems(snapshot: ClusterSnapshot) -> list[str]:
     """Return the cluster's problems, most important first."""
-    found = []
+    messages = []
     quorum = quorum_status(snapshot)
     if not snapshot.rows:
-        found.append("no endpoints")
+        messages.append("no endpoints")
     elif snapshot.behind_proxy:
-        found += [] if quorum.confirmed else ["a linearizable read through the gRPC proxy failed"]
+        messages += [] if quorum.confirmed else ["a linearizable read through the gRPC proxy failed"]
     elif not snapshot.members_known:
         reason = sanitize(snapshot.members_error)
-        found.append("cannot read the member list" + (f": {reason}" if reason else ""))
+        messages.append("cannot read the member list" + (f": {reason}" if reason else ""))
     if quorum.known and quorum.voters and not quorum.has_quorum:
-        found.append(quorum.sentence())
+        messages.append(quorum.sentence())
     if lost := [sanitize(row.name) for row in cut_off(snapshot)]:
-        found.append(f"{', '.join(lost)} cut off from the leader: {sanitize(views(snapshot))}")
-    found += [
+        messages.append(f"{', '.join(lost)} cut off from the leader: {sanitize(views(snapshot))}")
+    messages += [
         f"{sanitize(row.name)} is {row.state.value} ({sanitize(row.reading.reason)})"
         for row in snapshot.rows
         if row.state in _BAD and (row.member or row.endpoint) and row.reading.route is not Route.HIDDEN
     ]
-    found += [f.message for check in (identity, revisions) for f in check(snapshot) if f.is_problem]
-    found += [
+    messages += [f.message for check in (identity, revisions) for f in check(snapshot) if f.is_problem]
+    messages += [
         f"alarm {sanitize(a.kind)} on {sanitize(snapshot.label(a.member_id))}" for a in snapshot.alarms or ()
     ]
     if snapshot.provider_error:
-        found.append(sanitize(snapshot.provider_error))
-    return found
+        messages.append(sanitize(snapshot.provider_error))
+    return messages
 
 
 def is_out_of_service(snapshot: ClusterSnapshot) -> bool:

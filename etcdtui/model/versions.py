@@ -32,8 +32,8 @@ def parse_version(text: str) -> Version | None:
 
     A pre-release suffix is ignored.
     """
-    found = _VERSION.match(text)
-    return Version((int(found[1]), int(found[2]), int(found[3] or 0))) if found else None
+    match = _VERSION.match(text)
+    return Version((int(match[1]), int(match[2]), int(match[3] or 0))) if match else None
 
 
 def minor_version(text: str) -> Version:
@@ -52,8 +52,8 @@ def range_of(ranges: str, version: Version) -> tuple[Version, Version | None] | 
     Args:
         ranges: ranges with an inclusive start and an exclusive end, such as ``3.5.0<3.5.3 3.6.0<``.
     """
-    for each in ranges.split():
-        first, end = map(parse_version, each.split("<"))
+    for bounds in ranges.split():
+        first, end = map(parse_version, bounds.split("<"))
         if first is not None and first <= version and (end is None or version < end):
             return first, end
     return None
@@ -72,8 +72,8 @@ class _Issue:
 
     def fixed(self, version: Version) -> Version | None:
         """Return the version with the fix, or None if `version` is not affected."""
-        found = range_of(self.releases, version)
-        return found[1] if found else None
+        affected = range_of(self.releases, version)
+        return affected[1] if affected else None
 
 
 _KILLED_WHILE_DEFRAGMENTED = _Issue("can diverge when killed while it is defragmented", "3.5.0<3.5.6")

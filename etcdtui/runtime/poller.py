@@ -65,9 +65,9 @@ if TYPE_CHECKING:
     from etcdtui.model.facts import ClusterFacts
     from etcdtui.runtime.metrics import MetricsReader
 
-HURRY = 0.05
+ELECTION_POLL_INTERVAL = 0.05
 """Seconds between polls while an election seems to be in progress."""
-HURRY_FOR = 10.0
+ELECTION_POLL_WINDOW = 10.0
 """Seconds of fast polling after which the normal interval applies again."""
 SLOW = 10.0
 """Seconds after which the member list is read again even if no raft entry was applied."""
@@ -225,14 +225,14 @@ class Poller:
             api = self._apis.get(url)
         if api is not None:
             return api
-        made = self.provider.dial(url)
+        new_api = self.provider.dial(url)
         with self._cv:
-            api = self._apis.setdefault(url, made)
-        if api is made:
-            made.on_disconnect(self._read_at_once)
+            api = self._apis.setdefault(url, new_api)
+        if api is new_api:
+            new_api.on_disconnect(self._read_at_once)
         else:
             # Another thread connected first.
-            made.close()
+            new_api.close()
         return api
 
     # -- scheduling ------------------------------------------------------------------------
@@ -298,7 +298,11 @@ class Poller:
             return self.refresh
         if self._unsettled_since is None:
             self._unsettled_since = now
-        return min(HURRY, self.refresh) if now - self._unsettled_since < HURRY_FOR else self.refresh
+        return (
+            min(ELECTION_POLL_INTERVAL, self.refresh)
+            if now - self._unsettled_since < ELECTION_POLL_WINDOW
+            else self.refresh
+        )
 
     def _due(self, when: float) -> None:
         if self._publish_at is None or when < self._publish_at:
@@ -330,7 +334,7 @@ class Poller:
         with self._cv:
             now = time.monotonic()
             others = [*self._workers.values(), *self._side.values()]
-            if not any(each.busy for each in others if each is not worker):
+            if not any(other.busy for other in others if other is not worker):
                 self._due(now)
             elif self._publish_at is None:
                 self._due(max(now, self._tick_began + GRACE))
@@ -453,7 +457,7 @@ class Poller:
                 # Publish the change without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)
                 if self._pace(time.monotonic()) < self.refresh:
-                    self._next_tick = min(self._next_tick, time.monotonic() + HURRY)
+                    self._next_tick = min(self._next_tick, time.monotonic() + ELECTION_POLL_INTERVAL)
                 if new.answered != old.answered and self._known.members_known:
                     self._match_workers()
 

@@ -144,8 +144,8 @@ def alarms_in(readings: Iterable[Reading]) -> tuple[Alarm, ...] | None:
     answers = [status for status in _answers(readings) if status.cluster_id]
     if not answers:
         return None
-    found = {Alarm(int(m[1]), m[2]) for s in answers for e in s.errors for m in _ALARM.finditer(e)}
-    return tuple(sorted(found, key=lambda a: (a.member_id, a.kind)))
+    alarms = {Alarm(int(m[1]), m[2]) for s in answers for e in s.errors for m in _ALARM.finditer(e)}
+    return tuple(sorted(alarms, key=lambda a: (a.member_id, a.kind)))
 
 
 def before_3_4(readings: Iterable[Reading]) -> bool:

@@ -28,7 +28,7 @@ from etcdtui.ops.engine.node_lock import NodeLock
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.providers.base import Lockable, boottime
 
-CALL = 1.5
+REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
 T = TypeVar("T")
 
@@ -70,14 +70,14 @@ def may_succeed_later(error: EtcdError) -> bool:
 
 def find(context: Context, key: str) -> tuple[KeyValue | None, LockOwner | None]:
     """Return the lock's key and owner from a linearizable read, or Nones if it is free. Raises EtcdError."""
-    kv = ask(context, lambda api: api.get(key.encode(), CALL))
+    kv = ask(context, lambda api: api.get(key.encode(), REQUEST_TIMEOUT))
     return kv, None if kv is None else LockOwner.decode(kv.value)
 
 
 def remaining(context: Context, kv: KeyValue) -> int | None:
     """Return the remaining TTL of a key's lease in seconds, or None if it is unknown."""
     try:
-        return ask(context, lambda api: api.lease_ttl(kv.lease, CALL)) if kv.lease else None
+        return ask(context, lambda api: api.lease_ttl(kv.lease, REQUEST_TIMEOUT)) if kv.lease else None
     except EtcdError:
         return None
 
@@ -91,7 +91,7 @@ def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
 ELECTION_WAIT = 4.0
 """Seconds to retry lock requests while enough voters respond, for example during an election."""
 _PAUSE = 0.2
-_ROUNDS = 5
+_MAX_ATTEMPTS = 5
 UNPROTECTED = "other consoles can make changes meanwhile"
 
 
@@ -122,7 +122,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
             return Verdict(check, True, "no other console is changing the nodes")
         return Verdict(check, True, f"{UNPROTECTED}: {problem}", warning=True)
     try:
-        kv, holder = _patiently(context, lambda: find(context, lock.key))
+        kv, holder = _retry_during_election(context, lambda: find(context, lock.key))
     except LockUnknown as error:
         return Verdict(check, False, error.message, overridable=True)
     except EtcdError as error:
@@ -154,7 +154,7 @@ def _cannot_write(lock: ChangeLock, error: EtcdError) -> str:
     return f"the lock {sanitize(lock.key)} cannot be written: {sanitize(error.message)}"
 
 
-def _patiently(context: Context, call: Callable[[], T]) -> T:
+def _retry_during_election(context: Context, call: Callable[[], T]) -> T:
     """Run a lock request, and retry it during an election.
 
     Raises:
@@ -236,7 +236,7 @@ class HeldLock:
             self._note_without_etcd(problem)
             return
         try:
-            _patiently(self._context, self._take)
+            _retry_during_election(self._context, self._take)
         except _Taken as taken:
             raise GuardRefused(taken.message, taken.hint) from None
         except LockUnknown as error:
@@ -268,7 +268,7 @@ class HeldLock:
         if _unwritable(snapshot):
             return self._check_nodes()
         try:
-            _patiently(self._context, self._confirm)
+            _retry_during_election(self._context, self._confirm)
         except _Taken as taken:
             lost = "the change lock was lost" if self._lease else "another console took the change lock"
             self._lease = 0
@@ -293,7 +293,7 @@ class HeldLock:
         self._nodes.release()
         self._ended.set()
         if self._renewal is not None:
-            self._renewal.join(CALL + 1)
+            self._renewal.join(REQUEST_TIMEOUT + 1)
         lease, self._lease = self._lease, 0
         if lease and not _unwritable(self._context.snapshot()):
             self._revoke(lease)
@@ -312,7 +312,7 @@ class HeldLock:
         """Write the key if the lock is free or stale. Raises _Taken or EtcdError."""
         key, value = self._lock.key.encode(), self._holder.encode()
         lease = 0
-        for _ in range(_ROUNDS):
+        for _ in range(_MAX_ATTEMPTS):
             kv, holder = find(self._context, self._lock.key)
             if kv is not None and holder is not None and holder != self._holder and not self._stale(holder):
                 self._revoke(lease)
@@ -320,7 +320,7 @@ class HeldLock:
                     holder.sentence(remaining(self._context, kv)), _taken_hint(kv, holder, self._lock.key)
                 )
             sent = boottime()
-            lease = lease or ask(self._context, lambda api: api.lease_grant(self._lock.ttl, CALL))
+            lease = lease or ask(self._context, lambda api: api.lease_grant(self._lock.ttl, REQUEST_TIMEOUT))
             if self._put(key, value, 0 if kv is None else kv.mod_revision, lease):
                 self._lease, self._renewed_at, self._asked = lease, sent, boottime()
                 self._start_renewal()
@@ -340,12 +340,12 @@ class HeldLock:
         return holder.is_stale or ((own_cluster or brought_back) and 0 < holder.since < self._holder.since)
 
     def _put(self, key: bytes, value: bytes, revision: int, lease: int) -> bool:
-        return ask(self._context, lambda api: api.put_if(key, value, revision, CALL, lease=lease))
+        return ask(self._context, lambda api: api.put_if(key, value, revision, REQUEST_TIMEOUT, lease=lease))
 
     def _revoke(self, lease: int) -> None:
         if lease:
             with contextlib.suppress(EtcdtuiError):
-                ask(self._context, lambda api: api.lease_revoke(lease, CALL))
+                ask(self._context, lambda api: api.lease_revoke(lease, REQUEST_TIMEOUT))
 
     def _give_up(self, error: EtcdError) -> None:
         if self._lease:
@@ -358,7 +358,7 @@ class HeldLock:
             self._renewal.start()
 
     def _keep_alive(self, lease: int) -> int:
-        return ask(self._context, lambda api: api.lease_keep_alive(lease, CALL))
+        return ask(self._context, lambda api: api.lease_keep_alive(lease, REQUEST_TIMEOUT))
 
     def _renew(self) -> None:
         """Renew the lease until the plan finishes. Failures are retried; `check` detects a lost lock."""
