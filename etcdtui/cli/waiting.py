@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
     from etcdtui.runtime.session import Session
 
-_PAUSE = 0.3
+_POLL_INTERVAL = 0.3
 """Seconds between two checks."""
 
 
@@ -96,7 +96,7 @@ def _until(
         if not reported:
             print_error(f"{name}waiting: {'; '.join(missing)}")
         reported = True
-        if stop.wait(_PAUSE):
+        if stop.wait(_POLL_INTERVAL):
             return snapshot
 
 

@@ -142,12 +142,12 @@ class Period:
 
     def buckets(self, family: str) -> Sequence[tuple[float, float]]:
         """Return a histogram's ascending upper bounds, each with its cumulative count for the period."""
-        found = [
+        counts = [
             (_bound(key[-1]), value - self._old(family, key))
             for key, value in self.after.families.get(family, {}).items()
             if key[0] == "_bucket"
         ]
-        return sorted(found)
+        return sorted(counts)
 
     def quantile(self, share: float, family: str) -> float | None:
         """Return the upper bound of the bucket that contains a quantile, or None without observations.

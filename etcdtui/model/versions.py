@@ -96,7 +96,7 @@ _PROMOTED_BY_UPDATE = _Issue(
 _ISSUES = (
     _Issue("can corrupt its data when killed under load", "3.5.0<3.5.3"),
     _KILLED_WHILE_DEFRAGMENTED,
-    _Issue("can join with other data where authentication is enabled", "3.4.20<3.4.22 3.5.5<3.5.6"),
+    _Issue("can join with inconsistent data if authentication is enabled", "3.4.20<3.4.22 3.5.5<3.5.6"),
     _Issue("can lose an acknowledged write when it crashes as the only member", "0.0<3.4.21 3.5.0<3.5.5"),
     _Issue("can go back to an earlier revision when it crashes in a compaction", "0.0<3.4.32 3.5.0<3.5.14"),
     _DEFRAG_WHILE_CATCHING_UP,
@@ -107,7 +107,7 @@ _ISSUES = (
     _PROMOTED_BY_UPDATE,
     _Issue("can bring removed members back once it is upgraded to 3.6", "3.5.0<3.5.26"),
     _Issue("can hide events from watchers during a compaction", "0.0<3.4.36 3.5.0<3.5.18"),
-    _Issue("can answer with old data while the leader changes", "0.0<3.4.42 3.5.0<3.5.28 3.6.0<3.6.9"),
+    _Issue("can serve stale reads during a leader change", "0.0<3.4.42 3.5.0<3.5.28 3.6.0<3.6.9"),
     # Security advisories: github.com/etcd-io/etcd/security/advisories.
     _Issue(
         "lets clients call some APIs without authentication",
@@ -125,7 +125,7 @@ _ISSUES = (
         "CVE-2026-44283",
     ),
     _Issue(
-        "lets users who may read one key watch all that follow",
+        "lets users who may read one key watch all keys after it",
         "0.0<3.5.33 3.6.0<3.6.14 3.7.0<3.7.1",
         "CVE-2026-73499, GHSA-xg4h-6gfc-h4m8",
     ),
@@ -139,7 +139,7 @@ _ISSUES = (
         "3.4.25<3.5.32 3.6.0<3.6.13",
         "GHSA-3wh4-j44w-pg92",
     ),
-    _Issue("tells users names of keys that they may not read", "0.0<3.4.26 3.5.0<3.5.9", "CVE-2023-32082"),
+    _Issue("reveals key names to users without permission", "0.0<3.4.26 3.5.0<3.5.9", "CVE-2023-32082"),
     _Issue("can reveal passwords through its debug pages", "0.0<3.4.25 3.5.0<3.5.8", "CVE-2021-28235"),
     _Issue("accepts weak TLS ciphers", "3.2.22<3.4.22", "GHSA-5x4g-q5rc-36jp"),
     _Issue(
@@ -178,7 +178,7 @@ def known_defect(version: Version) -> str:
 
 
 def forces_soundly(version: Version) -> bool:
-    """Return whether this version's ``--force-new-cluster`` keeps all writes and removes all other members."""
+    """Return whether a version's ``--force-new-cluster`` keeps all writes and removes all other members."""
     return _FORCED.fixed(version) is None
 
 
@@ -210,7 +210,7 @@ def defrag_defects(version: Version) -> tuple[str, ...]:
     """Return the known defragmentation bugs of a version."""
     out = []
     if fixed := safe_defrag(version):
-        out.append(f"can corrupt a member that is catching up (fixed in {fixed}): it is waited for first")
+        out.append(f"can corrupt a member that is catching up (fixed in {fixed}): the plan waits for it")
     if fixed := _KILLED_WHILE_DEFRAGMENTED.fixed(version):
-        out.append(f"can diverge when killed meanwhile (fixed in {fixed}): leave it running until it is done")
+        out.append(f"can diverge if killed during defragmentation (fixed in {fixed}): do not stop it")
     return tuple(out)

@@ -69,7 +69,7 @@ ELECTION_POLL_INTERVAL = 0.05
 """Seconds between polls while an election seems to be in progress."""
 ELECTION_POLL_WINDOW = 10.0
 """Seconds of fast polling after which the normal interval applies again."""
-SLOW = 10.0
+MEMBER_LIST_INTERVAL = 10.0
 """Seconds after which the member list is read again even if no raft entry was applied."""
 GRACE = 0.3
 """Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
@@ -286,7 +286,7 @@ class Poller:
             worker.wake()
         if "nodes" in self._side:
             self._side["nodes"].wake()
-        if now - self._members_woken >= SLOW:
+        if now - self._members_woken >= MEMBER_LIST_INTERVAL:
             self._wake_members(now)
             if before_3_4(self._known.readings.values()):
                 self._side["alarms"].wake()

@@ -31,7 +31,7 @@ def issues(text: str) -> str:
     [
         ("killed under load (fixed in 3.5.3)", ("3.5.0", "3.5.2"), ("3.4.9", "3.5.3")),
         ("killed while it is defragmented (fixed in 3.5.6)", ("3.5.0", "3.5.5"), ("3.5.6",)),
-        ("where authentication is enabled", ("3.4.21", "3.5.5"), ("3.4.19", "3.4.22", "3.5.4", "3.5.6")),
+        ("if authentication is enabled", ("3.4.21", "3.5.5"), ("3.4.19", "3.4.22", "3.5.4", "3.5.6")),
         ("as the only member", ("3.4.20", "3.5.4"), ("3.4.21", "3.5.5", "3.6.0")),
         ("crashes in a compaction", ("3.4.31", "3.5.13"), ("3.4.32", "3.5.14", "3.6.0")),
         ("joined as a learner was removed", ("3.6.0", "3.6.3"), ("3.5.36", "3.6.4", "3.7.0")),

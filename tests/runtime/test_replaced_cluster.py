@@ -27,7 +27,7 @@ def test_replaced_cluster_is_reported(
 ) -> None:
     """With the same token, the new cluster also has the same IDs."""
     # Disable the periodic refresh, so that only a detected change rereads the member list.
-    monkeypatch.setattr(poller, "SLOW", float("inf"))
+    monkeypatch.setattr(poller, "MEMBER_LIST_INTERVAL", float("inf"))
     with running(tmp_path / "etcd", 1) as cluster:
         (member,) = cluster.procs
         etcd = dial(target(member.client_url))

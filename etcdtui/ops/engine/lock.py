@@ -84,13 +84,13 @@ def remaining(context: Context, kv: KeyValue) -> int | None:
 
 def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
     if holder.owner is None or not kv.lease:
-        return f"look at the key {sanitize(key)}, or set another with change_lock.key"
-    return "wait for its end"
+        return f"inspect the key {sanitize(key)}, or set change_lock.key to another key"
+    return "wait until it has finished"
 
 
 ELECTION_WAIT = 4.0
 """Seconds to retry lock requests while enough voters respond, for example during an election."""
-_PAUSE = 0.2
+_RETRY_INTERVAL = 0.2
 _MAX_ATTEMPTS = 5
 UNPROTECTED = "other consoles can make changes meanwhile"
 
@@ -172,7 +172,7 @@ def _retry_during_election(context: Context, call: Callable[[], T]) -> T:
             if late:
                 text = f"status of the change lock unknown: {sanitize(error.message)}"
                 raise LockUnknown(text, "try again") from error
-        time.sleep(_PAUSE)
+        time.sleep(_RETRY_INTERVAL)
 
 
 @contextlib.contextmanager

@@ -138,10 +138,10 @@ def _member_down(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
         return undone
     pid = args.get("pid")
     if node is not None and pid is not None and node.pid not in (None, pid):
-        text = f"process {pid} has ended; {describe_node(node)}: its service manager has restarted it"
+        text = f"process {pid} has exited; {describe_node(node)}: its service manager has restarted it"
         return CheckResult(True, text)
     if node is not None and args.get("run") and node.run not in ("", args["run"]):
-        text = f"the old process has ended; {describe_node(node)}: its service manager has restarted it"
+        text = f"the old process has exited; {describe_node(node)}: its service manager has restarted it"
         return CheckResult(True, text)
     if node is not None and node.run_state.has_process:
         return CheckResult(False, f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}")

@@ -71,10 +71,10 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "another console on this machine has it": (lambda c: taken(c, PARENT), REFUSED, [], "ops@bastion holds"),
     "a strange key is there": (
         lambda c: taken(c, None), REFUSED, [],
-        f"a key that etcdtui did not write holds the cluster (look at the key {KEY}, or set another with",
+        f"a key that etcdtui did not write holds the cluster (inspect the key {KEY}, or set change_lock.key",
     ),
     "it has no lease": (
-        lambda c: taken(c).write(KEY, c.keys[KEY].value), REFUSED, [], f"(look at the key {KEY}, or set",
+        lambda c: taken(c).write(KEY, c.keys[KEY].value), REFUSED, [], f"(inspect the key {KEY}, or set",
     ),
     "its console on this machine is dead": (lambda c: taken(c, replace(HERE, started="0")), DONE, ALL, ""),
     "it expires in mid-step and is free": (
