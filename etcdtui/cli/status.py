@@ -1,4 +1,4 @@
-"""Commands that change nothing: status, members, health, doctor."""
+"""The read-only commands `status`, `members`, `health` and `doctor`."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 def _verdict(found: list[str], snapshot: ClusterSnapshot) -> int:
-    """Print why a cluster is unhealthy; return the exit code."""
+    """Print the cluster's problems and return the exit code."""
     if found:
         print_error("unhealthy: " + "; ".join(found))
     return exit_code(found, snapshot)
@@ -105,7 +105,7 @@ def _check_health(session: Session, snapshot: ClusterSnapshot, timeout: float | 
 
 
 def _unhealthy(report: HealthReport) -> list[str]:
-    """Return what makes a cluster unhealthy: learners and warnings do not count."""
+    """Return the problems that make a cluster unhealthy. Learners and warnings are ignored."""
     found = [
         f"{sanitize(e.name or e.endpoint)}: {sanitize(e.error)}"
         for e in report.endpoints

@@ -1,4 +1,4 @@
-"""Selects the cluster; prompts on the terminal."""
+"""Selects the cluster from the command line, and prompts for secrets on the terminal."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ TARGET_ARGUMENTS = (
 )  # fmt: skip
 """Arguments that select or describe a single cluster."""
 PLUGIN = "kubectl-etcdtui"
-"""Name of the program as a plugin of kubectl."""
+"""The name of the executable when it is installed as a kubectl plugin."""
 _PLAIN = ("cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify")
 _DESCRIBING = ("dir", "jump", "namespace", "statefulset", "static_pods", "tls_secret", *_PLAIN)
-"""Arguments that describe a cluster which others select."""
+"""Arguments that only add details to a cluster that is selected by other arguments."""
 
 
 def read_config(args: argparse.Namespace, *, check_keymap: bool = False, required: bool = True) -> Config:
@@ -111,7 +111,7 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
 
 
 def _named(args: argparse.Namespace, config: Config) -> Profile:
-    """Return the profile that is named, which says all about its cluster."""
+    """Return the named profile. It cannot be combined with arguments that describe a cluster."""
     for name in _DESCRIBING:
         if getattr(args, name):
             word, flag = sanitize(args.profile, 60), _flag(name)
@@ -125,7 +125,7 @@ def _named(args: argparse.Namespace, config: Config) -> Profile:
 
 
 def means_kubernetes(args: argparse.Namespace) -> bool:
-    """Return whether to use the kubeconfig's current context, as plugins of kubectl do."""
+    """Return whether to use the kubeconfig's current context, as kubectl plugins do."""
     named = args.namespace or args.statefulset or args.static_pods
     return bool(named) or Path(sys.argv[0]).name == PLUGIN
 
@@ -195,7 +195,7 @@ def choose_several(
         by_default: whether to return all profiles if no argument, default or variable names a cluster.
     """
     if not hasattr(args, "all"):
-        # Lines in etcdctl's form select one.
+        # The etcdctl-compatible commands always select a single cluster.
         return None
     word, profiles = args.profile, all_profiles(config) if by_default else tuple(config.profiles.values())
     others = [getattr(args, name) for name in TARGET_ARGUMENTS]
@@ -236,7 +236,7 @@ def by_name(name: str, config: Config) -> Profile:
 
 
 def local(directory: str | None) -> LocalProfile:
-    """Return the profile of the demo cluster, or of one in a directory, which is named after it."""
+    """Return the profile of the demo cluster, or of a local cluster named after its directory."""
     if not directory:
         return LocalProfile(name=DEMO)
     path = Path(directory).expanduser().absolute()
@@ -257,7 +257,7 @@ def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str])
     if not endpoints:
         known = {*config.profiles, DEMO}
         for place, value in vars(args).items():
-            # Not the command, nor an option's value, which may be called so, too.
+            # Skip the command name and option values, which may be the same word.
             first = place in ("node", "prefix") or place.startswith("field_")
             if first and isinstance(value, str) and value in known:
                 what = place.removeprefix("field_").replace("_", " ")
@@ -338,7 +338,7 @@ def settings_for(args: argparse.Namespace, config: Config, profile: Profile) -> 
 
 
 class TerminalPrompter:
-    """A `Prompter` for the terminal; one prompt at a time."""
+    """A `Prompter` for the terminal that shows one prompt at a time."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()

@@ -203,7 +203,7 @@ def _chain_facts(
 
 
 def _leaf_facts(member: MemberTls, role: Role, members: Sequence[MemberTls]) -> Iterator[CertificateFact]:
-    """Yield the certificate in a member's file, and the one that it presents if that is another one."""
+    """Yield the certificate in a member's file, and the presented certificate if it differs."""
     setting = _LEAF_SETTINGS[role]
     file, chain = member.file(setting), member.chain(setting)
     url, der = member.served.get(role, ("", b""))
@@ -272,7 +272,7 @@ def _leaf_problems(
 def _peer_client_problems(
     member: MemberTls, leaf: x509.Certificate, others: Sequence[MemberTls]
 ) -> Iterator[Problem]:
-    """Yield why the other members reject this certificate when the member connects to them."""
+    """Yield the reasons that other members reject this certificate when the member connects to them."""
     is_verified = any(
         other.settings.get("peer-trusted-ca-file") or is_enabled(other.settings, "peer-client-cert-auth")
         for other in others

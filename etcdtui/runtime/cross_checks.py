@@ -22,7 +22,7 @@ from etcdtui.runtime.readings import CrossCheckResults, Known, is_proxy_list
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3
-"""On a busy cluster, a member has often not yet applied what the other member has committed."""
+"""On a busy cluster, a member has often not yet applied the entries that the other has committed."""
 
 
 def quorum_in_doubt(known: Known) -> bool:

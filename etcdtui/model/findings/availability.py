@@ -15,7 +15,7 @@ from etcdtui.model.quorum import quorum_of, quorum_status, runs, views, waits_fo
 from etcdtui.model.text import as_sentence, plural, sanitize
 
 _DATA_IS_GONE = ("damaged data", "lost data")
-"""Checks that mean that a member will never start with its data again."""
+"""The checks whose findings mean that a member can never start with its current data."""
 
 
 def leader(snapshot: ClusterSnapshot) -> Iterator[Finding]:
@@ -105,7 +105,7 @@ def quorum_remedies(snapshot: ClusterSnapshot, broken: Mapping[str, str]) -> tup
     if not snapshot.nodes or any(check not in _DATA_IS_GONE for check in broken.values()):
         # Recovery can lose writes. A full disk or an expired certificate is fixed without it.
         return ()
-    # Its guard assumes that every stopped node can be started.
+    # The guard of this action assumes that every stopped node can be started.
     return (Remedy("recover-quorum", override=bool(broken)),)
 
 
@@ -135,7 +135,7 @@ def members(snapshot: ClusterSnapshot) -> Iterator[Finding]:
             else:
                 hidden.append(row)
         elif row.state is State.UNKNOWN and row.reading.read_at is None:
-            # It is about to be polled, or its URL was only guessed from a host name.
+            # The endpoint is about to be polled, or its URL was only guessed from a host name.
             continue
         elif row.state in (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED) and row.endpoint:
             results.append(_not_responding(snapshot, row))

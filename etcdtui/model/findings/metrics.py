@@ -1,6 +1,6 @@
 """Checks of the members' metrics: disk, network, elections, requests, open files and growth.
 
-The limits are those of etcd's own alerts (``contrib/mixin``).
+The thresholds come from etcd's own alerts (``contrib/mixin``).
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ MEMORY_SHARE = 0.9
 MAX_CLOCK_DRIFT = 1.0
 """The clock difference in seconds at which etcd logs a warning."""
 SETTLED = 5.0
-"""Seconds that two members must have run before they count as cut off from each other."""
+"""Seconds that two members must have been running before a missing connection between them is reported."""
 PEER_TIMEOUT = 7.0
 """Seconds until a member has noticed that a peer is gone: etcd's read timeout of 5 s, and a margin."""
 QUOTA_HORIZON = 4 * 3600.0
@@ -105,7 +105,7 @@ def _disk(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Fin
 
 
 def _up_for(snapshot: ClusterSnapshot, row: EndpointRow) -> float:
-    """Return how long a member has been up. Messages that were sent while it was down are lost."""
+    """Return a member's uptime. Messages that were sent while it was down are lost."""
     since = row.reading.answering_since
     return 0.0 if since is None or not row.reading.answered else snapshot.taken_at - since
 

@@ -17,7 +17,7 @@ from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.maintenance.executors import COMPACTED
 
 HASH_TIMEOUT = 300.0
-"""Seconds to hash or count all keys of one member."""
+"""Timeout in seconds for hashing or counting all keys of one member."""
 _ROUNDS = 5
 
 
@@ -25,7 +25,7 @@ def compare_step(*, joined: bool = False) -> Step:
     """Return the step that compares the data of all voters.
 
     Args:
-        joined: whether one has just joined: then others may be down, and are left out.
+        joined: whether a member has just joined. If so, voters that are down are skipped.
     """
     return Step(
         verb="hash.compare",
@@ -49,8 +49,7 @@ def compare_others_step(row: EndpointRow) -> Step:
 def _compare(args: Args, context: Context) -> str:
     """Compare HashKV of all voters up to their lowest revision. Raises Refused if they differ.
 
-    Args: ``joined``, whether voters that do not answer are left out; ``without``, the ID of a member to
-    leave out.
+    Args: ``joined``, whether to skip voters that do not respond; ``without``, the ID of a member to skip.
     """
     joined = args.get("joined", False)
     try:
@@ -76,13 +75,13 @@ def _compare(args: Args, context: Context) -> str:
 def hash_data(
     context: Context, *, partial: bool = False, without: int | None = None
 ) -> tuple[int, Mapping[str, int]]:
-    """Return the lowest revision of all voters, and by their names the hashes of the data up to it.
+    """Return the lowest revision of all voters, and each voter's hash up to that revision, by name.
+
+    Raises EtcdError if a voter does not respond or a compaction is in progress.
 
     Args:
-        partial: whether to leave out those that do not answer.
-        without: ID of a member to leave out.
-
-    Raises EtcdError: a voter does not answer, or the members are being compacted.
+        partial: whether to skip voters that do not respond.
+        without: the ID of a member to skip.
     """
     for _ in range(_ROUNDS):
         readers = _readers(context.fresh(FRESH), context, partial=partial)
@@ -99,7 +98,10 @@ def hash_data(
 def _readers(
     snapshot: ClusterSnapshot, context: Context, *, partial: bool = False
 ) -> list[tuple[EndpointRow, EtcdReader]]:
-    """Return all voters with their APIs. Raises Unreachable if one, with `partial` all, are silent."""
+    """Return the responding voters with their connections.
+
+    Raises Unreachable if any voter does not respond or, with `partial`, if none responds.
+    """
     silent = [sanitize(row.name) for row in snapshot.voters if not row.reading.answered]
     answering = [row for row in snapshot.voters if row.reading.answered]
     if not answering or (silent and not partial):
@@ -121,8 +123,8 @@ def count_step(cluster_id: int, keys: int | None, revisions: list[int], file: Pa
 def _count(args: Args, context: Context) -> str:
     """Check that all voters belong to the cluster and have the same number of keys.
 
-    Args: ``cluster_id``; ``keys``, their number, or None if unknown; ``revisions`` at which to count: the
-    first that exists is used; ``file``, the snapshot (missing in older plans).
+    Args: ``cluster_id``; ``keys``, the expected number or None; ``revisions``, of which the first that exists
+    is used for counting; ``file``, the snapshot (missing in older plans).
     """
     snapshot, found = context.fresh(FRESH), {}
     belong = f"all members belong to cluster {args['cluster_id']:x}"
@@ -134,7 +136,7 @@ def _count(args: Args, context: Context) -> str:
         except NotPermitted as error:
             return f"{belong}; keys not counted: {error.message}"
         if keys is None:
-            # As when the plan is resumed after a while: Kubernetes compacts every five minutes.
+            # This happens if the plan is resumed later, because Kubernetes compacts every five minutes.
             return f"{belong}; keys not counted: clients have compacted the snapshot's revision"
         found[sanitize(row.name)] = keys
     wanted = args["keys"]

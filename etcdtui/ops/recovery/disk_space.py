@@ -19,10 +19,10 @@ _WAL_BYTES = 2 * SEGMENT
 
 
 def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
-    """Return a message about the nodes that lack disk space; empty if none is known to lack it.
+    """Return a message about the nodes that are known to lack disk space, or "" if there are none.
 
     Args:
-        size: of the snapshot, in bytes.
+        size: the snapshot's size in bytes.
     """
     if not isinstance(provider, HasDisks) or not nodes:
         return ""

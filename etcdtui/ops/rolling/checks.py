@@ -19,14 +19,14 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 
 FAILING = 20.0
-"""Seconds a node must stay failed before its service manager is not expected to restart it any more."""
+"""Seconds that a node must stay failed before its service manager is assumed to have given up."""
 
 
 # -- leadership ----------------------------------------------------------------------------
 
 
 def leads(args: Args, snapshot: ClusterSnapshot) -> bool:
-    """Return whether leadership is where ``target`` and ``from`` of ``leader.move`` want it."""
+    """Return whether the transfer described by the ``leader.move`` arguments has happened."""
     leader, source = snapshot.leader_id, args.get("from")
     if leader is None:
         return False
@@ -35,7 +35,7 @@ def leads(args: Args, snapshot: ClusterSnapshot) -> bool:
 
 @verification("leader-moved")
 def _leader_moved(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the target leads. Args: as for ``leader.move``."""
+    """Check that the target is the leader. Takes the arguments of ``leader.move``."""
     leader = snapshot.leader_id
     if leader is None:
         return CheckResult(False, "no leader is known yet")
@@ -45,9 +45,9 @@ def _leader_moved(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 @guard("leader-target")
 def _leader_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that the target can lead: a healthy voter that is in sync with the leader.
+    """Check that the target is a healthy voter in sync with the leader.
 
-    Args: as for ``leader.move``.
+    Takes the arguments of ``leader.move``.
     """
     if leads(args, snapshot):
         return Answer(True, f"{sanitize(snapshot.label(snapshot.leader_id))} leads already")
@@ -68,7 +68,7 @@ def _leader_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @verification("release-switched")
 def _switched(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the stopped node starts next with that release. Args: ``node``, ``version``."""
+    """Check that the stopped node will start with the given version. Args: ``node``, ``version``."""
     node = snapshot.node(args["node"])
     if node is None:
         return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
@@ -84,10 +84,10 @@ def _switched(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def unhealthy_members(snapshot: ClusterSnapshot, exclude: set[int]) -> list[str]:
-    """Return which members are not healthy, in words.
+    """Return a description of each unhealthy member.
 
     Args:
-        exclude: IDs of members that need not be.
+        exclude: IDs of members to ignore.
     """
     return [
         f"{sanitize(row.name)} is {row.state}"
@@ -106,7 +106,7 @@ def is_healthy(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 @guard("others-well")
 def _others_healthy(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that all members are healthy. Args: ``apart``, IDs of members that need not be."""
+    """Check that all members are healthy. Args: ``apart``, IDs of members to ignore."""
     if not snapshot.members_known:
         return Answer(False, "the member list is not known, and so neither is the members' health", True)
     if unhealthy := unhealthy_members(snapshot, set(args["apart"])):
@@ -116,13 +116,12 @@ def _others_healthy(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @verification("settled")
 def _healthy_again(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that a member and all others have been healthy for some seconds without a break.
+    """Check that a member and all others have been continuously healthy for some seconds.
 
-    etcd counts a member as connected after 5 s without a break (``server/etcdserver/cluster_util.go``).
+    etcd treats a member as connected only after 5 s (``server/etcdserver/cluster_util.go``).
 
-    Args: ``node``, ``member`` (ID or None), ``apart`` (IDs of members that need not be healthy),
-    ``hold`` in seconds, ``version`` that it must run (or None); ``run``, the `Node.run` that must have ended,
-    if any.
+    Args: ``node``, ``member`` (ID or None), ``apart`` (IDs of members to ignore), ``hold`` in seconds,
+    ``version`` that the member must run (or None); optionally ``run``, the `Node.run` that must have exited.
     """
     node = snapshot.node(args["node"])
     if args.get("run") and (not_yet := _not_renewed(args, node)):
@@ -152,7 +151,7 @@ def _healthy_again(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def _not_renewed(args: Args, node: Node | None) -> CheckResult | None:
-    """Return why a node has not been restarted by its service manager yet; None if it has."""
+    """Return a failed result until the service manager has restarted the node, then None."""
     name, detail = sanitize(args["node"]), node_detail(node) if node is not None else ""
     if node is None or node.run_state is RunState.STOPPED:
         return CheckResult(False, f"{name} is not there yet{detail}")
@@ -165,11 +164,12 @@ def _not_renewed(args: Args, node: Node | None) -> CheckResult | None:
 
 @verification("renewed")
 def _upgraded(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that the node was restarted, and its member is healthy and in sync with the leader.
+    """Check that the node was restarted, and that its member is healthy and in sync with the leader.
 
-    While too few members run for a quorum none can be healthy; then a process that keeps running is enough.
+    While too few members are running for a quorum, no member can be healthy, so a process that stays up
+    passes.
 
-    Args: ``node``, ``member`` (ID or None); ``run``, the `Node.run` that must have ended.
+    Args: ``node``, ``member`` (ID or None); ``run``, the `Node.run` that must have exited.
     """
     node = snapshot.node(args["node"])
     if not_yet := _not_renewed(args, node):
@@ -200,9 +200,9 @@ ALL_RUN = "all-run"
 
 @verification(ALL_RUN)
 def _all_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
-    """Check that all members run that minor version, and that no downgrade is in progress.
+    """Check that all members run the given minor version, and that no downgrade is in progress.
 
-    Args: ``version``; ``apart``, IDs of members that need not.
+    Args: ``version``; ``apart``, IDs of members to ignore.
     """
     minor = minor_version(args["version"])
     for member in snapshot.members:
@@ -229,8 +229,8 @@ def _all_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 def _ready(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     """Check that all members have enabled the downgrade and converted their data.
 
-    Args: ``version``, major and minor; ``enabled``, False to wait for the end of a cancelled downgrade;
-    ``apart``, IDs of members that need not answer.
+    Args: ``version``, major and minor; ``enabled``, False to wait until a cancellation has taken effect;
+    ``apart``, IDs of members to ignore.
     """
     wanted = minor_version(args["version"])
     for row in snapshot.rows:
@@ -271,10 +271,10 @@ def _downgrade_gates(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 @guard("way-back")
 def _can_switch_back(args: Args, snapshot: ClusterSnapshot) -> Answer:
-    """Check that a member may run that older version again. Args: ``version``.
+    """Check that a member can go back to an older version. Args: ``version``.
 
-    Seconds after all members run a higher minor version, the cluster version follows. Then etcd rejects
-    members with a lower one (``server/etcdserver/cluster_util.go``, isCompatibleWithCluster).
+    The cluster version is raised a few seconds after all members run a higher minor version. From then on,
+    etcd rejects older members (``server/etcdserver/cluster_util.go``, isCompatibleWithCluster).
     """
     low, wanted = lowest(snapshot), _version(args)
     silent = any(row.member and not row.reading.answered for row in snapshot.rows)

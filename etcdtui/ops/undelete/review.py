@@ -15,7 +15,7 @@ from etcdtui.ops.undelete.objects import kind_of
 from etcdtui.ops.undelete.selection import RECREATED, Selection
 
 MAX_NAMES = 50
-"""Keys that one list names."""
+"""The maximum number of keys that one list shows."""
 _MAX_GROUPS, _MAX_REASONS, _MAX_KINDS = 12, 20, 8
 _MIN_NAMES_PER_GROUP = 5
 
@@ -42,7 +42,7 @@ class Review:
         self._groups = group_deletions(selection.restored.items())
 
     def warnings(self) -> list[str]:
-        """Return the risks, followed by what is left out."""
+        """Return the risks, followed by the keys that are left out."""
         return [*self._risks(), *self._left_out()]
 
     def _risks(self) -> Iterator[str]:

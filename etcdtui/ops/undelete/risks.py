@@ -67,7 +67,7 @@ def _grant(binding: Any) -> str:
 
 
 def volume_problem(volume: KeyValue | None, claim_uid: str) -> str:
-    """Return why a restored claim cannot bind to its volume as it is now; empty if it can."""
+    """Return the reason that a restored claim cannot bind to its current volume; empty if it can."""
     if volume is None:
         return "is missing"
     if (binding := read_volume(volume.value)) is None:

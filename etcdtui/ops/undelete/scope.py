@@ -128,7 +128,7 @@ class Scope:
         return parts.resource in _ALWAYS_SHORT_LIVED
 
     def other_deletion(self, kv: KeyValue) -> str:
-        """Return why a deleted key belongs to a deletion that was not asked for; empty if it does not."""
+        """Return a reason if a key was removed by a deletion that was not selected; otherwise ""."""
         options, log = self.options, self.source.log
         if not (options.since or options.until or options.namespaces):
             return ""
