@@ -126,7 +126,7 @@ def _count(args: Args, context: Context) -> str:
     Args: ``cluster_id``; ``keys``, the expected number or None; ``revisions``, of which the first that exists
     is used for counting; ``file``, the snapshot (missing in older plans).
     """
-    snapshot, found = context.fresh(FRESH), {}
+    snapshot, counts = context.fresh(FRESH), {}
     belong = f"all members belong to cluster {args['cluster_id']:x}"
     for row, api in _readers(snapshot, context):
         if row.reading.status is None or row.reading.status.cluster_id != args["cluster_id"]:
@@ -138,18 +138,18 @@ def _count(args: Args, context: Context) -> str:
         if keys is None:
             # This happens if the plan is resumed later, because Kubernetes compacts every five minutes.
             return f"{belong}; keys not counted: clients have compacted the snapshot's revision"
-        found[sanitize(row.name)] = keys
+        counts[sanitize(row.name)] = keys
     wanted = args["keys"]
-    if wanted is not None and set(found.values()) != {wanted} and args.get("file"):
+    if wanted is not None and set(counts.values()) != {wanted} and args.get("file"):
         # The number comes from the snapshot's record. Earlier versions recorded it at a wrong revision if
         # clients wrote during the save, so the file decides. Counting in the file is slow.
         wanted = _count_keys_in_file(Path(args["file"]))
-    listed = ", ".join(f"{name} {keys}" for name, keys in found.items())
-    if len(set(found.values())) > 1 or (wanted is not None and set(found.values()) != {wanted}):
+    listed = ", ".join(f"{name} {keys}" for name, keys in counts.items())
+    if len(set(counts.values())) > 1 or (wanted is not None and set(counts.values()) != {wanted}):
         raise Refused(f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else ""))
     as_saved = ", as the snapshot" if wanted is not None else ""
-    count = plural(next(iter(found.values())), "key")
-    return f"all {len(found)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
+    count = plural(next(iter(counts.values())), "key")
+    return f"all {len(counts)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
 
 
 def _count_keys_in_file(path: Path) -> int:
