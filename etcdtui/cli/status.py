@@ -30,11 +30,11 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 
-def _verdict(found: list[str], snapshot: ClusterSnapshot) -> int:
+def _verdict(messages: list[str], snapshot: ClusterSnapshot) -> int:
     """Print the cluster's problems and return the exit code."""
-    if found:
-        print_error("unhealthy: " + "; ".join(found))
-    return exit_code(found, snapshot)
+    if messages:
+        print_error("unhealthy: " + "; ".join(messages))
+    return exit_code(messages, snapshot)
 
 
 def status(args: argparse.Namespace) -> int:
@@ -106,13 +106,13 @@ def _check_health(session: Session, snapshot: ClusterSnapshot, timeout: float | 
 
 def _unhealthy(report: HealthReport) -> list[str]:
     """Return the problems that make a cluster unhealthy. Learners and warnings are ignored."""
-    found = [
+    messages = [
         f"{sanitize(e.name or e.endpoint)}: {sanitize(e.error)}"
         for e in report.endpoints
         if e.health is False
     ]
-    found += [sanitize(f.message) for f in report.findings if f.severity is Severity.CRITICAL]
-    return found if report.endpoints else [*found, "no endpoints"]
+    messages += [sanitize(f.message) for f in report.findings if f.severity is Severity.CRITICAL]
+    return messages if report.endpoints else [*messages, "no endpoints"]
 
 
 def _health_reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
@@ -121,9 +121,9 @@ def _health_reply(args: argparse.Namespace, session: Session, timeout: float) ->
 
     snapshot = wait_for_snapshot(session, timeout)
     report = _check_health(session, snapshot, args.timeout)
-    found = _unhealthy(report)
-    text = f"unhealthy: {'; '.join(found)}" if found else "healthy"
-    return Reply(exit_code(found, snapshot), text, _report(report))
+    messages = _unhealthy(report)
+    text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"
+    return Reply(exit_code(messages, snapshot), text, _report(report))
 
 
 def _health_rows(report: HealthReport) -> list[list[str]]:
@@ -170,10 +170,10 @@ def doctor(args: argparse.Namespace) -> int:
                 f"{profile.name}: permission checks are not available for kind {provider.kind}",
                 "use `etcdtui health` to check etcd",
             )
-        found = provider.check_permissions(settings_for(args, config, profile).read_only)
+        findings = provider.check_permissions(settings_for(args, config, profile).read_only)
     if args.output == "json":
-        print_json([dataclasses.asdict(finding) for finding in found])
+        print_json([dataclasses.asdict(finding) for finding in findings])
     else:
-        for finding in found:
+        for finding in findings:
             print(f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}")
-    return 1 if any(finding.severity is Severity.CRITICAL for finding in found) else 0
+    return 1 if any(finding.severity is Severity.CRITICAL for finding in findings) else 0

@@ -213,8 +213,8 @@ def choose_several(
             return None
         from fnmatch import fnmatchcase
 
-        if found := group or tuple(profile for profile in profiles if fnmatchcase(profile.name, word)):
-            return found
+        if matches := group or tuple(profile for profile in profiles if fnmatchcase(profile.name, word)):
+            return matches
         raise UsageError(f"no profile matches {word!r}", _where(config))
     if not by_default or config.default or any(others):
         return None

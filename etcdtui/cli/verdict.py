@@ -51,8 +51,8 @@ def is_out_of_service(snapshot: ClusterSnapshot) -> bool:
     return bool(asked) and set(asked) == {State.DOWN}
 
 
-def exit_code(found: list[str], snapshot: ClusterSnapshot) -> int:
+def exit_code(messages: list[str], snapshot: ClusterSnapshot) -> int:
     """Return the exit code for a cluster with these problems."""
-    if not found:
+    if not messages:
         return 0
     return exit_codes.NO_QUORUM if is_out_of_service(snapshot) else exit_codes.FAILED

@@ -130,10 +130,10 @@ class Draft:
         """Return the value of a field, or its default."""
         return self.values.get(key, "").strip() or self.field(key).proposal
 
-    def shows(self, each: About) -> bool:
+    def shows(self, about: About) -> bool:
         """Return whether a field is relevant with the current values."""
-        needed, *values = each.needs or ("", "")
-        return each.location in ("", self.kind) and (not needed or self.text(needed) in values)
+        needed, *values = about.needs or ("", "")
+        return about.location in ("", self.kind) and (not needed or self.text(needed) in values)
 
     def cell(self, row: int, column: str) -> str:
         """Return the value of a cell of the member table, or its default."""

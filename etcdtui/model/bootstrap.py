@@ -469,9 +469,9 @@ def _kube(plan: KubeBootstrap) -> Iterator[Problem]:
         yield Problem("secrets", "expected the Secrets for clients and for peers, required by tls: provided")
 
 
-def first(found: tuple[Problem, ...]) -> Problem | None:
+def first(candidates: tuple[Problem, ...]) -> Problem | None:
     """Return the first problem that is an error, or None."""
-    return next((problem for problem in found if problem.hard), None)
+    return next((problem for problem in candidates if problem.hard), None)
 
 
 def sentence(problem: Problem) -> str:

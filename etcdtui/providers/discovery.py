@@ -24,7 +24,7 @@ Found = tuple[tuple[Profile, ...], str]
 
 def search(
     known: Iterable[Profile],
-    found: Callable[[Iterable[Profile], str], object],
+    on_result: Callable[[Iterable[Profile], str], object],
     environ: Mapping[str, str] = os.environ,
     *,
     log_in: bool = False,
@@ -33,14 +33,14 @@ def search(
 
     Args:
         known: profiles whose clusters are skipped.
-        found: called from other threads with each location's clusters and status line.
+        on_result: called from other threads with each location's clusters and status line.
         log_in: whether to run the login plugins of all contexts. Each plugin may open a browser.
     """
     known = tuple(known)
 
     def search_one(place: Callable[[], Found]) -> None:
         profiles, text = place()
-        found([profile for profile in profiles if not _is_known(profile, known)], text)
+        on_result([profile for profile in profiles if not _is_known(profile, known)], text)
 
     from etcdtui.providers.kube.connection.kubeconfig import contexts
 
@@ -51,11 +51,11 @@ def search(
             places.append(partial(in_context, name, environ))
         else:
             text = f"context {sanitize(name, 60)}: logs in with {sanitize(Path(plugin).name, 40)}"
-            found((), f"{text}: use `etcdtui launch --all` to search it")
+            on_result((), f"{text}: use `etcdtui launch --all` to search it")
     for place in places:
         threading.Thread(target=search_one, args=(place,), name="etcdtui-search", daemon=True).start()
     if not names:
-        found((), "kubeconfig: no contexts")
+        on_result((), "kubeconfig: no contexts")
 
 
 def on_this_machine() -> Found:

@@ -203,19 +203,19 @@ TIMEOUT = 3600.0
 """Generous, because the database is copied twice and etcd may have to replay a long WAL."""
 
 
-def arguments(data_dir: str, archive: str, found: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
+def arguments(data_dir: str, archive: str, sole: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
     """Return the arguments of `SCRIPT`."""
-    switches = str(int(found.undoable)), str(int(found.applies))
-    return [data_dir, archive, *switches, etcd, found.tool, str(bump), name, *found.flags]
+    switches = str(int(sole.undoable)), str(int(sole.applies))
+    return [data_dir, archive, *switches, etcd, sole.tool, str(bump), name, *sole.flags]
 
 
-def describe(data_dir: str, archive: str, found: SoleMember) -> str:
+def describe(data_dir: str, archive: str, sole: SoleMember) -> str:
     """Describe the actions of `SCRIPT` in one line."""
-    source = f"a copy of {archive}" if found.undoable else archive
+    source = f"a copy of {archive}" if sole.undoable else archive
     alone = f"etcd --force-new-cluster on {source}, without clients"
-    if not found.tool:
+    if not sole.tool:
         return f"{alone}; mv member {data_dir}/"
-    restore = [found.tool, "snapshot", "restore", "member/snap/db", "--skip-hash-check", *found.flags]
+    restore = [sole.tool, "snapshot", "restore", "member/snap/db", "--skip-hash-check", *sole.flags]
     return f"{alone}; {shlex.join([*restore, '--data-dir', data_dir])}"
 
 

@@ -178,7 +178,7 @@ class EtcdtuiApp(AppActions):
         self._bind_actions()
         if self._prompter is not None:
             self._prompter.attach(self)
-        run(self, themes.available_themes, lambda found: self._offer_themes(*found), self._failed)
+        run(self, themes.available_themes, lambda loaded: self._offer_themes(*loaded), self._failed)
         if self.from_list:
             self.action_clusters()
             return

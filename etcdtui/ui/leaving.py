@@ -43,13 +43,13 @@ class LeavePanel(Panel[str]):
         Binding("k", "answer('keep')", show=False),
     ]
 
-    def __init__(self, found: Sequence[Keeper]) -> None:
+    def __init__(self, keepers: Sequence[Keeper]) -> None:
         lines: list[Line] = [
             (
                 Span(f"{sanitize(provider.name)} stops when this console exits: ", "strong"),
                 Span(f"{', '.join(map(sanitize, provider.started_here))} will be stopped. The data is kept."),
             )
-            for provider in found
+            for provider in keepers
         ]
         super().__init__("Quit?", "y: stop and quit · k: keep running and quit · Esc: stay", lines)
 

@@ -43,7 +43,11 @@ def source(snapshot: ClusterSnapshot) -> EndpointRow:
 
 
 def revisions_behind(snapshot: ClusterSnapshot, row: EndpointRow, saved: int | None = None) -> int | None:
-    """X"""
+    """Return how many revisions a member is behind the cluster; None if that is unknown without quorum.
+
+    Args:
+        saved: the revision of a snapshot that was saved from the member after its last poll.
+    """
     if not quorum_status(snapshot).has_quorum or not is_healthy_voter(snapshot, row):
         return None
     revision = max(status_of(row).revision, saved or 0)

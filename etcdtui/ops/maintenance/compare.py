@@ -147,7 +147,7 @@ def _count(args: Args, context: Context) -> str:
     listed = ", ".join(f"{name} {keys}" for name, keys in counts.items())
     if len(set(counts.values())) > 1 or (wanted is not None and set(counts.values()) != {wanted}):
         raise Refused(f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else ""))
-    as_saved = ", as the snapshot" if wanted is not None else ""
+    as_saved = ", the same as the snapshot" if wanted is not None else ""
     count = plural(next(iter(counts.values())), "key")
     return f"all {len(counts)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
 

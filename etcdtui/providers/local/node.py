@@ -366,7 +366,7 @@ class LocalNode:
         run = self.run()
         return run is not None and bool(run.ended_by) and self.process() is not None
 
-    def signal(self, found: psutil.Process, ended_by: str) -> None:
+    def signal(self, process: psutil.Process, ended_by: str) -> None:
         """Record the stop reason (``stopped`` or ``killed``), then send SIGTERM or SIGKILL."""
         # Stopping must work even if the disk is full or the run file is damaged.
         with contextlib.suppress(ProviderError):
@@ -374,11 +374,11 @@ class LocalNode:
             if run is not None and run.ended_by != ended_by:
                 self._write(replace(run, ended_by=ended_by))
         if ended_by == "killed":
-            send(found, signal.SIGKILL)
+            send(process, signal.SIGKILL)
         else:
-            send(found, signal.SIGTERM)
+            send(process, signal.SIGTERM)
             # A frozen process only handles SIGTERM after SIGCONT. systemd sends both as well.
-            send(found, signal.SIGCONT)
+            send(process, signal.SIGCONT)
 
     def _check_files(self, binary: str) -> None:
         if not os.access(binary, os.X_OK):

@@ -47,9 +47,9 @@ class LocalRecovery(LocalArchive):
         token = self._cluster.node(node).spec.token or spec.token
         return sole_member.choose(node, node, held, token, f"recovered-{archive_id}", means), means.etcd
 
-    def describe_copy(self, node: str, archive_id: str, found: SoleMember) -> str:
+    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
         data_dir = self._cluster.node(node).data_dir
-        return sole_member.describe(str(data_dir), str(self.archived(node, archive_id)), found)
+        return sole_member.describe(str(data_dir), str(self.archived(node, archive_id)), sole)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
         archive, archived = self.archive_dir(node, archive_id), self.archived(node, archive_id)

@@ -428,10 +428,10 @@ class InterruptedScreen(Panel[Decision]):
         Binding("D", "decide('dismiss')", show=False),
     ]
 
-    def __init__(self, found: Sequence[InterruptedPlan]) -> None:
+    def __init__(self, plans: Sequence[InterruptedPlan]) -> None:
         super().__init__("Interrupted operations", _KEYS)
         # Newest first.
-        self._found = {str(number): plan for number, plan in enumerate(reversed(found))}
+        self._found = {str(number): plan for number, plan in enumerate(reversed(plans))}
 
     def on_mount(self) -> None:
         """Show the plans."""

@@ -60,7 +60,7 @@ def test_a_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
         (file,) = (tmp_path / "saved").glob("*.db")
         put(seen, b"red")
         message = seen.done("restore", override="lab", snapshot=str(file))
-        assert "hold 1 key, as the snapshot" in message
+        assert "hold 1 key, the same as the snapshot" in message
         seen.settled()
         assert seen.session.snapshot().cluster_id != old
         assert colors(seen) == {"blue"}

@@ -90,7 +90,7 @@ def test_scale_lose_a_pvc_restore_and_tear_down(place: Place, tmp_path: Path) ->
         life.do("snapshot-save", directory=str(tmp_path / "saved"))
         (file,) = (tmp_path / "saved").glob("*.db")
         life.put(b"red")
-        assert "hold 1 key, as the snapshot" in life.do("restore", snapshot=str(file))
+        assert "hold 1 key, the same as the snapshot" in life.do("restore", snapshot=str(file))
         assert life.voters() == five and life.held() == {b"blue"}
         assert {member.id for member in session.fresh(5).members}.isdisjoint(before)
         life.do("scale", voters=3)

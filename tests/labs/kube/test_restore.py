@@ -66,7 +66,7 @@ def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_p
         assert Plan.from_json(plan.to_json()) == plan
         refused = console.session.execute(plan)
         assert refused.outcome is Outcome.REFUSED and len(place.ready()) == 3
-        assert "hold 1 key, as the snapshot" in carried_out(console.session, plan)
+        assert "hold 1 key, the same as the snapshot" in carried_out(console.session, plan)
         assert console.session.changes.interrupted() == ()
         no_helper_is_left(place)
         assert place.etcdctl("get", "color", "--print-value-only").strip() == "blue"

@@ -34,7 +34,7 @@ def test_restore_and_verify_trust_the_file_over_its_record(demo: Cli, tmp_path: 
     assert verified.returncode == 0 and "revision 2" in verified.stdout and "revision 70" in verified.stderr
     done = demo("restore", file, "demo", "--yes", "--override", "demo")
     assert done.returncode == 0, done.stderr + done.stdout
-    assert "hold 1 key, as the snapshot" in done.stdout
+    assert "hold 1 key, the same as the snapshot" in done.stdout
 
 
 def test_empty_nodes_are_restored_by_one_command(any_s3: None, demo: Cli, tmp_path: Path) -> None:
@@ -51,7 +51,7 @@ def test_empty_nodes_are_restored_by_one_command(any_s3: None, demo: Cli, tmp_pa
         shutil.rmtree(demo.demo / row["name"])
     done = demo("restore", saved["file"], "demo", "--identity", str(secret), "--yes", "--override", "demo")
     assert done.returncode == 0, done.stderr + done.stdout
-    assert "hold 1 key, as the snapshot" in done.stdout
+    assert "hold 1 key, the same as the snapshot" in done.stdout
     # The decrypted copy must not stay on this machine.
     copy = Path(saved["file"].rpartition("/")[2]).stem
     assert f"/{copy}: deleted" in done.stdout

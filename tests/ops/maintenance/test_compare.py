@@ -95,7 +95,7 @@ def test_key_count_must_match_the_snapshot() -> None:
     step = count_step(CLUSTER, 5, [90, 9])
     # Not every restore tool bumps the revision.
     assert do(ALL, step, holds(r90=5), holds(r9=5), holds(r9=5, r90=5)) == (
-        "all 3 members belong to cluster c1 and hold 5 keys, as the snapshot"
+        "all 3 members belong to cluster c1 and hold 5 keys, the same as the snapshot"
     )
     with pytest.raises(Refused, match="the numbers of keys differ: n1 5, n2 4, n3 5, expected 5"):
         do(ALL, step, holds(r9=5), holds(r9=4), holds(r9=5))

@@ -68,7 +68,7 @@ def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, vers
         assert session.execute(plan).outcome is Outcome.REFUSED
         result = session.execute(plan, override=NAME)
         assert result.outcome is Outcome.DONE, result.message
-        assert "hold 1 key, as the snapshot" in result.message
+        assert "hold 1 key, the same as the snapshot" in result.message
         new = session.fresh(3)
         assert new.cluster_id == plan.founds != old.cluster_id
         assert {m.id for m in new.members}.isdisjoint(m.id for m in old.members)

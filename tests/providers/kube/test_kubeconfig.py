@@ -307,7 +307,7 @@ def test_dev_null_is_an_empty_kubeconfig(tmp_path: Path) -> None:
         (
             "clusters: [{name: x, cluster: {server: 'ftp://a'}}]\n"
             "contexts: [{name: c, context: {cluster: x}}]",
-            "cluster x: server: ftp://a is no URL",
+            "cluster x: server: ftp://a is not a valid URL",
         ),
     ],
 )

@@ -332,10 +332,10 @@ members.
 """
 
 
-def path_of(each: Json) -> str:
+def path_of(manifest: Json) -> str:
     """Return the API path of an object."""
-    meta = each["metadata"]
-    return _PATHS[each["kind"]].format(namespace=meta["namespace"], name=meta["name"])
+    meta = manifest["metadata"]
+    return _PATHS[manifest["kind"]].format(namespace=meta["namespace"], name=meta["name"])
 
 
 def _foreign_labels(manifest: Json, existing: Json) -> list[str]:
@@ -362,10 +362,10 @@ def _name(manifest: Json) -> str:
     return f"{manifest['kind']} {manifest['metadata']['name']}"
 
 
-def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
+def refusal_of(manifest: Json, error: ApiError, profile: str) -> ProviderError:
     """Build the error for a rejected apply. For a conflict, list the fields and their field managers."""
     if error.status != 409 or not error.causes:
-        return ProviderError(f"{_name(each)}: {error.message}", error.hint)
+        return ProviderError(f"{_name(manifest)}: {error.message}", error.hint)
     owners: dict[str, list[str]] = {}
     for field, message in error.causes:
         match = re.search(r'conflict with "([^"]*)"', message)
@@ -373,15 +373,16 @@ def refusal_of(each: Json, error: ApiError, profile: str) -> ProviderError:
             sanitize(field, 120)
         )
     conflicts = "; ".join(f"{_format_fields(fields)}, managed by {owner}" for owner, fields in owners.items())
-    text = f"{_name(each)}: this would change {conflicts}"
+    text = f"{_name(manifest)}: this would change {conflicts}"
     if set(owners) == {MANAGER}:
         return ProviderError(
             text, "etcdtui changed this in a scale, upgrade or restore: set the same in the profile"
         )
     hint = "set the same value in the profile, or change it with the tool that manages it"
-    if each["kind"] in _FORCEABLE_KINDS:
+    if manifest["kind"] in _FORCEABLE_KINDS:
         hint += (
-            f"; to take it over: etcdtui render {profile} --only {_name(each).replace(' ', '/').lower()} | "
+            f"; to take it over: etcdtui render {profile} "
+            f"--only {_name(manifest).replace(' ', '/').lower()} | "
             f"kubectl apply --server-side --field-manager={MANAGER} --force-conflicts -f -"
         )
     return ProviderError(text, hint)

@@ -154,7 +154,9 @@ def _server(cluster: Stanza, keys: Path) -> Any:
     except ValueError:
         valid = False
     if not valid:
-        raise cluster.error("server", f"{sanitize(server, 100)} is no URL such as https://HOST:6443")
+        raise cluster.error(
+            "server", f"{sanitize(server, 100)} is not a valid URL (expected https://HOST:PORT)"
+        )
     configuration = Configuration()
     path = re.sub("//+", "/", parts.path).rstrip("/")
     configuration.host = parts._replace(path=path, query="", fragment="").geturl()

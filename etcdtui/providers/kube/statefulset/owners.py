@@ -85,9 +85,9 @@ def last_scaled_by(meta: Json) -> str:
     return "" if manager == MANAGER else sanitize(manager, 60)
 
 
-def autoscaler_of(found: Iterable[Json], name: str) -> Autoscaler | None:
+def autoscaler_of(autoscalers: Iterable[Json], name: str) -> Autoscaler | None:
     """Return the HorizontalPodAutoscaler that targets the named StatefulSet, if any."""
-    for autoscaler in found:
+    for autoscaler in autoscalers:
         spec, meta = autoscaler["spec"], autoscaler["metadata"]
         target = spec.get("scaleTargetRef") or {}
         if (target.get("kind"), target.get("name")) == ("StatefulSet", name):

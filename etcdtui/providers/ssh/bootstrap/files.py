@@ -85,9 +85,9 @@ def token_in(settings: Mapping[str, Any]) -> str:
     return str(settings.get("initial-cluster-token") or "")
 
 
-def with_header(member: MemberPlan, cluster: str, found: Mapping[str, Any]) -> str:
+def with_header(member: MemberPlan, cluster: str, settings: Mapping[str, Any]) -> str:
     """Render settings as a configuration file, with a header that marks it as written by etcdtui."""
-    return f"{_header(member, cluster)}\n{etcd_config.as_yaml(found)}"
+    return f"{_header(member, cluster)}\n{etcd_config.as_yaml(settings)}"
 
 
 def _header(member: MemberPlan, cluster: str) -> str:

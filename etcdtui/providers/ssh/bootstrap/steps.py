@@ -104,12 +104,14 @@ UNDO_STEPS = {
 _UNDO_SCOPE = "limited to files that the bootstrap created, according to each host's install record"
 
 
-def host_step(name: str, each: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
+def host_step(name: str, per_member: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
     """Build the plan step for an entry of `STEPS`."""
-    return BootstrapStep(name, STEPS[name].title, each(STEPS[name].describe), starts=starts, final=final)
+    return BootstrapStep(
+        name, STEPS[name].title, per_member(STEPS[name].describe), starts=starts, final=final
+    )
 
 
-def with_undo(step: BootstrapStep, each: Each) -> BootstrapStep:
+def with_undo(step: BootstrapStep, per_member: Each) -> BootstrapStep:
     """Attach the matching undo step, if the step creates anything."""
     if step.id == "announce":
         call = "delete the keys of that token"
@@ -117,7 +119,7 @@ def with_undo(step: BootstrapStep, each: Each) -> BootstrapStep:
     if step.id not in UNDO_STEPS:
         return step
     undo = UNDO_STEPS[step.id]
-    call = f"{each(undo.describe)}; {_UNDO_SCOPE}"
+    call = f"{per_member(undo.describe)}; {_UNDO_SCOPE}"
     return replace(step, undo=BootstrapStep(f"{UNDO}{step.id}", undo.title, call, ends=step.starts))
 
 
@@ -140,19 +142,19 @@ may reuse the name.
 """
 
 
-def teardown(each: Each, token: str, *, delete: bool) -> tuple[BootstrapStep, ...]:
+def teardown(per_member: Each, token: str, *, delete: bool) -> tuple[BootstrapStep, ...]:
     """Return the steps that stop all members and remove their data and the files the bootstrap wrote.
 
     Args:
         token: token of the cluster to tear down.
     """
-    data = each(etcd_config.data_dir)
-    written = each(lambda b, m: f"{etcd_config.config_file(b, m)}, unit and certificates")
+    data = per_member(etcd_config.data_dir)
+    written = per_member(lambda b, m: f"{etcd_config.config_file(b, m)}, unit and certificates")
     remove = BootstrapStep("data aside", "archive the data", f"mv to NAME.destroyed.TIME: {data}")
     if delete:
         remove = BootstrapStep("data delete", "delete the data", f"rm -rf: {data}")
     steps = (
-        BootstrapStep("stop", "stop all members permanently", each(_stop), ends=True),
+        BootstrapStep("stop", "stop all members permanently", per_member(_stop), ends=True),
         remove,
         BootstrapStep(
             "files away", "delete the files that the bootstrap wrote", f"rm, if written by etcdtui: {written}"

@@ -213,7 +213,7 @@ def unit_of(cgroup: str) -> str:
 def bus_path(unit: str) -> str:
     """Return the last part of a unit's D-Bus object path (``bus_label_escape``)."""
     name = unit if "." in unit else f"{unit}.service"
-    return re.sub(r"[^A-Za-z0-9]|^[0-9]", lambda found: f"_{ord(found[0]):02x}", name)
+    return re.sub(r"[^A-Za-z0-9]|^[0-9]", lambda match: f"_{ord(match[0]):02x}", name)
 
 
 def probe_arguments(

@@ -61,10 +61,10 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
     return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
 
 
-def describe_copy(host: EtcdHost, archive_id: str, found: SoleMember) -> str:
+def describe_copy(host: EtcdHost, archive_id: str, sole: SoleMember) -> str:
     """Describe `copy_archived`."""
     path = host.data_dir.path()
-    return host.shell.describe(sole_member.describe(path, f"{path}.shelf-{archive_id}", found))
+    return host.shell.describe(sole_member.describe(path, f"{path}.shelf-{archive_id}", sole))
 
 
 def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> str:

@@ -246,11 +246,11 @@ class Releases:
         )
         return f"{name}: {folder.link} points to etcd {version} now"
 
-    def require_link(self, found: ReleaseFolder) -> None:
+    def require_link(self, folder: ReleaseFolder) -> None:
         """Raise NodeError if etcd is not started through a link, so that its version cannot be switched."""
-        if not found.link:
+        if not folder.link:
             raise NodeError(
-                f"{self.host.name}: its etcd {sanitize(found.program)} is not started through a link",
+                f"{self.host.name}: its etcd {sanitize(folder.program)} is not started through a link",
                 "upgrade the package on the host and restart etcd; or start etcd as /opt/etcd/etcd, "
                 "where /opt/etcd is a link to the folder of a release",
             )

@@ -1,5 +1,5 @@
-# Proves nothing about Bitnami's image, which is not here: only what etcdtui does with pods that have its
-# chart's variables, probes and names, and whose start script adds and removes members as that image does.
+# Has the variables, probes and names of the Bitnami chart, and a start script that adds and removes members
+# like the Bitnami image. It does not use that image, so the tests prove nothing about the image itself.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,10 +1,10 @@
-# etcd without a shell: every pod has its own file in one ConfigMap, and Kubernetes itself expands
-# $(POD_NAME). The entry of a further pod is written before the replicas are raised.
+# etcd without a shell: each pod has its own configuration file in one ConfigMap, and Kubernetes expands
+# $(POD_NAME). The file of a new pod must be added before the StatefulSet is scaled up.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: etcd-config
-data: {}  # one file a pod, see tests/support/kube.py
+data: {}  # one file per pod, see tests/support/kube.py
 ---
 apiVersion: v1
 kind: Service
