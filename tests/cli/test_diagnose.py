@@ -19,7 +19,7 @@ pytestmark = pytest.mark.usefixtures("patched_etcd")
 
 def diagnosed(cli: Cli, *target: str) -> tuple[int, list[dict[str, Any]]]:
     done = cli("diagnose", "--watch", "0.6s", *target, "-o", "json")
-    # 5: nobody leads for a moment, as on a busy machine.
+    # Exit code 5 occurs if there is briefly no leader, which happens on a busy machine.
     assert done.returncode in (0, 1, 5, WARNINGS), done
     return done.returncode, json.loads(done.stdout) if done.returncode else []
 

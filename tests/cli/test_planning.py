@@ -1,4 +1,4 @@
-"""How commands resolve an action's options before planning."""
+"""Commands resolve an action's options before planning."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Findings from snapshots made by hand: each check passing, and each way it can fail."""
+"""Findings for constructed cluster states: each check passing, and each way it can fail."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def status(n: int, **changes: Any) -> EndpointStatus:
 def snapshot(
     size: int = 3, changes: dict[int, dict[str, Any]] | None = None, down: tuple[int, ...] = (), **kw: Any
 ) -> ClusterSnapshot:
-    """`size` voters n1.. of which n1 leads; changes to the status of some, by number."""
+    """Return a cluster of `size` voters with n1 as leader. `changes` overrides statuses by member number."""
     members = [Member(n, f"n{n}", (f"http://h{n}:2380",), (f"http://h{n}:2379",)) for n in range(1, size + 1)]
     members += kw.pop("also", [])
     readings = {}

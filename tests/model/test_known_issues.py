@@ -1,4 +1,4 @@
-"""What is known to be wrong with releases: all of it is shown, and new clusters get a release without any."""
+"""All known issues of a version are shown, and new clusters default to a version without any."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ def test_recommended_version_has_no_known_issues(version, target):
 
 
 def test_new_clusters_get_a_release_without_known_issues() -> None:
-    """Choose another one in model/bootstrap.py as soon as this fails."""
+    """If this fails, update the default version in model/bootstrap.py."""
     version = planned_version(KubeBootstrap())
     assert version is not None
     assert known_issues(version) == ()

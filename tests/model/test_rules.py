@@ -1,4 +1,4 @@
-"""The table of rules: complete, ranked, and the same in the documentation."""
+"""The table of rules is complete, ranked by urgency, and identical in the documentation."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.ui.scripted import healthy
 
 ROOT = Path(__file__).parents[2]
 OWN = {"performance", "rights", "restore"}
-"""Checks without a rule: they only say what is well, or what is permitted."""
+"""Checks without a rule, because they only report success or permissions."""
 
 
 def test_every_check_has_a_rule() -> None:

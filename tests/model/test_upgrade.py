@@ -1,4 +1,4 @@
-"""The gates of etcd's upgrade and downgrade guides, on snapshots."""
+"""The preconditions from etcd's upgrade and downgrade guides, checked on constructed cluster states."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.ops.worlds import simple
 
 
 def running(*texts: str, db_size: int = 20480, quota: int | None = None) -> ClusterSnapshot:
-    """Healthy members that run these versions; an empty one does not answer."""
+    """Return a cluster whose members run these versions. An empty version means that the member is down."""
     down = tuple(n for n, text in enumerate(texts, 1) if not text)
     snapshot = simple(len(texts), down)
     rows = []
@@ -133,7 +133,7 @@ def test_whatever_passes_moves_the_cluster_by_one_minor_version_at_most(now: lis
     if not closed(downgrade_gates(snapshot, target)):
         assert target < high
         assert low[1] - target[1] in (0, 1)
-        # 3.5 goes back to the newer releases of 3.4, or while some member still runs the older minor version.
+        # 3.5 can be downgraded to late 3.4 versions, or while a member still runs the older minor version.
         assert low.minor == target.minor or low >= (3, 6, 0) or target >= (3, 4, 32)
         assert str(target) == to
 

@@ -54,7 +54,7 @@ def test_every_offered_remedy_can_be_planned():
                 assert not proposed.remedies or manual_of(finding), (seed, finding)
                 continue
             offered[finding.remedy] += 1
-            # From here on, do what the command does with the printed line.
+            # From here on, handle the printed line in the same way as the command line does.
             args = parser.parse_args(shlex.split(remedy_line(finding, state, ["lab"]))[1:])
             row = state.find(args.node) if "node" in args else None
             plan = actions[args.action].plan(Request(state, provider, row, options(args), "plan"))

@@ -1,4 +1,4 @@
-"""The action of the console: it saves to the profile's snapshot location."""
+"""The console's snapshot action saves to the profile's snapshot location."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every way to save a snapshot, while a client writes as fast as it can. etcdutl is the judge."""
+"""Every way to save a snapshot, while a client writes as fast as it can. etcdutl verifies the results."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Snapshots in the storage of Azure and, as far as a stand-in can show it, of Google.
+"""Snapshots in Azure storage, and in a stand-in for Google Cloud Storage.
 
-Google's credentials are not proven, nor that only one recorder of several saves there.
+For Google, these tests cover neither the credentials nor the claim that prevents duplicate snapshots.
 """
 
 from __future__ import annotations

@@ -142,11 +142,12 @@ def remaining(where: Path) -> list[str]:
 @pytest.mark.parametrize(
     ("records", "keep", "days", "kept"),
     [
-        # One, or all but the last, were saved while the clock was ahead.
+        # Some snapshots were saved while the clock was ahead.
         ([(NOW, 1), (NOW + 400 * DAY, 2), (NOW + DAY, 3), (NOW + 2 * DAY, 4)], 2, 0, "23"),
         ([(NOW + 9 * DAY, 1), (NOW + 9 * DAY, 1), (NOW + 9 * DAY, 1), (NOW, 1)], 3, 0, "123"),
         ([(NOW + 9 * DAY, 1), (NOW, 1)], 1, 0, "1"),
-        # The newest stay, and so does the highest revision: snapshots without quorum can lack data.
+        # The newest snapshots and the highest revision are kept: snapshots saved without quorum can lack
+        # data.
         ([(NOW, 81), (NOW, 70), (NOW, 70), (NOW, 70)], 2, 0, "023"),
         # By age: a snapshot never counts as older than its predecessor.
         ([(NOW - 9 * DAY, 1), (NOW - DAY, 2), (0, 3), (NOW, 4)], 0, 7, "123"),
@@ -173,7 +174,7 @@ def test_retention_keeps_the_snapshot_of_a_concurrent_job(saved: Path, tmp_path:
 
 
 def test_new_file_without_db_suffix_counts_towards_keep(saved: Path, tmp_path: Path) -> None:
-    """Snapshots are listed by their ending, which a file that the operator names need not have."""
+    """Listings find snapshots by their suffix, but the operator may choose a file name without it."""
     save_several(saved, tmp_path / "s", (NOW, 1), (NOW, 2), (NOW, 3))
     named = Path(shutil.copy(saved, tmp_path / "s" / "daily"))
     record(named, revision=4)
@@ -204,7 +205,7 @@ def test_file_that_another_tool_overwrote_is_not_deleted(saved: Path, tmp_path: 
 
 
 def test_record_of_another_user_fails_a_listing_but_not_a_save(saved, tmp_path, monkeypatch) -> None:
-    """As in /tmp. The permission error is injected, because root can read any file."""
+    """This happens in shared directories like /tmp. The error is injected, because root can read any file."""
     (theirs,) = save_several(saved, tmp_path / "s", (NOW, 1))
     real_open = Path.open
 
@@ -238,7 +239,7 @@ def test_a_snapshot_that_cannot_be_deleted_is_named(
 
 
 def test_concurrent_writers_leave_one_complete_file(saved: Path, tmp_path: Path) -> None:
-    """As two jobs that run at the same time."""
+    """Simulates two jobs that run at the same time."""
     whole, file = saved.read_bytes(), tmp_path / "daily.db"
     both = threading.Barrier(2)
 

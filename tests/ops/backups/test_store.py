@@ -57,7 +57,7 @@ def test_prune_deletes_only_the_oldest_snapshots_of_the_cluster(
     other, _ = save(store, member, cluster_id=0xC2)
     first, second, third = (save(store, member)[0] for _ in range(3))
     assert [item.origin.number for item in store.listing().saved] == [1, 1, 2, 3]
-    # Another job has written the third one since.
+    # Another job has saved the third snapshot in the meantime.
     assert store.prune(second, "c1", 1, 0, 0) == (first,)
     assert sorted(names(store)) == sorted([other, second, third])
     store.storage.replace("notes.txt", b"of the operator")
@@ -135,7 +135,7 @@ def test_concurrent_saves_do_not_prune_each_other(store: SnapshotStore, member: 
 
 
 def _keys(folder: Path) -> tuple[str, Path]:
-    """Return a public key, and a file with its secret one as age-keygen writes it."""
+    """Return a public key, and a file with the secret key in the format of age-keygen."""
     pyrage = pytest.importorskip("pyrage")
     identity, file = pyrage.x25519.Identity.generate(), folder / "key.txt"
     if folder != Path():
@@ -289,7 +289,7 @@ def test_google_and_azure_stores_accept_our_options(monkeypatch: pytest.MonkeyPa
     monkeypatch.setenv("GOOGLE_SKIP_SIGNATURE", "true")
     monkeypatch.setenv("AZURE_STORAGE_ACCOUNT", "backups")
     monkeypatch.setenv("AZURE_STORAGE_KEY", "c2VjcmV0")
-    # Else obstore asks the metadata service for each write.
+    # Without a provider, obstore queries the metadata service for each write.
     assert "credential_provider" in options("gs", {"GOOGLE_SKIP_SIGNATURE": "true"})
     for place in ("gs://bucket/prod/", "az://container/prod/"):
         assert str(SnapshotStore.at(place).storage) == place

@@ -68,7 +68,7 @@ def test_free_pages_do_not_count(saved: Path) -> None:
 
 
 def test_missing_page_is_detected(saved: Path) -> None:
-    """As after a fault of a member's disk: its snapshots have the right SHA-256."""
+    """After a disk fault, a member's snapshots lack pages but still have a valid SHA-256."""
     data = bytearray(saved.read_bytes())
     assert contents(bytes(data)) is not None
     size = 4096

@@ -1,4 +1,4 @@
-"""Keys come back from a snapshot in object storage."""
+"""Undelete restores keys from a snapshot in object storage."""
 
 from __future__ import annotations
 

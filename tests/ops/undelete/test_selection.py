@@ -1,4 +1,4 @@
-"""Which keys undelete restores, which it leaves out, and what the review says about them."""
+"""The selection of keys that undelete restores or skips, and their description in the review."""
 
 import pytest
 
