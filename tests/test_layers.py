@@ -56,7 +56,7 @@ def test_offline_commands_import_no_heavy_library(tmp_path: Path) -> None:
     assert loaded(tmp_path, main("audit")) == set()
 
 
-def test_a_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
+def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
     found = loaded(tmp_path, main("get", "key", "--endpoints", "127.0.0.1:1", "--command-timeout", "100ms"))
     assert "etcd3" in found
     assert found.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})

@@ -18,7 +18,7 @@ from tests.chaos.stage import staged
 from tests.chaos.trial import Fault, Outcome, Point, Staging
 from tests.support.tools import BOTH
 
-KEPT = "write every outcome there too, a line each as it comes; with --jobs what is there is not tried again"
+KEPT = "also append each outcome to this file; with --jobs, cases already in the file are skipped"
 
 
 def main() -> int:

@@ -29,7 +29,7 @@ def urls(cluster: EtcdCluster) -> tuple[str, str]:
 
 
 @pytest.mark.slow
-def test_a_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) -> None:
+def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "c") as cluster:
         cluster.wait_healthy()
         with Writer(cluster.urls, pause=0):
@@ -37,7 +37,7 @@ def test_a_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) 
     assert (done.returncode, done.stdout) == (0, "nothing is wrong: 3 endpoints checked\n")
 
 
-def test_certificates_that_expire_soon(cli: Cli, tmp_path: Path) -> None:
+def test_certificates_that_expire_soon_are_reported(cli: Cli, tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki", days=3)
     with running(tmp_path / "c", tls=pki) as cluster:
         cluster.wait_healthy()
@@ -53,7 +53,7 @@ def test_certificates_that_expire_soon(cli: Cli, tmp_path: Path) -> None:
     ]
 
 
-def test_the_certificates_of_peer_ports(cli: Cli, tmp_path: Path) -> None:
+def test_expiring_peer_certificate_is_reported(cli: Cli, tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki", days=3)
     tls = [f"--peer-cert-file={pki.server_cert}", f"--peer-key-file={pki.server_key}",
            f"--peer-trusted-ca-file={pki.ca}", "--peer-client-cert-auth"]  # fmt: skip
@@ -73,6 +73,6 @@ def test_the_certificates_of_peer_ports(cli: Cli, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["-1s", "soon"])
-def test_a_wrong_duration_is_named(cli: Cli, text: str) -> None:
+def test_invalid_duration_is_a_usage_error(cli: Cli, text: str) -> None:
     done = cli("diagnose", "--endpoints", "http://127.0.0.1:1", f"--watch={text}")
     assert (done.returncode, "expected a duration" in done.stderr) == (2, True)

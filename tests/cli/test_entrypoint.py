@@ -27,7 +27,7 @@ from tests.support.etcd import running
 from tests.support.patience import patience
 
 
-def test_a_table_is_framed_as_etcdctl_does() -> None:
+def test_table_borders_match_etcdctl() -> None:
     assert table(("id", "is learner"), [("a", "字"), ("ab", "")]).splitlines() == [
         "+----+------------+",
         "| ID | IS LEARNER |",

@@ -45,7 +45,7 @@ def test_compact_by_age_finds_the_revision_in_the_history(
     assert planned() == {"physical": True, "revision": max(s.revision for s in healthy().answers)}
 
 
-def test_a_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytest.MonkeyPatch) -> None:
     """With only endpoints given, member names are unknown until the member list has been read."""
     known = healthy()
     nameless = replace(

@@ -114,7 +114,7 @@ def test_plan_killed_after_its_last_step_is_not_listed_as_interrupted(demo: Cli)
     assert kept.exists()
 
 
-def test_a_killed_stop_is_undone(demo: Cli) -> None:
+def test_killed_stop_plan_can_be_undone(demo: Cli) -> None:
     kill_when(demo, lambda marks: marks[0] == "done" or marks[0] == "begun", "stop", "n3", "demo", "--yes")
     left = only(demo)
     shown = demo("undo", str(left["id"]), "demo", "--dry-run")

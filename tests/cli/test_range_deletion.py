@@ -163,7 +163,7 @@ def test_writes_between_the_save_and_the_deletion(api, run, cli, monkeypatch, co
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_copy_equals_what_etcd_deleted(api, run, cli, seed):
+def test_saved_copy_equals_the_deleted_keys(api, run, cli, seed):
     rng = random.Random(seed)
     for _ in range(30):
         names = {b"k" + bytes(rng.choices(b"/abc\xff\0", k=rng.randint(1, 9))) for _ in range(120)}

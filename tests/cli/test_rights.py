@@ -25,7 +25,7 @@ def granted(*rules: dict[str, Any]) -> set[tuple[str, str, str]]:
     }
 
 
-def test_the_role_is_the_documented_one(cli: Cli) -> None:
+def test_printed_role_matches_the_documentation(cli: Cli) -> None:
     reading, operating = documented_rules()
     printed = yaml.safe_load(cli.process("rights", "--context", "x", "--read-only").stdout)
     assert granted(*printed["rules"]) == granted(*reading)
@@ -57,7 +57,7 @@ def test_sudoers_lines_are_printed_only_for_changes(cli: Cli, tmp_path: Path) ->
 
 @pytest.mark.timeout(90)
 @pytest.mark.slow
-def test_a_user_with_the_printed_role_operates_a_cluster(cli: Cli, tmp_path: Path) -> None:
+def test_user_with_the_printed_role_operates_a_cluster(cli: Cli, tmp_path: Path) -> None:
     """The printed commands are run unchanged, apart from adding a password. Monitoring needs no role."""
     with running(tmp_path / "etcd", 3, GUARDED, extra=("--bcrypt-cost=4",)) as cluster:
         name = ("--endpoints", ",".join(proc.client_url for proc in cluster.procs))

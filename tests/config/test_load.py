@@ -50,13 +50,13 @@ def complaint(tmp_path: Path, text: str) -> str:
     return line.replace(f"{tmp_path}/", "")
 
 
-def test_the_example_loads_and_shows_every_kind() -> None:
+def test_example_configuration_loads_and_shows_every_profile_kind() -> None:
     config = load(EXAMPLE, actions=default_keys)
     assert {p.kind for p in config.profiles.values()} == set(KINDS)
     assert config.warnings == ()
 
 
-def test_the_example_names_every_key() -> None:
+def test_example_configuration_names_every_key() -> None:
     text = EXAMPLE.read_text()
     known = {*TOP_KEYS, *UI_KEYS, *(k for cls, _ in KINDS.values() for k in profile_keys(cls))}
     known |= {*keys_of(HostsBootstrap()), *keys_of(KubeBootstrap()), *keys_of(MemberPlan())}
@@ -316,7 +316,7 @@ def test_error_messages_never_contain_a_password(tmp_path: Path) -> None:
         assert "s3cret" not in complaint(tmp_path, text)
 
 
-def test_a_password_is_not_in_the_repr(tmp_path: Path) -> None:
+def test_password_is_not_in_the_repr(tmp_path: Path) -> None:
     config = load(
         write(tmp_path, "profiles: {p: {kind: endpoints, endpoints: [a:1], user: u, password: s3cret}}")
     )
@@ -328,7 +328,7 @@ def test_escape_sequences_do_not_reach_the_terminal(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "# only a comment\n", "---\n", "ui:\nprofiles:\n"])
-def test_an_empty_file_sets_nothing(tmp_path: Path, text: str) -> None:
+def test_empty_file_sets_nothing(tmp_path: Path, text: str) -> None:
     config = load(write(tmp_path, text))
     assert (config.ui, dict(config.profiles)) == (UiSettings(), {})
 
@@ -358,7 +358,7 @@ def test_missing_file_is_an_error_only_if_required(tmp_path: Path) -> None:
         load(absent)
 
 
-def test_a_directory_and_a_device_are_refused(tmp_path: Path) -> None:
+def test_directory_and_a_device_are_refused(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="is a directory"):
         load(tmp_path)
     with pytest.raises(ConfigError, match="Not a regular file"):
@@ -396,7 +396,7 @@ def test_deep_nesting_is_refused(tmp_path: Path) -> None:
     assert complaint(tmp_path, "[" * 20000) == "config.yaml: nested too deeply"
 
 
-def test_a_readable_password_is_warned_about(tmp_path: Path) -> None:
+def test_readable_password_causes_a_warning(tmp_path: Path) -> None:
     file = write(tmp_path, "profiles: {p: {kind: endpoints, endpoints: [a:1], user: u, password: s3cret}}")
     assert load(file).warnings == ()
     file.chmod(0o644)
@@ -440,6 +440,6 @@ def test_endpoints() -> None:
         endpoints("a:1,b")
 
 
-def test_the_example_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
+def test_example_configuration_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["config", "example"]) == 0
     assert capsys.readouterr().out == EXAMPLE.read_text()

@@ -57,7 +57,7 @@ def test_common_text_encodings_are_decoded(encoding: str) -> None:
     assert decode_text("Schlüssel".encode(encoding)) == "Schlüssel"
 
 
-def test_a_password_is_the_first_line_of_its_file() -> None:
+def test_password_is_the_first_line_of_its_file() -> None:
     assert first_line("sécret word\N{NO-BREAK SPACE}\r\nchanged in May\r\n".encode("utf-16")) == "sécret word"
 
 

@@ -55,7 +55,7 @@ def test_program_is_expanded_but_not_its_arguments(tmp_path):
     [("$NOT_SET/b", "NOT_SET is not set"), ("$EMPTY/b", "EMPTY is not set"), ("$(pwd)", "only $NAME"),
      ("${A:-x}", "only $NAME")],
 )  # fmt: skip
-def test_what_cannot_be_expanded_is_refused(tmp_path, path, problem):
+def test_path_that_cannot_be_expanded_is_refused(tmp_path, path, problem):
     line = complaint(tmp_path, f"{ENDPOINTS}snapshots: {{to: '{path}'}}")
     assert line.startswith("config.yaml:5: profiles.p.snapshots.to: ")
     assert problem in line

@@ -78,7 +78,7 @@ def test_existing_profiles_settings_and_comments_are_preserved(tmp_path: Path, t
     assert (kept.read_text() if kept else "") == text
 
 
-def test_a_comment_stays_with_its_profile(tmp_path: Path) -> None:
+def test_comment_stays_with_its_profile(tmp_path: Path) -> None:
     file = tmp_path / "config.yaml"
     file.write_text(KEPT)
     save(with_profile(file, "new", NEW))

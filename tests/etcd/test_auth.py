@@ -54,11 +54,11 @@ def test_root_may_do_everything(locked: EtcdCluster, connect: Connect) -> None:
     etcd.defragment(20)
 
 
-def test_a_stream_can_be_the_first_call(locked: EtcdCluster, connect: Connect) -> None:
+def test_first_authenticated_request_can_be_a_stream(locked: EtcdCluster, connect: Connect) -> None:
     assert b"".join(connect(locked.procs[0], user=ROOT).snapshot(20))
 
 
-def test_an_ordinary_user_is_not_permitted(locked: EtcdCluster, connect: Connect) -> None:
+def test_user_without_permissions_gets_not_permitted(locked: EtcdCluster, connect: Connect) -> None:
     etcd = connect(locked.procs[0], user=PLAIN)
     with pytest.raises(NotPermitted, match="lacks the permission") as caught:
         etcd.get(b"health", 10)
@@ -150,7 +150,7 @@ def test_token_of_the_previous_cluster_is_not_sent_to_its_replacement(
         assert etcd.hash_kv(20).hash
 
 
-def test_a_token_older_than_the_auth_store_is_replaced(
+def test_token_older_than_the_auth_store_is_replaced(
     locked: EtcdCluster, version: str, connect: Connect
 ) -> None:
     etcd = connect(locked.procs[0], user=ROOT)

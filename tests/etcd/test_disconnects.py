@@ -63,7 +63,7 @@ def _status_again(etcd: EtcdWriter, within: float) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_kill_is_noticed_and_a_restart_too(tmp_path: Path, version: str, connect: Connect) -> None:
+def test_kill_and_restart_are_detected(tmp_path: Path, version: str, connect: Connect) -> None:
     with running(tmp_path, 3, version) as cluster:
         proc = cluster.procs[0]
         etcd, bell = connect(proc), Bell()
@@ -181,7 +181,7 @@ def test_kill_is_detected_with_a_separate_http_port(tmp_path: Path, connect: Con
         cluster.close()
 
 
-def test_a_learner_is_watched_too(tmp_path: Path, connect: Connect) -> None:
+def test_disconnect_of_a_learner_is_detected(tmp_path: Path, connect: Connect) -> None:
     """Learners refuse most requests."""
     with running(tmp_path, 1) as cluster:
         proc = joining(cluster, "n2")

@@ -191,7 +191,7 @@ def test_no_alarms(cluster: EtcdCluster, connect: Connect) -> None:
     assert connect(cluster.procs[0]).alarms(20) == ()
 
 
-def test_a_future_revision_is_refused_with_an_explanation(cluster: EtcdCluster, connect: Connect) -> None:
+def test_future_revision_is_refused_with_an_explanation(cluster: EtcdCluster, connect: Connect) -> None:
     with pytest.raises(Refused, match="future revision") as caught:
         connect(cluster.procs[0]).hash_kv(5, revision=10**9)
     assert caught.value.details == "etcdserver: mvcc: required revision is a future revision"

@@ -112,7 +112,7 @@ def test_systemd_tmpfiles_keeps_the_directory_of_a_running_console(place: Path, 
     assert (held / "file").exists()
 
 
-def test_a_temporary_directory_may_have_a_long_path(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_temporary_directory_may_have_a_long_path(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     far = place / ("x" * 100)
     far.mkdir()
     monkeypatch.setattr("tempfile.tempdir", str(far))

@@ -152,7 +152,7 @@ def _until_promoted(etcd: EtcdWriter, member_id: int) -> None:
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_learner_joins_waits_and_is_promoted(tmp_path: Path, version: str, connect: Connect) -> None:
+def test_learner_joins_waits_and_is_promoted(tmp_path: Path, version: str, connect: Connect) -> None:
     with running(tmp_path, 1, version) as cluster:
         etcd = connect(cluster.procs[0])
         proc = joining(cluster, "n2")

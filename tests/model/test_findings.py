@@ -63,7 +63,7 @@ def one(snap: ClusterSnapshot, name: str) -> tuple[Severity, str]:
     return found[0].severity, found[0].message
 
 
-def test_a_healthy_cluster_has_an_ok_line_for_every_check() -> None:
+def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
     found = findings(snapshot())
     assert {f.severity for f in found} == {Severity.OK}
     assert [f.check for f in found] == [
@@ -87,13 +87,15 @@ def test_a_healthy_cluster_has_an_ok_line_for_every_check() -> None:
         ({3: {"raft_term": 4}}, Severity.WARNING, "differ in the raft term: 3, 4"),
     ],
 )
-def test_leader_agreement(changes: dict[int, dict[str, Any]], severity: Severity, words: str) -> None:
+def test_disagreement_about_the_leader_is_reported(
+    changes: dict[int, dict[str, Any]], severity: Severity, words: str
+) -> None:
     found = one(snapshot(changes=changes), "leader agreement")
     assert found[0] is severity
     assert words in found[1]
 
 
-def test_nobody_answers() -> None:
+def test_cluster_without_responding_voters_is_reported() -> None:
     found = findings(snapshot(down=(1, 2, 3)))
     assert "no voter is responding" in one(snapshot(down=(1, 2, 3)), "leader agreement")[1]
     assert not [f for f in found if f.severity is Severity.OK and f.check in ("index lag", "database size")]
@@ -109,27 +111,29 @@ def test_nobody_answers() -> None:
         (1, (), Severity.OK),
     ],
 )
-def test_quorum_budget(size: int, down: tuple[int, ...], severity: Severity) -> None:
+def test_quorum_severity_follows_failure_tolerance(
+    size: int, down: tuple[int, ...], severity: Severity
+) -> None:
     assert one(snapshot(size, down=down), "quorum")[0] is severity
 
 
-def test_a_cluster_that_has_its_quorum_is_told_what_the_next_failure_does() -> None:
+def test_quorum_warning_explains_the_next_failure() -> None:
     (found,) = of(snapshot(down=(3,)), "quorum")
     assert cause_of(found) == "If one more voter fails, etcd rejects all writes."
 
 
-def test_without_a_member_list_the_quorum_is_a_guess() -> None:
+def test_quorum_is_a_warning_without_a_member_list() -> None:
     assert one(snapshot(members_known=False), "quorum")[0] is Severity.WARNING
 
 
-def test_an_even_number_of_voters() -> None:
+def test_even_number_of_voters_is_a_warning() -> None:
     assert one(snapshot(4), "number of voters") == (
         Severity.WARNING,
         "4 is even: it tolerates no more failures than 3 would",
     )
 
 
-def test_members_that_are_down_or_never_started() -> None:
+def test_down_and_unstarted_members_are_reported() -> None:
     found = of(snapshot(down=(2,), also=[Member(255, "", ("http://h9:2380",))]), "members")
     assert [f.severity for f in found] == [Severity.WARNING] * 2
     assert "n2 is down: refused" in {f.message for f in found}
@@ -139,7 +143,7 @@ def test_members_that_are_down_or_never_started() -> None:
     )
 
 
-def test_what_runs_and_waits_is_not_called_frozen() -> None:
+def test_member_waiting_for_peers_is_not_reported_as_frozen() -> None:
     states = (RunState.RUNNING, RunState.STOPPED, RunState.STOPPED)
     silent = build.snapshot(
         [build.down(reason="it may be frozen")] * 3, nodes=[build.node(n, s) for n, s in enumerate(states, 1)]
@@ -149,7 +153,7 @@ def test_what_runs_and_waits_is_not_called_frozen() -> None:
     assert [each.remedy for each in stopped] == ["start-node"] * 2
 
 
-def test_files_that_are_gone_are_not_started_again() -> None:
+def test_member_with_missing_files_is_offered_replacement() -> None:
     why = "ended by itself: failed to purge snap db file: open /d/member/snap: no such file or directory"
     gone = build.snapshot(
         [build.up(1), build.up(2), build.down()], nodes=[build.node(3, RunState.FAILED, detail=why)]
@@ -158,7 +162,7 @@ def test_files_that_are_gone_are_not_started_again() -> None:
     assert (found.severity, found.remedy) == (Severity.CRITICAL, "replace-member")
 
 
-def test_a_learner_waits() -> None:
+def test_unresponsive_learner_is_reported() -> None:
     learner = Member(9, "n9", ("http://h9:2380",), (), is_learner=True)
     assert one(snapshot(also=[learner]), "learners") == (
         Severity.WARNING,
@@ -169,7 +173,7 @@ def test_a_learner_waits() -> None:
 @pytest.mark.parametrize(
     ("index", "words"), [(50, "it is still catching up"), (99, "it is in sync: promote it")]
 )
-def test_a_learner_that_answers(index: int, words: str) -> None:
+def test_learner_finding_shows_whether_it_is_in_sync(index: int, words: str) -> None:
     base = snapshot(changes={3: {"is_learner": True, "raft_index": index}})
     members = tuple(dataclasses.replace(m, is_learner=m.id == 3) for m in base.members)
     readings = {row.endpoint: row.reading for row in base.rows}
@@ -177,7 +181,7 @@ def test_a_learner_that_answers(index: int, words: str) -> None:
     assert words in found[1]
 
 
-def test_a_node_without_a_member() -> None:
+def test_node_without_a_member_is_reported() -> None:
     base = snapshot()
     nodes = [Node(f"n{n}", RunState.RUNNING, peer_urls=(f"http://h{n}:2380",)) for n in (1, 2, 3)]
     readings = {row.endpoint: row.reading for row in base.rows}
@@ -191,7 +195,7 @@ def test_a_node_without_a_member() -> None:
     assert text.startswith("n4 is stopped and no member of this cluster runs on it")
 
 
-def test_alarms() -> None:
+def test_alarms_are_reported_with_their_remedies() -> None:
     assert one(snapshot(alarms=(Alarm(2, "NOSPACE"),)), "alarms") == (Severity.CRITICAL, "NOSPACE on n2")
     raised = of(snapshot(alarms=(Alarm(1, "CORRUPT"), Alarm(2, "NOSPACE"))), "alarms")
     assert [finding.remedy for finding in raised] == ["replace-member", "free-space"]
@@ -202,7 +206,7 @@ def test_alarms() -> None:
     assert found == (Severity.NOT_CHECKED, "not permitted")
 
 
-def test_a_foreign_endpoint() -> None:
+def test_endpoint_of_another_cluster_is_critical() -> None:
     assert one(snapshot(changes={3: {"cluster_id": 8}}), "cluster ID") == (
         Severity.CRITICAL,
         "these endpoints belong to another cluster: n3",
@@ -218,7 +222,7 @@ def test_a_foreign_endpoint() -> None:
         ("4.5.36", Severity.CRITICAL),
     ],
 )
-def test_version_skew(others: str, severity: Severity) -> None:
+def test_version_skew_is_reported(others: str, severity: Severity) -> None:
     found = one(snapshot(changes={3: {"version": others}}), "version skew")
     assert found[0] is severity
     assert f"{others} (n3)" in found[1]
@@ -234,7 +238,7 @@ def test_version_skew(others: str, severity: Severity) -> None:
         ({"raft_index": 6000, "raft_applied_index": 6000}, Severity.WARNING, "entries behind"),
     ],
 )
-def test_index_lag(change: dict[str, Any], severity: Severity, words: str) -> None:
+def test_raft_index_lag_is_reported(change: dict[str, Any], severity: Severity, words: str) -> None:
     found = of(snapshot(changes={2: change}), "index lag")
     assert found[0].severity is severity
     assert words in found[0].message
@@ -250,7 +254,7 @@ def test_index_lag(change: dict[str, Any], severity: Severity, words: str) -> No
         (96, 0, Severity.OK),
     ],
 )
-def test_quota(percent: int, quota: int | None, severity: Severity) -> None:
+def test_database_near_its_quota_is_reported(percent: int, quota: int | None, severity: Severity) -> None:
     change = {"db_size": percent * MIB, "db_size_in_use": percent * MIB}
     change["db_size_quota"] = quota * MIB if quota is not None else None  # type: ignore[assignment]
     assert of(snapshot(changes={2: change}), "database size")[0].severity is severity
@@ -259,13 +263,13 @@ def test_quota(percent: int, quota: int | None, severity: Severity) -> None:
 @pytest.mark.parametrize(
     ("used", "size", "worth_it"), [(101, 203, True), (101, 201, False), (99, 900, False), (None, 900, False)]
 )
-def test_fragmentation(used: int | None, size: int, worth_it: bool) -> None:
+def test_fragmented_database_is_offered_defrag(used: int | None, size: int, worth_it: bool) -> None:
     change = {"db_size": size * MIB, "db_size_in_use": None if used is None else used * MIB}
     found = of(snapshot(changes={2: change}), "fragmentation")
     assert [(f.severity, f.remedy) for f in found] == ([(Severity.WARNING, "defrag")] if worth_it else [])
 
 
-def test_errors_that_members_report_are_cleaned() -> None:
+def test_errors_from_members_are_sanitized() -> None:
     severity, message = one(snapshot(changes={2: {"errors": ("\x1b[2Jno leader",)}}), "errors")
     assert severity is Severity.WARNING
     assert message == "n2 reports: \ufffd[2Jno leader"

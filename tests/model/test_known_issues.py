@@ -44,14 +44,14 @@ def issues(text: str) -> str:
         ("GHSA-3wh4-j44w-pg92", ("3.4.45", "3.5.31", "3.6.12"), ("3.4.24", "3.5.32", "3.6.13", "3.7.0")),
     ],
 )
-def test_an_issue_concerns_exactly_its_releases(
+def test_issue_is_listed_only_for_affected_versions(
     words: str, bad: tuple[str, ...], good: tuple[str, ...]
 ) -> None:
     assert [text for text in bad if words not in issues(text)] == []
     assert [text for text in good if words in issues(text)] == []
 
 
-def test_everything_about_a_release_is_shown() -> None:
+def test_all_known_issues_of_a_version_are_shown() -> None:
     version = parse_version("3.5.5")
     assert version
     expected = known_issues(version)
@@ -93,6 +93,6 @@ def test_members_join_as_learners_only_where_that_is_safe() -> None:
     assert "was removed (fixed in 3.6.4)" in fault("3.6.17", "3.6.3")
 
 
-def test_forcing_a_new_cluster() -> None:
+def test_force_new_cluster_is_safe_only_in_fixed_versions() -> None:
     sound = {"3.4.45": False, "3.5.24": False, "3.5.25": True, "3.6.5": False, "3.6.6": True, "3.7.0": True}
     assert {text: forces_soundly(Version(map(int, text.split(".")))) for text in sound} == sound

@@ -21,7 +21,7 @@ from tests.ui.scripted import healthy
 
 
 @pytest.mark.parametrize("minor", sorted({".".join(v.split(".")[:2]) for v in binaries()}))
-def test_a_real_member_is_measured(minor: str, tmp_path: Path) -> None:
+def test_metrics_of_a_real_member_are_measured(minor: str, tmp_path: Path) -> None:
     with running(tmp_path / "c", 3, version=release(minor)) as cluster:
         cluster.wait_healthy()
         url = cluster.urls[0]

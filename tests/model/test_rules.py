@@ -27,7 +27,7 @@ def test_every_check_has_a_rule() -> None:
     assert found - OWN <= {rule.name for rule in RULES}
 
 
-def test_the_most_urgent_comes_first() -> None:
+def test_most_urgent_finding_comes_first() -> None:
     found = [
         Finding("version skew", Severity.WARNING, ""),
         Finding("fragmentation", Severity.CRITICAL, ""),
@@ -41,7 +41,7 @@ def test_the_most_urgent_comes_first() -> None:
     assert rule_of(found[-1]) is None
 
 
-def test_the_documentation_has_the_same_table() -> None:
+def test_documented_table_matches_the_rules() -> None:
     table = "".join(f"| [{r.name}]({r.link}) | {r.limit} | {r.cause} |\n" for r in RULES)
     assert table in (ROOT / "docs" / "diagnosis.md").read_text(encoding="utf-8"), table
 
@@ -52,7 +52,7 @@ def test_the_documentation_has_the_same_table() -> None:
      (1500, (Severity.WARNING, "n1: disk almost full: 1.5 GB free of 20 GB; etcd exits when it is full")),
      (3000, (Severity.OK, "the data disks have enough free space"))],
 )  # fmt: skip
-def test_a_disk_that_fills(free: int, found: tuple[Severity, str]) -> None:
+def test_low_disk_space_is_reported(free: int, found: tuple[Severity, str]) -> None:
     shot = healthy()
     first, *others = shot.rows
     assert first.node is not None

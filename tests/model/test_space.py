@@ -29,7 +29,7 @@ def test_leader_is_defragmented_last_and_a_defragmented_voter_takes_over() -> No
     assert "largest database (n1): 20 kB" in summary(shot)
 
 
-def test_a_member_that_lags_is_not_chosen_to_lead() -> None:
+def test_lagging_member_is_not_chosen_as_leader() -> None:
     """This holds even if it is the only member that is already defragmented."""
     far = {"raft_index": 10_000}
     taker = transferee(snapshot([up(1, 2, **far), up(2, 2, **far), up(3, 2, raft_index=0)]), prefer=(3,))

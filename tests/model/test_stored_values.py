@@ -78,7 +78,7 @@ def test_secret_and_unknown_kind_are_decoded() -> None:
     assert other.body["2"] == {"1": "text", "3": 5}
 
 
-def test_a_custom_resource_is_stored_as_json() -> None:
+def test_custom_resource_is_stored_as_json() -> None:
     written = {"manager": "operator", "operation": "Apply", "time": "2026-01-02T03:04:05Z"}
     spec = {"script": "#!/bin/sh\nexit 0\n", "on": "yes", "n": "1.5", "empty": {}, "list": [[1], {"a": None}]}
     body = {"apiVersion": "x.io/v1", "kind": "Widget", "metadata": {"name": "w", "managedFields": [written]}}

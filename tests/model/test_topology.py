@@ -15,13 +15,13 @@ def test_each_member_has_one_row_with_its_node() -> None:
     ]
 
 
-def test_a_member_reached_under_another_name_is_one_row() -> None:
+def test_member_reached_under_another_name_is_one_row() -> None:
     members = [member(1, client_urls=("http://10.0.0.1:2379",)), member(2)]
     rows = join_rows(members, [], {"http://lb:2379": up(1), url(2): up(2)})
     assert [(r.name, r.endpoint) for r in rows] == [("n1", "http://lb:2379"), ("n2", url(2))]
 
 
-def test_an_unstarted_member_has_a_row_and_a_reason() -> None:
+def test_unstarted_member_has_a_row_and_a_reason() -> None:
     rows = join_rows([member(1), member(9, name="", client_urls=())], [], {url(1): up(1)})
     assert rows[1].state is State.UNKNOWN
     assert "never started" in rows[1].reading.reason
@@ -50,7 +50,7 @@ def test_polled_urls_follow_the_member_list() -> None:
     assert wanted_urls(seeds, members, {url(1): up(1)}) == (url(1), url(2))
 
 
-def test_a_dead_member_is_tried_under_all_its_urls_and_a_live_one_under_one() -> None:
+def test_only_down_members_are_polled_at_all_their_urls() -> None:
     both = ("http://10.0.0.2:2379", "http://192.168.0.2:2379")
     members = [member(1), member(2, client_urls=both)]
     assert wanted_urls([url(1)], members, {url(1): up(1)}) == (url(1), *both)

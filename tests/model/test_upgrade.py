@@ -59,14 +59,14 @@ def closed(gates: tuple[Gate, ...]) -> list[str]:
         (("", "", ""), (3, 6, 4), True),
     ],
 )
-def test_one_minor_version_at_a_time(
+def test_upgrade_is_limited_to_one_minor_version(
     now: tuple[str, ...], target: tuple[int, ...], hard: bool | None
 ) -> None:
     shut = [gate for gate in upgrade_gates(running(*now), Version(target)) if not gate.ok]
     assert (any(gate.hard for gate in shut) if shut else None) is hard
 
 
-def test_health_and_room_are_gates() -> None:
+def test_upgrade_requires_health_and_free_quota() -> None:
     assert closed(health_gates(running("3.5.26", "3.5.26", "3.5.26"))) == []
     assert closed(health_gates(running("3.5.26", "", "3.5.26"))) == ["not healthy: n2"]
     full = health_gates(running("3.6.4", db_size=96, quota=100))
@@ -76,7 +76,7 @@ def test_health_and_room_are_gates() -> None:
     ]
 
 
-def test_what_cannot_be_seen_is_said() -> None:
+def test_upgrade_notes_list_the_risks_that_cannot_be_checked() -> None:
     notes = " / ".join(upgrade_notes(running(*("3.4.23",) * 3), Version((3, 5, 2))))
     assert "3.5.2 can corrupt its data" in notes
     assert "authentication" in notes
@@ -102,17 +102,19 @@ def test_what_cannot_be_seen_is_said() -> None:
         (("3.7.0", "3.6.4", "3.6.4"), (3, 5, 26), "more than one minor version"),
     ],
 )
-def test_ways_down(now: tuple[str, ...], target: tuple[int, ...], words: str | None) -> None:
+def test_only_supported_downgrades_are_allowed(
+    now: tuple[str, ...], target: tuple[int, ...], words: str | None
+) -> None:
     shut = closed(downgrade_gates(running(*now), Version(target)))
     assert (words is None and shut == []) or (words is not None and words in shut[0])
 
 
-def test_a_silent_member_leaves_the_way_back_in_doubt() -> None:
+def test_unresponsive_member_blocks_a_downgrade() -> None:
     shut = closed(downgrade_gates(running("3.5.1", "", "3.4.23"), Version((3, 4, 23))))
     assert shut == ["not healthy: n2", "the etcd version of these members is unknown: n2"]
 
 
-def test_the_api_is_needed_once_every_member_is_newer() -> None:
+def test_downgrade_api_is_needed_once_every_member_is_newer() -> None:
     assert needs_api(running(*("3.6.4",) * 3), Version((3, 5, 26)))
     assert not needs_api(running("3.6.4", "3.5.26", "3.6.4"), Version((3, 5, 26)))
 
@@ -121,7 +123,7 @@ _TEXTS = st.builds("3.{}.{}".format, st.integers(4, 7), st.integers(0, 30))
 
 
 @given(st.lists(_TEXTS, min_size=1, max_size=5), _TEXTS)
-def test_whatever_passes_moves_the_cluster_by_one_minor_version_at_most(now: list[str], to: str) -> None:
+def test_allowed_changes_span_at_most_one_minor_version(now: list[str], to: str) -> None:
     snapshot, target = running(*now), parse_version(to)
     low, high = lowest(snapshot), highest(snapshot)
     assert target
@@ -138,7 +140,7 @@ def test_whatever_passes_moves_the_cluster_by_one_minor_version_at_most(now: lis
         assert str(target) == to
 
 
-def test_an_enabled_downgrade_is_the_version_of_the_cluster() -> None:
+def test_enabled_downgrade_sets_the_cluster_version() -> None:
     plain = running(*("3.6.17",) * 3)
     rows = []
     for row in plain.rows:
@@ -154,6 +156,6 @@ def test_an_enabled_downgrade_is_the_version_of_the_cluster() -> None:
     assert "a downgrade to 3.5.0 is enabled and not finished" in str(findings(enabled))
 
 
-def test_a_database_without_quota_is_never_full() -> None:
+def test_database_without_quota_is_never_full() -> None:
     """`--quota-backend-bytes=-1` turns the quota off, and etcd reports it like that."""
     assert closed(health_gates(running("3.6.17", db_size=5 * 1024**3, quota=-1))) == []

@@ -61,7 +61,7 @@ def test_unknown_file_keys_are_ignored_and_bad_values_refused() -> None:
         ("--quota-backend-bytes=-1", (3, 7, 4), False),
     ],
 )
-def test_patch_releases_differ_too(text: str, release: tuple[int, ...], told: bool) -> None:
+def test_flag_support_depends_on_the_patch_version(text: str, release: tuple[int, ...], told: bool) -> None:
     assert bool(refused(of_command(["etcd", text], "x"), release)) is told
 
 

@@ -256,7 +256,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.mutants", description=__doc__)
     parser.add_argument("modules", nargs="*", default=MODULES, help="such as ops.engine.lock")
     parser.add_argument("--jobs", type=int, default=1)
-    parser.add_argument("--minutes", type=float, default=60, help="stop then, and say what was found")
+    parser.add_argument(
+        "--minutes", type=float, default=60, help="stop after this time and print the results"
+    )
     args = parser.parse_args()
     options = ["-o", "addopts=", "-p", "no:terminal", "-p", "no:cacheprovider", "-p", "no:xdist", "-s"]
     options += ["-m", "not long and not hosts and not kube", *(f"--deselect={test}" for test in SLOW)]

@@ -84,7 +84,7 @@ class Signal(threading.Event):
         self._clock = clock
 
     def wait(self, timeout: float | None = None) -> bool:
-        assert timeout is not None, "nobody may wait for ever"
+        assert timeout is not None, "no call may wait forever"
         thread = threading.current_thread()
         if isinstance(thread, Turns):
             thread.pause(timeout)

@@ -151,7 +151,7 @@ def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_pat
                 prepare(session, "start-node", "n1")
 
 
-def test_a_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
+def test_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
     """The first node is waiting for a quorum. It has a data directory, but nothing is committed yet."""
     with cluster(tmp_path / "c", launch=False) as provider:
         provider.start_node("n1")
@@ -257,7 +257,7 @@ def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
             assert [keys(provider, name) for name in ("n1", "n2", "n3")] == [20] * 3
 
 
-def test_a_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -> None:
+def test_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -> None:
     """This must hold even if a supervisor starts it.
 
     Otherwise it would vote without its acknowledged writes.

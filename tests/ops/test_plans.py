@@ -71,7 +71,7 @@ def test_read_only_mode_offers_no_mutating_actions() -> None:
     assert all(a.mutating for a in NODE_ACTIONS)
 
 
-def test_a_provider_without_the_capability_is_not_offered_the_action() -> None:
+def test_provider_without_the_capability_is_not_offered_the_action() -> None:
     offered = {a.id for a in actions_for(cast(Provider, Bare()), read_only=False)}
     assert not offered & {a.id for a in NODE_ACTIONS}
     assert not offered & {"rolling-restart", "upgrade", "downgrade"}

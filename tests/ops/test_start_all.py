@@ -152,7 +152,7 @@ def test_data_of_a_removed_member_is_ignored() -> None:
         (simple(3, down=(2,)), disks(100, 90, 700), "n2", ""),
     ],
 )
-def test_a_single_start_does_not_let_old_disks_lead(
+def test_starting_one_node_cannot_elect_a_leader_with_stale_data(
     snapshot: ClusterSnapshot, held: dict[str, StoredData], name: str, problem: str
 ) -> None:
     found = check_votes(Disks(**held), snapshot, StartCheck(name, held[name]))

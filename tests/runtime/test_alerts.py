@@ -257,7 +257,7 @@ def test_command_is_killed_after_its_timeout(monkeypatch):
     assert alerts._run_command(("sleep", "600"), {}) == "sleep did not finish within 0 s"
 
 
-def test_text_names_the_members_and_mentions_nobody(address):
+def test_text_names_the_members_and_has_no_chat_mentions(address):
     watched = Watched()
     alert = Alerts(watched, OnFinding(url=address[0]))
     rows = [up(1), down(2), down(3)]

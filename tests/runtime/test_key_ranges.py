@@ -121,7 +121,7 @@ def kept(kind: str) -> list[bytes]:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_search_reads_two_ranges_at_a_time(kind: str) -> None:
+def test_search_reads_two_ranges_at_a_time(kind: str) -> None:
     """Without concurrent writes, each key is visited once and in order, for any key distribution."""
     with patch.object(Memory, "others_write", False), patch.object(runtime_keys, "_NAMES", 1000):
         reader = Memory(kept(kind))

@@ -61,7 +61,7 @@ def opening(provider: Examining, root: Path) -> Iterator[tuple[Session, Fleet]]:
 
 
 @pytest.mark.parametrize("late", [1, 2, 3])
-def test_a_healthy_cluster_opens_without_a_warning(
+def test_healthy_cluster_opens_without_a_warning(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, late: int
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)

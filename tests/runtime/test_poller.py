@@ -113,7 +113,7 @@ def test_frozen_member_is_reported_down_after_the_timeout(cluster: EtcdCluster) 
         watch.until(settled(3), since=time.monotonic())
 
 
-def test_a_member_is_not_down_because_this_machine_is_too_busy() -> None:
+def test_member_is_not_down_because_this_machine_is_too_busy() -> None:
     provider, silent = EndpointsProvider("test", ["127.0.0.1:1"]), DeadlineExceeded("no answer")
     poller = Poller(provider, lambda _: None)
     (url,) = provider.seeds()

@@ -109,7 +109,9 @@ def test_leader_can_be_stopped_but_a_second_stop_is_refused(local: LocalProvider
         assert started.outcome is Outcome.DONE, started.message
         until_healthy(session, 3)
         # Events are published shortly after a fresh poll.
-        wait_until(lambda: {"down", "up", "leader", "action"} <= {e.kind for e in told}, "all of it is told")
+        wait_until(
+            lambda: {"down", "up", "leader", "action"} <= {e.kind for e in told}, "all events are reported"
+        )
         lines = [json.loads(line) for line in session.audit.path.read_text().splitlines()]
         assert {line["phase"] for line in lines} >= {"plan", "begin", "end", "refused"}
         assert all(line["profile"] == "test" for line in lines)
@@ -138,7 +140,7 @@ def test_election_after_killing_the_leader_appears_in_the_timeline(
             return any(("leads in term" in t and "before" in t) or "no leader" in t for t in texts)
 
         # The timeline is updated after the snapshot is published.
-        wait_until(told, "the new leader is told")
+        wait_until(told, "the new leader is reported")
 
 
 def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvider, tmp_path: Path) -> None:
@@ -192,7 +194,7 @@ def test_endpoints_provider_offers_no_node_actions(local: LocalProvider, tmp_pat
             session.prepare("stop-node", session.snapshot().rows[0])
 
 
-def test_a_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: Path) -> None:
+def test_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: Path) -> None:
     other = open_demo(tmp_path / "other", nodes=1, binary=etcd(), options=QUICK)
     try:
         with opened(local, tmp_path) as (session, watch), opened(other, tmp_path) as (elsewhere, there):

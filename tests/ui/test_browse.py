@@ -18,7 +18,7 @@ from tests.ui.pilot import screen_text, shows, until
 
 
 @pytest.mark.parametrize("name", ["backup.db", "data directory"])
-async def test_a_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
+async def test_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
     file = tmp_path / name
     with running(tmp_path / "cluster", 1) as cluster:
         api = dial(target(cluster.urls[0]))

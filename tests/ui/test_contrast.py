@@ -94,7 +94,7 @@ def faint_texts(app: EtcdtuiApp) -> dict[str, float]:
 
 
 @pytest.mark.parametrize("theme", ["dark", "light", "high-contrast"])
-async def test_the_screens_have_no_faint_text(theme: str) -> None:
+async def test_screens_have_no_faint_text(theme: str) -> None:
     """Includes placeholders and disabled buttons, which use Textual's colors."""
     session = ScriptedSession(leader_killed(), verdict=(verdict(False, "quorum", True),))
     async with console(session, (120, 36), settings=UiSettings(theme=theme)) as (app, pilot):
@@ -121,7 +121,7 @@ async def test_the_screens_have_no_faint_text(theme: str) -> None:
         ("vt100", "", "plain", "plain"),
     ],
 )
-async def test_the_theme_follows_the_terminal(
+async def test_theme_follows_the_terminal(
     monkeypatch: pytest.MonkeyPatch, term: str, colors: str, theme: str, light: str
 ) -> None:
     monkeypatch.setenv("TERM", term)

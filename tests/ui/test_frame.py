@@ -113,6 +113,6 @@ def test_other_escape_sequences_pass_through_unchanged() -> None:
         assert frame.difference(output) == output
 
 
-def test_a_wide_character_is_always_written() -> None:
+def test_wide_character_is_always_written() -> None:
     frame, output = Frame(), "\x1b[1;1Ha界b"
     assert frame.difference(output) == frame.difference(output) == output

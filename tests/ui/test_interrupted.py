@@ -24,7 +24,7 @@ def left_session(*left: InterruptedPlan) -> ScriptedSession:
 async def opened(app: Any, pilot: Any, session: ScriptedSession) -> str:
     await feed(pilot, session, healthy())
     await shows(app, pilot, "interrupted operation")
-    assert isinstance(app.screen, MainScreen), "a panel that opens by itself takes keys meant for another"
+    assert isinstance(app.screen, MainScreen), "a panel that opens automatically would steal key presses"
     await pilot.press("u")
     return await shows(app, pilot, "Interrupted operations", "restart n2", "r: resume")
 

@@ -19,7 +19,7 @@ from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ACTIONS, ScriptedSession, healthy
 
 
-def test_the_default_keys_do_not_clash() -> None:
+def test_default_keys_do_not_clash() -> None:
     actions = {f"action.{a.id}": a.key for a in ACTIONS}
     assert keymap_problems(actions) == []
     assert len(KEYMAP_IDS) == len(KEYS)
@@ -123,9 +123,7 @@ def test_endless_theme_file_is_rejected(tmp_path: Path) -> None:
     assert not loaded and "cannot be read: " in str(failed[0])
 
 
-async def test_a_broken_theme_is_reported_and_skipped(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_broken_theme_is_reported_and_skipped(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
     folder = tmp_path / "etcdtui" / "themes"
     folder.mkdir(parents=True)

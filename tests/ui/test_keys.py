@@ -180,7 +180,7 @@ async def test_edit_is_refused_after_a_concurrent_write(
         assert api.read_range(*prefix_range(b"/app/config"), 5).count == 0
 
 
-async def test_a_wide_terminal_shows_values_beside_their_keys(
+async def test_wide_terminal_shows_values_beside_their_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     async with browser(cluster, tmp_path, size=(130, 30)) as (app, pilot):

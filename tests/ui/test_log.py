@@ -55,7 +55,7 @@ def session(source: Source | None) -> ScriptedSession:
     return out
 
 
-async def test_a_log_is_followed_filtered_and_searched() -> None:
+async def test_log_is_followed_filtered_and_searched() -> None:
     source = Source((JSON, "plain [red]text[/] \x1b[2J", "2024-01-01 00:00:00.000000 E | etcdmain: bad"))
     async with console(session(source), (100, 30)) as (app, pilot):
         await pilot.press("v")

@@ -61,7 +61,7 @@ async def test_all_columns_are_shown_at_width_200() -> None:
         assert "downgrade" in text and "percentage" in text
 
 
-async def test_a_large_screen_shows_the_findings() -> None:
+async def test_large_screen_shows_the_findings() -> None:
     session = ScriptedSession(leader_killed())
     async with console(session, (200, 50)) as (app, pilot):
         await feed(pilot, session, leader_killed())
@@ -189,7 +189,7 @@ async def test_cursor_stays_on_its_member_when_rows_are_reordered() -> None:
         assert app.main.selected is not None
 
 
-async def test_the_cursor_follows_a_row_that_gets_an_id() -> None:
+async def test_cursor_follows_a_row_that_gets_an_id() -> None:
     session = ScriptedSession(before_first())
     async with console(session) as (app, pilot):
         await pilot.press("j", "j")

@@ -237,7 +237,7 @@ def test_cli_works_from_outside_and_on_the_jump_host(lab: Lab, cluster: LabClust
         assert "3 of 3 voters healthy" in done.stdout
 
 
-def test_a_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
+def test_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """The profile includes the hosts from the member list, so it still works if the first host is down."""
     home = lab.home(tmp_path / "home")
     cli = Cli(tmp_path, {name: home[name] for name in ("HOME", "PATH", "PYTHONPATH", "SSH_AUTH_SOCK")})

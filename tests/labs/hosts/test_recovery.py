@@ -48,7 +48,7 @@ def colors(seen: Seen) -> set[str]:
     return out
 
 
-def test_a_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
+def test_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
     """One host uses a login account whose sudo needs a password. The password is requested only once."""
     LabCluster(hosts, KINDS).up()
     prompter = Answers(sudo="pat-secret")
@@ -162,7 +162,7 @@ systemctl daemon-reload
 """Script that makes the unit start etcd through a shell, as some distributions do."""
 
 
-def test_a_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: Path) -> None:
+def test_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: Path) -> None:
     cluster = LabCluster(hosts)
     cluster.up(BY_A_SHELL)
     with opened(hosts, tmp_path) as seen:

@@ -31,7 +31,7 @@ def clerk(lab: Lab) -> Iterator[None]:
 
 @pytest.mark.long
 @pytest.mark.usefixtures("clerk")
-def test_an_account_with_the_printed_sudoers_lines_operates_a_cluster(
+def test_account_with_the_printed_sudoers_lines_operates_a_cluster(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:
     """Covers etcd run by a systemd unit, as a static pod, and as a process of another user."""

@@ -18,7 +18,7 @@ def main() -> int:
         ),
         ("up", "start the cluster and wait until its node is Ready"),
         ("down", "stop the cluster; its data is kept"),
-        ("status", "say what runs; exit status 0 when the node is Ready"),
+        ("status", "list the running processes; exit code 0 if the node is Ready"),
         ("kubeconfig", "print the path of the kubeconfig"),
     ):
         sub = commands.add_parser(name, help=text, description=text)

@@ -18,7 +18,7 @@ def _opt(default: Any, text: str) -> Any:
 class Settings:
     """The lab's directories, names and ports."""
 
-    cache: str = _opt(f"~/.cache/etcdtui-lab/kube-{K8S_VERSION}", "built programs and image archives")
+    cache: str = _opt(f"~/.cache/etcdtui-lab/kube-{K8S_VERSION}", "compiled binaries and image archives")
     state: str = _opt(
         f"~/.local/state/etcdtui-lab/kube-{K8S_VERSION}", "the cluster's data, logs and pid records"
     )

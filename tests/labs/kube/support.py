@@ -268,7 +268,7 @@ def as_somebody(place: Place, file: Path, rules: Sequence[Mapping[str, object]])
             },
         ]
     )
-    wait_until(lambda: _may_get(place, mark), "the API server goes by these rights", 30)
+    wait_until(lambda: _may_get(place, mark), "the API server enforces these permissions", 30)
     config = json.loads(place.kube.run("config", "view", "--minify", "--flatten", "-o", "json"))
     config["users"][0]["user"]["as"] = "jane"
     file.write_text(yaml.safe_dump(config))

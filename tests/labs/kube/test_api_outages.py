@@ -83,7 +83,7 @@ def test_polls_use_the_cached_state_while_nothing_changes(three: Place, tmp_path
         first = provider.nodes()
         before = provider.state()
         # A state this recent is served from the cache, so a newer one must come from the background refresh.
-        wait_until(lambda: rests(provider, before), "it is read again by itself", 30, 0.2)
+        wait_until(lambda: rests(provider, before), "polling resumes automatically", 30, 0.2)
         with gate.silent():
             # A request to the API server would now block for seconds and then fail.
             assert [node.name for node in provider.nodes()] == [node.name for node in first]

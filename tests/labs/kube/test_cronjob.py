@@ -117,7 +117,7 @@ def only_snapshot(cli: Cli, address: str) -> dict[str, Any]:
     return found
 
 
-def test_a_snapshot_arrives_in_object_storage(
+def test_snapshot_arrives_in_object_storage(
     place: Place, tmp_path: Path, storage: dict[str, str], image: str
 ) -> None:
     place.config_files(3)

@@ -253,7 +253,7 @@ def test_plan_fails_early_if_an_operator_reverts_the_replicas(place: Place, tmp_
             assert names(place) == ["etcd-0", "etcd-1", "etcd-2"]
 
 
-def test_the_documented_read_only_role_is_enough_to_watch(place: Place, tmp_path: Path) -> None:
+def test_documented_read_only_role_is_enough_to_watch(place: Place, tmp_path: Path) -> None:
     place.config_files(1)
     place.wait_ready(1)
     reading, _ = documented_rules()

@@ -61,7 +61,7 @@ def test_pods_members_and_pvcs_match_kubectl(three: Place, tmp_path: Path) -> No
         ]
 
 
-def test_a_healthy_set_under_load_has_no_finding(three: Place, tmp_path: Path) -> None:
+def test_healthy_statefulset_under_load_has_no_findings(three: Place, tmp_path: Path) -> None:
     cli = Cli(tmp_path, {"KUBECONFIG": three.kube.kubeconfig} if three.kube.kubeconfig else {})
     named = ("--context", three.kube.context, "-n", three.name)
     done, end = list[str](), threading.Event()
@@ -95,7 +95,7 @@ def test_port_forwards_use_private_sockets_and_clean_up(three: Place) -> None:
 
 
 @pytest.mark.parametrize("kind", ["http", "socks5"])
-def test_everything_goes_through_the_proxy_that_the_kubeconfig_names(
+def test_all_requests_use_the_kubeconfig_proxy(
     three: Place, tmp_path: Path, kind: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # As in kubectl, NO_PROXY only applies to proxies from the environment.

@@ -46,7 +46,7 @@ def no_helper_is_left(place: Place) -> None:
     wait_until(gone, "the helper pods are gone", HELPER_TIMEOUT, 0.5)
 
 
-def test_a_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_path: Path) -> None:
+def test_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_path: Path) -> None:
     """Runs with only the documented permissions."""
     place.config_files(3)
     place.wait_ready(3)

@@ -13,9 +13,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]
 
 
 @pytest.mark.long
-def test_an_account_with_the_printed_roles_watches_and_operates_a_cluster(
-    place: Place, tmp_path: Path
-) -> None:
+def test_account_with_the_printed_roles_watches_and_operates_a_cluster(place: Place, tmp_path: Path) -> None:
     place.config_files(3)
     place.wait_ready(3)
     watching = as_printed(place, tmp_path, "-n", place.name, "--read-only")

@@ -24,7 +24,7 @@ DAY = 86_400.0
 NOW = 1_790_000_000.0
 
 
-def test_a_snapshot_is_read_whatever_its_name(saved: Path, tmp_path: Path) -> None:
+def test_snapshot_is_read_regardless_of_its_name(saved: Path, tmp_path: Path) -> None:
     renamed = Path(shutil.copy(saved, tmp_path / "backup of monday"))
     result = snapshot_status(renamed)
     assert (result.revision, result.complete) == (41, True)
@@ -72,7 +72,7 @@ def test_invalid_files_are_refused_by_name(saved: Path, tmp_path: Path) -> None:
         snapshot_status(tmp_path / "pipe")
 
 
-def test_a_file_that_grows_is_still_being_written(
+def test_growing_file_is_reported_as_still_being_written(
     saved: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "growing.db"
@@ -222,7 +222,7 @@ def test_record_of_another_user_fails_a_listing_but_not_a_save(saved, tmp_path, 
         SnapshotStore.at(tmp_path / "s").listing()
 
 
-def test_a_snapshot_that_cannot_be_deleted_is_named(
+def test_snapshot_that_cannot_be_deleted_is_named(
     saved: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first, last = save_several(saved, tmp_path / "s", (NOW, 1), (NOW, 2))

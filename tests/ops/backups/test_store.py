@@ -143,7 +143,7 @@ def _keys(folder: Path) -> tuple[str, Path]:
     return str(identity.to_public()), file
 
 
-def test_an_encrypted_snapshot_needs_its_key(
+def test_encrypted_snapshot_needs_its_key(
     store: SnapshotStore, member: SavedMember, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
@@ -203,7 +203,7 @@ def test_errors_name_the_bucket_and_no_secret(
         assert SECRET not in str(raised.value)
 
 
-def test_a_profile_of_the_aws_command_line_is_enough(
+def test_aws_cli_profile_is_enough(
     storage: ObjectStorage, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     (tmp_path / ".aws").mkdir()
@@ -223,7 +223,7 @@ def test_a_profile_of_the_aws_command_line_is_enough(
 
 
 @pytest.mark.long
-def test_a_server_that_dies_in_mid_upload_leaves_no_snapshot(
+def test_server_that_dies_in_mid_upload_leaves_no_snapshot(
     storage: ObjectStorage, member: SavedMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """If the server restarts in time, the upload continues."""

@@ -192,7 +192,7 @@ def test_newer_of_two_statuses_in_the_same_second_is_kept() -> None:
 
 
 @pytest.mark.parametrize("ahead", [86_400.0 * 365, -86_400.0 * 365])
-def test_a_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
+def test_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
     now = 1_790_000_000.0
     for clock, index, term in ((now + ahead, 99, 5), (now, 200, 5), (now + ahead, 300, 6), (now, 20, 7)):
         last_seen.remember(read(clock, index, term))

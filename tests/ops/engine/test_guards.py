@@ -266,7 +266,7 @@ def test_node_listing_error_is_quoted_and_sanitized() -> None:
     assert "\x1b" not in verdict.reason
 
 
-def test_an_unknown_guard_refuses() -> None:
+def test_unknown_guard_refuses() -> None:
     assert not evaluate(Check("no-such-guard"), simple(3)).ok
 
 

@@ -60,11 +60,11 @@ Script = Callable[[Cluster], object]
 
 MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "nobody else": (lambda c: None, DONE, ALL, HELD),
-    "somebody has it": (taken, REFUSED, [], "ops@bastion holds the cluster: restart n3, since"),
-    "somebody takes it first": (
+    "another console has it": (taken, REFUSED, [], "ops@bastion holds the cluster: restart n3, since"),
+    "another console takes it first": (
         lambda c: c.on("put_if", lambda: taken(c)), REFUSED, ["revoke lease 1"], "ops@bastion holds",
     ),
-    "somebody takes and leaves it five times": (
+    "another console takes and leaves it five times": (
         lambda c: [c.on("put_if", lambda: taken(c, replace(HERE, started="0")), n) for n in range(1, 6)],
         DONE, ["revoke lease 1", "lock with lease 2", *ALL[1:3], "revoke lease 2"], HELD,
     ),
@@ -81,27 +81,27 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
         lambda c: c.on("node.stop", lambda: expired(c).wait(2)),
         DONE, ["lock with lease 1", "stop n2", "lock with lease 2", "start n2", "revoke lease 2"], "",
     ),
-    "it expires in mid-step and somebody takes it": (
+    "it expires in mid-step and another console takes it": (
         lambda c: c.on("node.stop", lambda: taken(expired(c).wait(2))),
         FAILED, ["lock with lease 1", "stop n2"],
         "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion holds the cluster",
     ),
-    "somebody takes it while this machine sleeps": (
+    "another console takes it while this machine sleeps": (
         lambda c: c.on("node.stop", lambda: taken(expired(suspended(c)))),
         FAILED, ["lock with lease 1", "stop n2"],
         "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion holds the cluster",
     ),
-    "nobody can tell in mid-plan who has it": (
+    "its owner is unknown during the plan": (
         lambda c: c.on("node.stop", lambda: c.wait(3 * TTL).fail("get", BUSY, times=999)), DONE, ALL, HELD,
     ),
-    "nobody can tell, and renewals fail": (
+    "its owner is unknown, and renewals fail": (
         lambda c: c.fail("lease_keep_alive", SILENCE, times=999).on(
             "node.stop", lambda: c.wait(2 * TTL).fail("get", BUSY, times=999)
         ),
         FAILED, [*ALL[:2], ALL[3]],
         "stopped before step 2 of 2 (start n2): status of the change lock unknown: too many requests",
     ),
-    "nobody can tell, and it has expired": (
+    "its owner is unknown, and it has expired": (
         lambda c: c.on("node.stop", lambda: expired(c).wait(2 * TTL).fail("get", BUSY, times=999)),
         FAILED, [*ALL[:2], ALL[3]], "stopped before step 2 of 2 (start n2): status of the change lock unknow",
     ),
@@ -127,7 +127,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "the answer to the taking is lost": (
         lambda c: c.fail("put_if done", SILENCE), DONE, [ALL[0], *ALL], HELD,
     ),
-    "nobody can tell who holds it": (
+    "its owner is unknown": (
         lambda c: c.fail("get", BUSY, times=99), REFUSED, [], "status of the change lock unknown",
     ),
     "etcd's user may not write it": (

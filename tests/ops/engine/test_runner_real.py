@@ -193,7 +193,7 @@ def test_another_cluster_is_not_touched(lab: Lab, tmp_path: Path) -> None:
     assert lab.lines() == [("plan", 0, None), ("refused", 1, None)]
 
 
-def test_a_removed_member_makes_the_plan_stale(lab: Lab) -> None:
+def test_removed_member_makes_the_plan_stale(lab: Lab) -> None:
     name = lab.followers()[0]
     plan = lab.plan("stop-node", name)
     gone = plan.member_ids[0]
@@ -268,7 +268,7 @@ def test_start_fails_early_if_the_process_exits_immediately(lab: Lab) -> None:
     assert "n1 is failed" in result.message
 
 
-def test_a_lone_process_must_stay_up_to_count_as_started(lab: Lab) -> None:
+def test_process_without_quorum_must_stay_up_to_count_as_started(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     lab.proc("n1").argv.append("--no-such-flag")
     result = lab.do("start-node", "n1")
@@ -284,7 +284,7 @@ def test_override_has_no_effect_on_a_hard_guard(lab: Lab) -> None:
     assert "override" not in [phase for phase, _, _ in lab.lines()]
 
 
-def test_a_provider_without_the_capability_fails_before_anything_happens(lab: Lab) -> None:
+def test_provider_without_the_capability_fails_before_anything_happens(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
     bare = DirectContext(EndpointProvider(lab.cluster), lab.context.audit)
     bare.fresh(5)
@@ -342,14 +342,14 @@ def test_write_without_a_response_is_unknown_and_not_retried(lab: Lab) -> None:
     assert lab.lines()[-1] == ("end", 1, "unknown")
 
 
-def test_an_unknown_verb_is_refused_before_anything_happens(lab: Lab) -> None:
+def test_unknown_verb_is_refused_before_anything_happens(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
     result = run(replace(plan, steps=(*plan.steps, replace(plan.steps[0], verb="x.y"))), lab.context)
     assert result.outcome is Outcome.REFUSED
     assert lab.proc("n1").alive()
 
 
-def test_a_frozen_member_is_restarted(lab: Lab) -> None:
+def test_frozen_member_is_restarted(lab: Lab) -> None:
     name = lab.followers()[0]
     lab.proc(name).freeze()
     lab.context.read_timeout = 0.7

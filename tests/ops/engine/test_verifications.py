@@ -66,7 +66,7 @@ def test_verification_gives_up_if_the_process_has_exited(state: RunState) -> Non
     assert found.stable_for > 0
 
 
-def test_a_learner_is_healthy_when_it_knows_the_leader() -> None:
+def test_learner_is_healthy_when_it_knows_the_leader() -> None:
     listed = (member(1), member(2, learner=True))
     readings = {url(1): answer(1), url(2): answer(2, 1, learner=True)}
     snapshot = picture(listed, (node(1), node(2)), readings)

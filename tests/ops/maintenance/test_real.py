@@ -128,7 +128,7 @@ def test_compaction_without_a_response_has_an_unknown_outcome(
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_physical_compaction_waits_for_every_member(tmp_path: Path, version: str) -> None:
+def test_physical_compaction_waits_for_every_member(tmp_path: Path, version: str) -> None:
     """Defragmenting a lagging member that still has the history would reclaim nothing."""
     with cluster(tmp_path / "c", version=version) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -380,7 +380,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, version: str) -> None:
+def test_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, version: str) -> None:
     where = tmp_path / "saved"
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -402,7 +402,7 @@ def test_a_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, versio
         assert not [line for line in session.audit.read() if line["phase"] == "lock"]
 
 
-def test_a_read_only_console_saves_snapshots_and_nothing_else(tmp_path: Path) -> None:
+def test_read_only_console_can_only_save_snapshots(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path, read_only=True) as session:
         ready(session, 1)
         assert [action.id for action in session.actions()] == ["snapshot-save"]

@@ -46,7 +46,7 @@ def test_stale_origin_file_does_not_fail_the_restore(tmp_path: Path) -> None:
         assert "hold 2 keys" in result.message
 
 
-def test_a_copy_of_a_stopped_members_database_is_restored(
+def test_copy_of_a_stopped_members_database_is_restored(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
@@ -59,7 +59,7 @@ def test_a_copy_of_a_stopped_members_database_is_restored(
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
 
 
-def test_a_full_disk_is_found_before_a_node_stops(
+def test_full_disk_is_found_before_a_node_stops(
     saved: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:

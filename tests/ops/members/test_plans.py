@@ -97,7 +97,7 @@ def test_plans_are_serializable_and_use_registered_names(plan: Plan) -> None:
 # -- joining -------------------------------------------------------------------------------
 
 
-def test_a_member_joins_as_a_learner_with_its_node() -> None:
+def test_member_joins_as_a_learner_with_its_node() -> None:
     plan = make("add-member", world(3))
     assert verbs(plan) == [*JOIN, COMPARE]
     urls = ["http://10.0.0.51:2380"]
@@ -115,7 +115,7 @@ class Hosts(GrowingProvider):
         return self.propose_nodes(2)
 
 
-def test_a_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
+def test_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
     add = BY_ID["add-member"].plan
     plan = add(Request(world(3), Hosts(), None, {"node": "n52", "name": "etcd-d"}))
     prepared = next(step for step in plan.steps if step.verb == "node.prepare")
@@ -327,7 +327,7 @@ def test_unhealthy_cluster_allows_removing_only_dead_members() -> None:
     assert [(v.reason, v.overridable) for v in refused] == [("not all members are healthy: n5 is down", True)]
 
 
-def test_a_removal_that_costs_quorum_is_refused() -> None:
+def test_removal_that_costs_quorum_is_refused() -> None:
     shot = world(3, 3)
     refused = [v.reason for v in review(make("remove-member", shot, "n2"), shot) if not v.ok]
     assert any("removing n2 would leave 1 of 2 voters healthy, quorum is 2" in r for r in refused)
@@ -358,7 +358,7 @@ def test_node_without_a_member_is_only_decommissioned() -> None:
     assert not evaluate(plan.steps[0].guards[0], joined).ok
 
 
-def test_a_failed_member_is_removed_before_another_joins_in_its_place() -> None:
+def test_failed_member_is_removed_before_another_joins_in_its_place() -> None:
     plan = make("replace-member", world(3, 3), "n3")
     assert verbs(plan) == [
         "member.remove n3", "node.stop n3", "node.set-aside n3", "wait", "member.add n3", "node.prepare n3",

@@ -61,7 +61,7 @@ def nothing_lost(tally: Tally) -> None:
     [(CURRENT, (3, 1)), *(pytest.param(each, (3, 5, 3, 1), marks=pytest.mark.long) for each in BOTH)],
 )
 @pytest.mark.slow
-def test_a_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: tuple[int, ...]) -> None:
+def test_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: tuple[int, ...]) -> None:
     with lab(tmp_path, 1, version) as (provider, session, writer):
         term = session.snapshot().raft_term
         for voters in sizes:

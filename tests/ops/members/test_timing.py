@@ -78,7 +78,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "add-member", "", lambda c: c.fail("member.add", Refused("no", details="etcdserver: leader changed")),
         UNKNOWN, [], "sent, but the result is unknown: no",
     ),
-    "somebody adds a member there first": (
+    "another console adds a member there first": (
         "add-member", "", lambda c: c.on("fresh", lambda: stranger(c), 4),
         FAILED, [], "another console has added n51 as member 4d",
     ),
@@ -132,10 +132,10 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "remove-member", "n3", lambda c: c.fail("member_list", LOST, times=999),
         FAILED, REMOVE[:1], "no member confirms it",
     ),
-    "somebody removes it first": (
+    "another console removes it first": (
         "remove-member", "n3", lambda c: c.on("fresh", lambda: c.remove(3), 4), DONE, REMOVE[1:], "",
     ),
-    "somebody removes it first, and one has not applied that": (
+    "another console removes it first, and one has not applied that": (
         "remove-member", "n3", lambda c: lagging(c).on("fresh", lambda: c.remove(3), 4),
         FAILED, [], "the removal was sent, but n2 still lists the member",
     ),

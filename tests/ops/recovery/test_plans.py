@@ -32,7 +32,7 @@ def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
     assert (unknown.ok, unknown.overridable) == (False, True)
 
 
-def test_the_survivor_with_the_highest_raft_index_is_proposed() -> None:
+def test_survivor_with_the_highest_raft_index_is_proposed() -> None:
     shot = simple(5, down=(1, 2, 3))
 
     rows = []

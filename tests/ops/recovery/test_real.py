@@ -54,7 +54,7 @@ def saved(session: Session, where: Path) -> str:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, version: str) -> None:
+def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         old = ready(session)
         file = saved(session, tmp_path / "saved")
@@ -170,7 +170,7 @@ def test_restore_refuses_a_damaged_or_changed_file(tmp_path: Path) -> None:
         assert "the file has changed since the plan was made" in session.execute(other, override=NAME).message
 
 
-def test_a_restore_proposes_no_snapshot_of_another_cluster_with_the_same_name(
+def test_restore_proposes_no_snapshot_of_another_cluster_with_the_same_name(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
@@ -301,7 +301,7 @@ def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_a_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version: str) -> None:
+def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version: str) -> None:
     """A restore with the old cluster ID would not know about the added member."""
     same = forces_soundly(parse_version(release(version)) or Version())
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:

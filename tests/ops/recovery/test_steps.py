@@ -325,7 +325,7 @@ def test_force_new_step_from_older_plans_still_runs(
     assert (1 in last_seen.last_seen(CLUSTER)) == (len(did) > 1 and not held.empty)
 
 
-def test_a_cluster_is_rebuilt_from_a_snapshot() -> None:
+def test_cluster_is_rebuilt_from_a_snapshot() -> None:
     request = Request(seen(2), Archives(), plan_id="p1")
     made = steps.rebuild(request, steps.pairs_of(request), Path("saved.db"), "token", 5)
     assert [step.verb for step in made.steps] == [

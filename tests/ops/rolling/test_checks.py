@@ -306,7 +306,7 @@ def test_executor_raises_not_offered_without_the_capability(cluster: Cluster, ve
         EXECUTORS[verb]({"node": "n1", "version": "3.5.9"}, cluster)
 
 
-def test_a_learner_is_healthy_once_it_knows_the_leader() -> None:
+def test_learner_is_healthy_once_it_knows_the_leader() -> None:
     def well(snapshot: ClusterSnapshot) -> bool:
         row = snapshot.row_of_member(9)
         assert row is not None

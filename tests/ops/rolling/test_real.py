@@ -53,7 +53,7 @@ def test_rolling_restart_loses_no_writes(tmp_path: Path, count: int, version: st
         context.close()
 
 
-def test_the_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
+def test_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
     # Use 3.4, because etcd 3.5.0 to 3.5.2 can lose a write if killed while applying it (etcd issue 13766).
     with demo(tmp_path, 1, "3.4") as provider:
         wait_healthy(provider)

@@ -254,7 +254,7 @@ def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
 ENABLED: dict[str, Any] = {"downgrade_enabled": True, "downgrade_target_version": "3.5.0"}
 
 
-def test_a_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
+def test_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
     """The downgrade pins the cluster to 3.5, so 3.6 would never be reached and 3.7 would skip a version."""
     provider = ReleasesProvider("3.5.36", "3.6.17", "3.7.4")
     begun, one_is_back = (

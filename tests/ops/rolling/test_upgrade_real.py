@@ -157,7 +157,7 @@ def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: P
 @pytest.mark.parametrize(
     ("now", "older"), [pytest.param("3.6", "3.5", marks=pytest.mark.long), ("3.7", "3.6")]
 )
-def test_an_upgrade_cancels_a_downgrade_that_was_interrupted(tmp_path: Path, now: str, older: str) -> None:
+def test_upgrade_cancels_a_downgrade_that_was_interrupted(tmp_path: Path, now: str, older: str) -> None:
     etcd(older)
     with demo(tmp_path / "c", 1, version=now) as provider:
         wait_healthy(provider)

@@ -106,7 +106,7 @@ def test_plan_that_writes_nothing_is_stale(chosen: ChosenKeys, monkeypatch: pyte
         write_back(store, monkeypatch)
 
 
-def test_an_interrupted_plan_writes_no_key_twice(chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_interrupted_plan_writes_no_key_twice(chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch) -> None:
     """Kubernetes may have changed it since."""
     store = Transactions()
     store.refuses = "etcdserver: mvcc: database space exceeded"

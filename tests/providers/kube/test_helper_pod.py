@@ -37,7 +37,7 @@ def container(data: dict[str, Any]) -> dict[str, Any]:
     return dict(data["spec"]["template"]["spec"]["containers"][0])
 
 
-def test_the_data_directory_is_found_in_scripts_and_files() -> None:
+def test_data_directory_is_found_in_scripts_and_files() -> None:
     scripted = place(the_set("self-managed"))
     assert (scripted.data_dir, scripted.mount) == ("/var/run/etcd/default.etcd", "/var/run/etcd")
     assert scripted.beside("shelf-x") == "/var/run/etcd/default.etcd.shelf-x"

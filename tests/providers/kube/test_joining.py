@@ -84,7 +84,7 @@ def test_variables_are_changed_or_added() -> None:
         ),
     ],
 )
-def test_a_shared_file_is_changed_in_place(text: str, changed: str) -> None:
+def test_shared_file_is_changed_in_place(text: str, changed: str) -> None:
     files = {"etcd-config": {"etcd": text, "readme": "none"}, "other": {"x": "y"}}
     change = change_settings(template(command=["/start/etcd.sh"]), files, WANTED)
     assert change.files == {"etcd-config": {"etcd": changed}} and not change.container

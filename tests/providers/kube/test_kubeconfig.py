@@ -379,7 +379,7 @@ def test_numeric_names_keep_their_original_spelling(tmp_path: Path) -> None:
     assert found.shown().headers == [("authorization", "Bearer 12345678901234567890")]
 
 
-def test_the_service_account_of_a_pod_is_used_without_a_kubeconfig(
+def test_service_account_of_a_pod_is_used_without_a_kubeconfig(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pki = make_pki(tmp_path / "pki")

@@ -98,7 +98,7 @@ def test_provider_implements_the_protocols(tmp_path: Path) -> None:
         assert node(provider, "n1").detail == "never started"
 
 
-def test_a_killed_node_starts_again_at_once(tmp_path: Path) -> None:
+def test_killed_node_starts_again_at_once(tmp_path: Path) -> None:
     """The node's ports are free as soon as the kill is reported."""
     with demo(tmp_path, 3) as provider:
         wait_healthy(provider)
@@ -107,7 +107,7 @@ def test_a_killed_node_starts_again_at_once(tmp_path: Path) -> None:
             assert "started" in provider.start_node("n3")
 
 
-def test_the_commands_shown_are_the_commands_used(tmp_path: Path) -> None:
+def test_commands_shown_are_the_commands_used(tmp_path: Path) -> None:
     root = tmp_path / "with a space"
     with demo(root, 1) as provider:
         pid = node(provider, "n1").pid

@@ -15,7 +15,7 @@ from tests.support.consoles import cluster, console, do, done, prepare, ready
 pytestmark = pytest.mark.timeout(120)
 
 
-def test_a_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None:
+def test_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider:
         shutil.copytree(tmp_path / "c", tmp_path / "copy", ignore_dangling_symlinks=True)
         copy = LocalProvider(tmp_path / "copy")

@@ -86,7 +86,7 @@ def test_termination_signals_leave_no_process(tmp_path: Path, number: signal.Sig
 
 
 @pytest.mark.parametrize("delay_ms", [0, 20, 60, 120, 200])
-def test_a_signal_in_the_middle_of_the_launch_leaves_no_process(tmp_path: Path, delay_ms: int) -> None:
+def test_signal_in_the_middle_of_the_launch_leaves_no_process(tmp_path: Path, delay_ms: int) -> None:
     with console(tmp_path) as process:
         until(process, "opening")
         # The sleep is intentional: each delay interrupts the launch at a different point.
@@ -116,7 +116,7 @@ def test_children_have_no_terminal_and_no_etcd_variables(tmp_path: Path) -> None
         assert (tmp_path / "n1").stat().st_mode & 0o777 == 0o700
 
 
-def test_a_zombie_of_another_console_is_not_shown_as_running(tmp_path: Path) -> None:
+def test_zombie_of_another_console_is_not_shown_as_running(tmp_path: Path) -> None:
     with console(tmp_path) as process:
         until(process, "running")
         provider = attach_demo(tmp_path)

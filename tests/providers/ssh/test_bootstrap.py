@@ -176,7 +176,7 @@ def test_preflight_is_retried_after_a_lost_connection(stage: Stage) -> None:
         server.start()
 
     def cutter() -> None:
-        wait_until(measured.exists, "a look measures the disk")
+        wait_until(measured.exists, "a read-only probe measures the disk")
         for server in stage.servers:
             server.drop()
         cut.touch()

@@ -232,7 +232,7 @@ def test_wrong_or_withheld_passphrase_gives_a_clear_error(servers: list[Sshd], t
         close(link)
 
 
-def test_an_agent_and_a_certificate_are_used(
+def test_agent_and_a_certificate_are_used(
     servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     key = keygen(tmp_path / "inagent")
@@ -288,7 +288,7 @@ def test_an_agent_and_a_certificate_are_used(
     close(link)
 
 
-def test_an_unknown_host_key_is_shown_and_written_only_when_accepted(
+def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     servers: list[Sshd], tmp_path: Path
 ) -> None:
     key = keygen(tmp_path / "id")
@@ -387,7 +387,7 @@ def proxies() -> list[psutil.Process]:
     return [each for each in psutil.Process().children(recursive=True) if carries(each)]
 
 
-def test_a_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_path: Path) -> None:
+def test_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
     old = servers[0].known_hosts_line

@@ -63,7 +63,7 @@ def test_process_of_an_untrusted_user_is_not_the_member(
     assert [p.pid for p in probe.processes] == expected
 
 
-def test_an_argument_may_be_empty() -> None:
+def test_argument_may_be_empty() -> None:
     """For example, a unit has `--discovery-srv "${SRV}"` and the variable is empty."""
     text = "/proc/9/cmdline:--discovery-srv\n/proc/9/cmdline:\n/proc/9/cmdline:--name\n/proc/9/cmdline:a\n"
     (found,) = parse_probe(process(9, 0) + text).processes

@@ -55,7 +55,7 @@ def configuration_file(how: random.Random) -> str:
     )
 
 
-def test_a_configuration_file_keeps_all_but_the_changed_settings() -> None:
+def test_configuration_file_keeps_the_unchanged_settings() -> None:
     for seed in range(300):
         how = random.Random(seed)
         text = configuration_file(how)
@@ -81,7 +81,7 @@ def environment_file(how: random.Random) -> str:
     return text if "\\" in text else text.replace("\n", how.choice(["\n", "\r\n"]))
 
 
-def test_an_environment_file_keeps_all_but_the_changed_variables() -> None:
+def test_environment_file_keeps_the_unchanged_variables() -> None:
     for seed in range(500):
         how = random.Random(seed)
         text = environment_file(how)

@@ -44,7 +44,7 @@ def test_only_its_own_cluster_is_torn_down(stage: Stage) -> None:
 
 
 @pytest.mark.long
-def test_a_member_that_has_lost_its_data_does_not_start(stage: Stage) -> None:
+def test_member_that_has_lost_its_data_does_not_start(stage: Stage) -> None:
     """Otherwise, after an unattended reboot, the empty member would vote under its old ID."""
     session = stage.session(stage.boot)
     run_to_its_end(session)
