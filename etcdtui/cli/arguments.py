@@ -29,6 +29,8 @@ class Parser(argparse.ArgumentParser):
     ) -> None:
         super().__init__(**{"allow_abbrev": False, **kwargs})
         self.read = read
+        self.default_verb = ""
+        """The subcommand to use if the first argument is none, as in ``settings prod``."""
         self._intermixing = False
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
@@ -46,6 +48,10 @@ class Parser(argparse.ArgumentParser):
         """
         if self.read is not None:
             return self.read(self, args), []
+        if self.default_verb:
+            (verbs,) = (action for action in self._actions if isinstance(action, argparse._SubParsersAction))
+            if not args or args[0] not in (*verbs.choices, "-h", "--help"):
+                args = [self.default_verb, *args]
         if self._subparsers is not None or self._intermixing:
             return super().parse_known_args(args, namespace)
         self._intermixing = True

@@ -125,6 +125,8 @@ def _record(commands: Subparsers) -> None:
     add_target(command)
     add_all(command)
     add_deadline(command, "exit after this time")
+    text = "at this interval, such as 24h, defragment the members that `defrag` would (default: never)"
+    command.add_argument("--defrag-every", type=span, metavar="TIME", help=text)
 
 
 def _report(commands: Subparsers) -> None:

@@ -1,6 +1,6 @@
 """The `record` command, which runs a console's background tasks while no console is open.
 
-It records a cluster's history, saves scheduled snapshots and sends alerts for critical findings.
+It records a cluster's history, saves scheduled snapshots, sends alerts, and defragments if asked to.
 """
 
 from __future__ import annotations
@@ -27,21 +27,23 @@ METRICS_INTERVAL = 5.0
 def record(args: argparse.Namespace) -> int:
     """Run `etcdtui record`."""
     share_memory()
-    config = read_config(args)
+    config, read_only = read_config(args), args.defrag_every is None
     if profiles := choose_several(args, config):
         from etcdtui.cli.fleet import Reply, Stop, run_on_each
 
         stop = Stop()
 
         def keep(session: Session, _timeout: float) -> Reply:
-            history = _start_recording(session)
+            history = _start_recording(session, args)
             while not history.trouble and not stop.wait(1):
                 pass
             return Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _end(history))
 
-        return run_on_each(profiles, args, keep, at_once=len(profiles), patient=True, stop=stop)
-    with opened(args, config, patient=True) as (session, _):
-        history = _start_recording(session)
+        return run_on_each(
+            profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
+        )
+    with opened(args, config, read_only=read_only, patient=True) as (session, _):
+        history = _start_recording(session, args)
         try:
             while not history.trouble:
                 time.sleep(1)
@@ -51,8 +53,10 @@ def record(args: argparse.Namespace) -> int:
         raise UsageError(history.trouble)
 
 
-def _start_recording(session: Session) -> History:
+def _start_recording(session: Session, args: argparse.Namespace) -> History:
     """Start recording a cluster and print the path of the history file. Raises UsageError."""
+    if args.defrag_every is not None and session.read_only:
+        raise UsageError(f"--defrag-every: {session.profile} is read-only")
     session.read_metrics(METRICS_INTERVAL)
     session.keep_history()
     if session.history is None:
@@ -72,6 +76,10 @@ def _start_recording(session: Session) -> History:
 
     session.subscribe_events(log_delivery)
     session.attend(log)
+    if args.defrag_every is not None:
+        from etcdtui.runtime.defrag_schedule import schedule_defrag
+
+        schedule_defrag(session, args.defrag_every, log)
     return session.history
 
 

@@ -53,7 +53,7 @@ TLS_KEYS = tuple(name for name in TlsPaths._fields if name != "verify")
 
 def profile_keys(profile: type[Profile]) -> tuple[str, ...]:
     """Return the valid keys for a profile kind."""
-    return ("kind", *(f.name for f in dataclasses.fields(profile) if f.name != "name"))
+    return ("kind", *(f.name for f in dataclasses.fields(profile) if f.name not in ("name", "config_file")))
 
 
 def parse(tree: Tree, file: Path, actions: Actions | None) -> Config:
@@ -198,6 +198,7 @@ class _Common(TypedDict):
     change_lock: ChangeLock
     snapshots: Snapshots
     on_finding: OnFinding
+    config_file: Path
 
 
 def profile(name: str, tree: Tree) -> Profile:
@@ -222,6 +223,7 @@ def profile(name: str, tree: Tree) -> Profile:
         change_lock=_change_lock(lock) if (lock := tree.child("change_lock")) else ChangeLock(),
         snapshots=_snapshots(snapshots) if (snapshots := tree.child("snapshots")) else Snapshots(),
         on_finding=_on_finding(alerts) if (alerts := tree.child("on_finding")) else OnFinding(),
+        config_file=Path(tree.file),
     )
     return build(tree, common)
 

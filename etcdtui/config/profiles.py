@@ -123,6 +123,8 @@ class Profile:
     change_lock: ChangeLock = field(default_factory=ChangeLock)
     snapshots: Snapshots = field(default_factory=Snapshots)
     on_finding: OnFinding = field(default_factory=OnFinding)
+    config_file: Path | None = field(default=None, compare=False)
+    """The file that defines the profile. This is not a configuration key."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

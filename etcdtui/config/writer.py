@@ -1,8 +1,9 @@
-"""Adds a profile to a configuration file while preserving the file's comments."""
+"""Adds or edits a profile in a configuration file while preserving the file's comments."""
 
 from __future__ import annotations
 
 import os
+import re
 import stat
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -94,6 +95,64 @@ def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: 
     else:
         after = _add_in_block(before, profiles[1], existing, name, mapping)
     return Written(file, before, after, _verify(file, before, after, name))
+
+
+def with_bootstrap_values(
+    file: Path, name: str, values: Mapping[str, Value]
+) -> tuple[Written, dict[str, Value]]:
+    """Prepare an edit of a profile's `bootstrap` section, and return it with the previous values.
+
+    Args:
+        values: by dotted key, such as ``members.0.address``. None removes a key.
+
+    Raises ConfigError if the file is written in a way that cannot be edited, such as with aliases.
+    """
+    before = after = _read(file)
+    previous = {}
+    for key, value in values.items():
+        path = ["profiles", name, "bootstrap", *key.split(".")]
+        try:
+            previous[key] = _value_at(after, path)
+            after = after if previous[key] == value else _with_value(after, yaml.compose(after), path, value)
+            if _value_at(after, path) != value:
+                raise ValueError(key)
+        except (yaml.YAMLError, LookupError, ValueError, TypeError, AttributeError):
+            raise ConfigError(str(file), None, ".".join(path), "cannot be edited automatically") from None
+    return Written(file, before, after, _verify(file, before, after, name)), previous
+
+
+def _value_at(text: str, path: Sequence[str]) -> Value:
+    value = yaml.safe_load(text)
+    for key in path:
+        value = value[int(key)] if isinstance(value, list) else (value or {}).get(key)
+    return value
+
+
+def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
+    """Replace, insert or remove one value below `node`, leaving the rest of the text as it is."""
+    name, *rest = path
+    if isinstance(node, yaml.SequenceNode):
+        return _with_value(text, node.value[int(name)], rest, value)
+    key, old = _pairs(node).get(name, (None, None))
+    if rest and isinstance(old, yaml.CollectionNode):
+        return _with_value(text, old, rest, value)
+    for inner in reversed(rest):
+        value = {inner: value}
+    entry = f"{name}: {as_flow(value)}"
+    if key is None or old is None:
+        if not node.value:
+            return f"{text[: node.start_mark.index]}{{{entry}}}{text[node.end_mark.index :]}"
+        first = node.value[0][0].start_mark
+        separator = ", " if node.flow_style else "\n" + " " * first.column
+        return text[: first.index] + entry + separator + text[first.index :]
+    head, tail = text[: key.start_mark.index], text[old.end_mark.index :]
+    if value is not None:
+        return head + entry + tail
+    return (
+        head + re.sub(r"^\s*,\s*", "", tail)
+        if node.flow_style
+        else head.rstrip(" ") + tail.partition("\n")[2]
+    )
 
 
 def save(written: Written) -> Path | None:

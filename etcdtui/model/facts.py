@@ -144,6 +144,8 @@ class MemberSettings:
     """Reasons why etcd would not start or rejoin with these settings."""
     is_verified: bool = False
     """Whether they were also checked on the node, against its binary and its addresses."""
+    moved: tuple[str, ...] = ()
+    """A listen address that the host no longer has, and the address that seems to replace it. Or empty."""
 
     def get(self, name: str, default: str = "") -> str:
         return self.values[name].value if name in self.values else default

@@ -35,6 +35,22 @@ def of_argv(argv: Sequence[str], where: str) -> tuple[Setting, ...]:
     return tuple(settings)
 
 
+def changed_flags(argv: Sequence[str], changes: Mapping[str, str | None]) -> list[str]:
+    """Apply changes to a command line. New flags are appended."""
+    out, rest, left = list(argv[:1]), list(argv[1:]), dict(changes)
+    while rest:
+        word = rest.pop(0)
+        name, equals, _ = word.lstrip("-").partition("=")
+        if not word.startswith("-") or name not in changes:
+            out.append(word)
+            continue
+        if not equals and rest and not rest[0].startswith("-"):
+            rest.pop(0)
+        if (value := left.pop(name, None)) is not None:
+            out.append(f"--{name}={value}")
+    return out + [f"--{name}={value}" for name, value in left.items() if value is not None]
+
+
 def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
     """Return the effective settings. A later setting replaces an earlier one of the same kind.
 

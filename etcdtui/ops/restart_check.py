@@ -20,12 +20,20 @@ _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 
 
 def check_restart(
-    provider: Provider, snapshot: ClusterSnapshot, nodes: Iterable[str], *, changes_version: bool = False
+    provider: Provider,
+    snapshot: ClusterSnapshot,
+    nodes: Iterable[str],
+    *,
+    changes_version: bool = False,
+    changed: Iterable[str] = (),
 ) -> tuple[str, ...]:
     """Return the lines for the review: what passed, and what could not be checked.
 
     Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
+
+    Args:
+        changed: settings that get new values before the restart, so that their problems do not count.
     """
     rows = [row for row in map(snapshot.row_of_node, nodes) if row is not None]
     if not rows or not isinstance(provider, HasNodeConfig):
@@ -38,7 +46,11 @@ def check_restart(
     needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(snapshot.members))]
     reasons = [
         *(problem.message for problem in shared_problems(needed, snapshot.wall_time) if problem.is_fatal),
-        *_setting_problems(facts, names, changes_version),
+        *(
+            problem
+            for problem in _setting_problems(facts, names, changes_version)
+            if not any(re.search(rf"[ -]{re.escape(name)}(?![\w-])", problem) for name in changed)
+        ),
     ]
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Protocol, runtime_checkable
 
-from etcdtui.errors import NotOffered
+from etcdtui.errors import NodeError, NotOffered
 from etcdtui.providers.base import Provider
 
 MIN_FREE_BYTES = 1 << 20
@@ -44,15 +44,13 @@ class FileEdit(NamedTuple):
     path: str
     before: str
     after: str
+    needs_stop: bool = False
+    """Whether the edit can only be written while the node is stopped."""
 
 
 @runtime_checkable
 class CanChangeSettings(Protocol):
-    """A provider that can change etcd's settings in the source that counts. All methods raise ProviderError.
-
-    Unless the provider is `Orchestrated`, the node must be stopped for `apply_settings` and
-    `revert_settings`.
-    """
+    """A provider that can change etcd's settings in the source that counts. Methods raise ProviderError."""
 
     def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
         """Return the edits that `apply_settings` would make, after checking that they are possible."""
@@ -68,6 +66,24 @@ class CanChangeSettings(Protocol):
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
         """Return notes for the review, such as the tools that may overwrite the edits."""
+
+
+@runtime_checkable
+class HasAddresses(Protocol):
+    """A provider whose nodes have IP addresses that can change. Methods raise ProviderError."""
+
+    def node_addresses(self, node: str) -> tuple[str, ...]:
+        """Return the IP addresses that the node has now."""
+
+    def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
+        """Return the IP addresses of a DNS name, as the node resolves it."""
+
+
+def require_reviewed(node: str, edits: Sequence[FileEdit], paths: Sequence[str]) -> None:
+    """Raise NodeError if an edit concerns a file that was not in the review."""
+    for edit in edits:
+        if edit.path not in paths:
+            raise NodeError(f"{node}: {edit.path} has changed since the plan was made", "make a new plan")
 
 
 def node_files(provider: Provider) -> HasNodeFiles:

@@ -54,7 +54,8 @@ def alarms(snapshot: ClusterSnapshot) -> Iterator[Finding]:
                 Remedy("free-space", override=len(snapshot.members) == 1),
                 cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
                 manual="etcdctl compact with the current revision, etcdctl defrag on each member, then "
-                "etcdctl alarm disarm. If live keys fill the quota, delete some or raise the quota",
+                "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with "
+                "`etcdtui settings set quota-backend-bytes=SIZE`",
             )
         elif kind == "CORRUPT":
             yield _corrupt(snapshot, text, member_ids)

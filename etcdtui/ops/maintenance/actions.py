@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import contextlib
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, MembersUnknown, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, MembersUnknown, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, revision_at
+from etcdtui.model.setting_values import compacts
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
+from etcdtui.providers.node_config import HasNodeConfig
 
 KEEP = 1000
 """Number of revisions that a compaction keeps by default."""
@@ -363,9 +367,26 @@ def plan_free_space(request: Request) -> Plan:
         *maintenance_steps.blocking(snapshot, rows, history.size),
         f"{sanitize(summary(snapshot, quota))}; "
         "if the keys themselves fill the quota, the last step reports it",
+        *_recurrence_warning(request, rows[0]),
     )
     title, dangerous = f"free space on {name}", len(rows) == 1
     return make_plan(request, FREE_SPACE.id, title, steps, consequences, rows, dangerous=dangerous)
+
+
+def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[str, ...]:
+    """Warn that the alarm will return, unless etcd or Kubernetes is known to compact the store."""
+    provider, cause = request.provider, "if nothing compacts the store"
+    with contextlib.suppress(EtcdtuiError):
+        if request.reader and request.reader(row.endpoint).get(b"compact_rev_key", CALL_TIMEOUT):
+            return ()
+    with contextlib.suppress(EtcdtuiError):
+        if request.reader and row.node is not None and isinstance(provider, HasNodeConfig):
+            settings = provider.node_config(row.node.name).settings
+            if compacts(settings):
+                return ()
+            cause = "because auto-compaction is off" if settings.is_complete else cause
+    command = "etcdtui settings set auto-compaction-mode=periodic auto-compaction-retention=1h"
+    return (f"the alarm will return {cause}: run `{command}`",)
 
 
 FREE_SPACE = Action(

@@ -196,7 +196,8 @@ def _verify_writes(args: Args, context: Context) -> str:
             raise
         text = "writes are still refused: the keys themselves fill the quota"
         raise Refused(
-            f"{text} (etcd: {error.message})", "raise --quota-backend-bytes, or delete keys"
+            f"{text} (etcd: {error.message})",
+            "delete keys, or raise the quota: etcdtui settings set quota-backend-bytes=8GiB",
         ) from None
     stored = api.get(key, CALL_TIMEOUT)
     with contextlib.suppress(EtcdError):

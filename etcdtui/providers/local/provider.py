@@ -39,7 +39,7 @@ from etcdtui.providers.local.node import LocalNode, send, wait_gone
 from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
-from etcdtui.providers.local.reconfigure import LocalFiles
+from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.local.recovery import LocalRecovery
 
 if TYPE_CHECKING:
@@ -221,7 +221,7 @@ def _port_used_by_other_process(node: LocalNode) -> bool:
     return False
 
 
-class LocalProvider(LocalFiles, LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, LocalReleases):
+class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, LocalReleases):
     """A cluster of local etcd processes in one directory, shared with other consoles on this machine.
 
     Args:

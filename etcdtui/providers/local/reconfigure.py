@@ -1,4 +1,4 @@
-"""Replaces files of a local cluster, and restores them from their backups."""
+"""Replaces files and changes the settings of a local cluster, with backups."""
 
 from __future__ import annotations
 
@@ -7,11 +7,16 @@ import os
 import shutil
 import stat
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
+import psutil
+
 from etcdtui.errors import NodeError
-from etcdtui.providers.local.cluster import LocalCluster
-from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
+from etcdtui.model.settings import changed_flags, of_argv
+from etcdtui.providers.local.cluster import LOCK_WAIT, LocalCluster
+from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
+from etcdtui.providers.node_files import MIN_FREE_BYTES, Changes, FileEdit, mode_of_new_file
 
 
 class LocalFiles:
@@ -75,6 +80,52 @@ class LocalFiles:
             yield (self.directory / path).resolve()
         except OSError as error:
             raise NodeError(f"{node}: {path}: {error.strerror}") from None
+
+
+class LocalSettings(LocalFiles):
+    """`LocalProvider` mixin that implements `CanChangeSettings`. All nodes share the cluster's flags."""
+
+    def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
+        self.check_files(node, [CLUSTER_FILE])
+        before, after = self._cluster.refresh().options, self._options_with(changes)
+        edit = FileEdit(str(self.directory / CLUSTER_FILE), "\n".join(before), "\n".join(after))
+        return (edit,) if before != after else ()
+
+    def _options_with(self, changes: Changes) -> tuple[str, ...]:
+        return tuple(changed_flags(["etcd", *self._cluster.spec.options], changes)[1:])
+
+    def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        del node, paths
+        file = self.directory / CLUSTER_FILE
+        with locked(self.directory, LOCK_WAIT):
+            spec, backup = self._cluster.refresh(), _backups(file, backup_id)[0]
+            if spec.options == self._options_with(changes):
+                return f"{file} has the settings already"
+            if not backup.exists():
+                write_json(backup, JsonFile(file).read() or {}, durable=True)
+            self._cluster.save(replace(spec, options=self._options_with(changes)))
+        return f"wrote {file} (backup: *.before-{backup_id})"
+
+    def revert_settings(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        del paths
+        with locked(self.directory, LOCK_WAIT), self._file(node, CLUSTER_FILE) as file:
+            backup = _backups(file, backup_id)[0]
+            if (old := JsonFile(backup).read()) is None:
+                return "no file had to be restored"
+            # The rest of the file records versions and nodes, which may have changed since.
+            self._cluster.save(replace(self._cluster.refresh(), options=tuple(old["options"])))
+            backup.unlink()
+        return f"restored the flags in {file}"
+
+    def running_settings(self, node: str) -> Mapping[str, str] | None:
+        with contextlib.suppress(psutil.Error):
+            if process := self._cluster.node(node).process():
+                return {flag.name: flag.value for flag in of_argv(process.cmdline(), "")}
+        return None
+
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+        del node, edits
+        return ()
 
 
 def _backups(file: Path, backup_id: str) -> tuple[Path, Path]:

@@ -8,7 +8,7 @@ from typing import Any
 from etcdtui.errors import NodeError
 from etcdtui.model.settings import of_argv, resolve
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import of_command, of_environment, of_file
+from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, command_of, environment, program_of
@@ -33,12 +33,19 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
     container = resolved(owner)
     argv = [word.replace(POD, node) for word in command_of(container)]
     variables = {name: value.replace(POD, node) for name, value in environment(container).items()}
+    unread_sources, inherited = False, tuple[Setting, ...]()
+    for source in container.get("envFrom") or ():
+        if (name := source.get("configMapRef", {}).get("name")) and not source.get("prefix"):
+            data = (reader.api.find(f"{reader.core}/configmaps/{name}") or {}).get("data") or {}
+            inherited += of_environment(data, f"ConfigMap {name}")
+        else:
+            unread_sources = True
     is_exact = program_of(container) == "etcd"
     flags = of_argv(argv, where) if is_exact else of_command(argv, where)
-    has_hidden_variables = bool(container.get("envFrom")) or any(
+    has_hidden_variables = unread_sources or any(
         entry["name"].startswith("ETCD_") and entry.get("value") is None for entry in container["env"]
     )
-    given = (*of_environment(variables, where), *flags)
+    given = (*inherited, *of_environment(variables, where), *flags)
     settings = resolve(given, is_complete=is_exact and not has_hidden_variables)
     if name := state.etcd.config_map:
         key, where = state.etcd.config_file.replace(POD, node), f"ConfigMap {name}"

@@ -143,7 +143,7 @@ def dump(value: object) -> str:
     return str(yaml.dump(value, Dumper=Dumper, sort_keys=False, width=100_000))
 
 
-def changed_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
+def changed_file(text: str, changes: Mapping[str, object]) -> str:
     """Return the config file with `changes` applied. Raises ValueError if the file is invalid.
 
     Comments and formatting are preserved if the file is simple enough to edit in place.
@@ -156,7 +156,7 @@ def changed_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
     return remade_file(text, changes)
 
 
-def remade_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
+def remade_file(text: str, changes: Mapping[str, object]) -> str:
     """Regenerate the config file with `changes` applied, dropping comments.
 
     Raises ValueError if it is invalid.
@@ -167,12 +167,12 @@ def remade_file(text: str, changes: Mapping[str, str | bool | None]) -> str:
     return as_yaml(settings)
 
 
-def _apply_changes(text: str, changes: Mapping[str, str | bool | None]) -> dict[str, Any]:
+def _apply_changes(text: str, changes: Mapping[str, object]) -> dict[str, Any]:
     held = {name: value for name, value in load(text).items() if str(name).lower() not in changes}
     return held | {name: value for name, value in changes.items() if value is not None}
 
 
-def _edited(text: str, node: Any, changes: Mapping[str, str | bool | None]) -> str:
+def _edited(text: str, node: Any, changes: Mapping[str, object]) -> str:
     """Replace changed values in place, and append new settings at the end.
 
     The result may be wrong for complex files, so the caller must verify it. Raises ValueError if settings

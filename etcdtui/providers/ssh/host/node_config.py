@@ -26,6 +26,7 @@ from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environmen
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult
+from etcdtui.providers.ssh.host.settings import nearest
 from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.unit import environment_files, start_of, working_directory
 
@@ -99,7 +100,8 @@ def read_config(host: Host) -> NodeConfig:
     is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
     paths = tls_paths(settings)
     items = [("key" if name in KEY_SETTINGS else "certificate", path) for name, path in paths.items()]
-    addresses = {} if is_contained else listen_addresses(settings)
+    # A static pod that listens on a fixed address uses the host's network.
+    addresses = {} if is_contained and not service.manifest else listen_addresses(settings)
     items += [("address", address) for address in addresses]
     if not is_contained and argv and argv[0].startswith("/"):
         items.append(("binary", argv[0]))
@@ -123,6 +125,7 @@ def read_config(host: Host) -> NodeConfig:
     for (kind, value), (status, _, text) in zip(items, sections, strict=True):
         if kind == "address" and status == "missing":
             problems.append(missing_address(value, addresses[value]))
+            settings = replace(settings, moved=settings.moved or _moved(host, value))
         elif kind == "binary" and status == "missing":
             problems.append(f"the binary {sanitize(value, 200)} does not exist")
         elif kind == "binary":
@@ -134,6 +137,19 @@ def read_config(host: Host) -> NodeConfig:
         status != "hidden" for status, *_ in sections
     )
     return NodeConfig(replace(settings, problems=tuple(problems), is_verified=is_verified), files)
+
+
+def _moved(host: Host, old: str) -> tuple[str, ...]:
+    """Return a lost address with the host's most similar or only address. Empty if that is ambiguous."""
+    present = [address for address in host_addresses(host) if (":" in address) == (":" in old)]
+    new = nearest(old, present) or (present[0] if len(present) == 1 else "")
+    return (old, new) if new else ()
+
+
+def host_addresses(host: Host) -> tuple[str, ...]:
+    """Return the host's IP addresses, without loopback and link-local ones."""
+    script = "PATH=$PATH:/sbin; ip -o addr show scope global | awk '{ print $4 }' | grep . || hostname -I"
+    return tuple(word.partition("/")[0] for word in host.shell.run(["sh", "-c", script]).text.split())
 
 
 def _tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFile:

@@ -15,6 +15,7 @@ from urllib.parse import urlsplit, urlunsplit
 
 from etcdtui.errors import NodeError
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings import changed_flags
 from etcdtui.providers.ssh.host.config_file import changed_file, dump, load
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
@@ -55,22 +56,6 @@ def for_data_only(settings: Mapping[str, str]) -> Changes:
         changes |= dict.fromkeys(key for key in settings if key.startswith("discovery"))
         changes["initial-cluster"] = initial_cluster_flag({name: urls})
     return {key: value for key, value in changes.items() if settings.get(key) != value}
-
-
-def changed_flags(argv: Sequence[str], changes: Changes) -> list[str]:
-    """Apply changes to a command line. New flags are appended."""
-    out, rest, left = list(argv[:1]), list(argv[1:]), dict(changes)
-    while rest:
-        word = rest.pop(0)
-        name, equals, _ = word.lstrip("-").partition("=")
-        if not word.startswith("-") or name not in changes:
-            out.append(word)
-            continue
-        if not equals and rest and not rest[0].startswith("-"):
-            rest.pop(0)
-        if (value := left.pop(name, None)) is not None:
-            out.append(f"--{name}={value}")
-    return out + [f"--{name}={value}" for name, value in left.items() if value is not None]
 
 
 def assignment(name: str, value: str, *, plain: bool = False) -> str:
@@ -129,7 +114,12 @@ def _edited(text: str, changes: Changes) -> str:
     for name, value in changes.items():
         flags = [at for at, line in enumerate(lines) if re.match(r"\s*- --[\w-]+", line)]
         own = [at for at in flags if re.match(rf"\s*- --{re.escape(name)}(=|\s*$)", lines[at])]
-        if flags and value:
+        if name == "advertise-client-urls" and value:
+            head = rf"(?<={re.escape(ADVERTISED)}: ).*"
+            lines = [re.sub(head, value.replace("\\", ""), line) for line in lines]
+        if value is None:
+            lines = [line for at, line in enumerate(lines) if at not in own]
+        elif flags and value:
             at = (own or flags)[-1]
             line = f"{lines[at].partition('--')[0]}--{name}={value}\n"
             lines[at : at + 1] = [line] if own else [lines[at], line]

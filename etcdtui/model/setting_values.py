@@ -1,0 +1,251 @@
+"""The settings that etcdtui can change: their types, and the checks of new values and their combinations."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Container, Iterator, Mapping
+from dataclasses import replace
+
+from etcdtui.errors import UsageError
+from etcdtui.model.facts import MemberSettings
+from etcdtui.model.settings import GO_DURATION, startup_problems
+from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import Setting, is_version_specific, refused
+
+QUOTA, RETENTION, MODE = "quota-backend-bytes", "auto-compaction-retention", "auto-compaction-mode"
+DEFAULT_QUOTA, MAX_SUGGESTED_QUOTA = 2 << 30, 8 << 30
+USELESS_RETENTION_HOURS = 720
+_EXPERIMENTAL = "experimental-"
+_NAMES_BY_TYPE = {
+    "size": "quota-backend-bytes max-request-bytes",
+    "milliseconds": "heartbeat-interval election-timeout",
+    "number": "snapshot-count max-snapshots max-wals max-txn-ops backend-batch-limit bcrypt-cost "
+    "auth-token-ttl max-concurrent-streams max-learners compaction-batch-limit snapshot-catchup-entries "
+    "bootstrap-defrag-threshold-megabytes distributed-tracing-sampling-rate self-signed-cert-validity",
+    "duration": "backend-batch-interval grpc-keepalive-min-time grpc-keepalive-interval "
+    "grpc-keepalive-timeout corrupt-check-time compact-hash-check-time compaction-sleep-interval "
+    "downgrade-check-time warning-apply-duration warning-unary-request-duration "
+    "watch-progress-notify-interval",
+    "boolean": "pre-vote strict-reconfig-check initial-election-tick-advance enable-pprof enable-v2 "
+    "enable-grpc-gateway enable-log-rotation enable-distributed-tracing memory-mlock debug "
+    "experimental-initial-corrupt-check experimental-compact-hash-check-enabled "
+    "experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist "
+    "experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer",
+    "list": "log-outputs cipher-suites",
+    "text": "auto-compaction-retention listen-metrics-urls auth-token cors host-whitelist feature-gates "
+    "distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id",
+    "periodic|revision": MODE,
+    "debug|info|warn|error|panic|fatal": "log-level",
+    "json|console": "log-format",
+    "zap|capnslog": "logger",
+    "basic|extensive": "metrics",
+    "array|map": "backend-bbolt-freelist-type",
+    "TLS1.2|TLS1.3": "tls-min-version tls-max-version",
+    "not-yet|write-only|write-only-skip-check": "v2-deprecation",
+}
+TYPES = {
+    name: kind
+    for kind, names in _NAMES_BY_TYPE.items()
+    for base in names.split()
+    for name in (base, _EXPERIMENTAL + base)
+    if name == base or is_version_specific(name)
+}
+"""The type of each setting that can be changed. A type with ``|`` lists the valid values."""
+_PROTECTED = {
+    r"name|initial-cluster.*|discovery.*|force-new-cluster|proxy.*": (
+        "defines the identity of a member or its cluster", "add, replace or remove members instead"),
+    r"data-dir|wal-dir|config-file": (
+        "defines where etcd finds its data", "stop the member and move its files manually"),
+    r"(listen|advertise|initial-advertise)-(client|peer)(-http)?-urls": (
+        "defines a member's address", "use `etcdtui change-address`"),
+    r".*((cert|key|ca|crl)-file|auto-tls|cert-auth|allowed-(cn|hostname)|san-verification)": (
+        "can lock out members and clients", "use `etcdtui certs` for certificates, or edit it manually"),
+    r"unsafe-no-fsync": ("loses acknowledged writes in a crash", "edit it manually"),
+    r"raft-(read|write)-timeout|socket-reuse-(address|port)|log-rotation-config-json|log-package-levels": (
+        "is not supported by etcdtui", "edit it manually"),
+}  # fmt: skip
+_SIZE = re.compile(r"(\d{1,19}(?:\.\d+)?)(?:([kmgt])(i?))?b?", re.IGNORECASE | re.ASCII)
+_NANOSECONDS = {
+    "ns": 1,
+    "us": 10**3,
+    "µs": 10**3,
+    "ms": 10**6,
+    "s": 10**9,
+    "m": 60 * 10**9,
+    "h": 3600 * 10**9,
+}
+_BOOLEANS = {"true": "true", "1": "true", "t": "true", "false": "false", "0": "false", "f": "false"}
+_EXAMPLES = {
+    "size": "a size such as 8GiB, 500MB or 1048576", "milliseconds": "milliseconds, such as 1000 or 1s",
+    "number": "a whole number", "duration": "a duration such as 500ms, 10m or 2h", "boolean": "true or false",
+}  # fmt: skip
+_FORMS = {
+    RETENTION: ("", "a duration such as 1h, or a number"),
+    "listen-metrics-urls": (r"((https?|unixs?)://[^,/]+:\d+(,|$))+", "URLs such as http://127.0.0.1:2381"),
+    "cors": (r"((\*|https?://[^,/]+)(,|$))+", "* or origins such as https://example.com"),
+    "auth-token": (r"simple|jwt(,[\w-]+=[^,]+)+", "simple, or jwt with options"),
+    "feature-gates": (r"(\w+=(true|false)(,|$))+", "a list such as InitialCorruptCheck=true"),
+    "cipher-suites": (r"(TLS_[A-Z\d_]+(,|$))+", "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"),
+}
+"""The pattern and the description of text values that have a structure."""
+
+
+def flag_name(word: str) -> str:
+    """Return the flag name for ``name``, ``--name`` or ``ETCD_NAME``."""
+    return word.lstrip("-").removeprefix("ETCD_").lower().replace("_", "-")
+
+
+def is_setting(name: str) -> bool:
+    """Return whether etcd has a setting of this name, as far as etcdtui knows."""
+    return name in TYPES or any(re.fullmatch(pattern, name) for pattern in _PROTECTED)
+
+
+def is_per_member(name: str) -> bool:
+    """Return whether it is normal for a setting to differ between members."""
+    return bool(re.fullmatch(r"name|initial-cluster.*|discovery.*|.*-(urls|dir|file|instance-id)", name))
+
+
+def check_name(name: str, also: Container[str] = ()) -> None:
+    """Raise UsageError unless etcdtui may change a setting. `also` has unknown names that are accepted."""
+    for pattern, (reason, hint) in _PROTECTED.items():
+        if re.fullmatch(pattern, name):
+            raise UsageError(f"{sanitize(name, 60)} {reason}", hint)
+    if name not in TYPES and name not in also:
+        near = difflib.get_close_matches(name, TYPES, n=1) or [known for known in TYPES if name in known]
+        hint = f"did you mean {near[0]}?" if name and near else "see `etcd --help`"
+        raise UsageError(f"unknown setting {sanitize(name, 60)!r}", hint)
+
+
+def parse_value(name: str, text: str) -> str:
+    """Return a value in the form that etcd's flag takes. Raises UsageError."""
+    value = _normalized(name, text)
+    if value is None or (value.isdecimal() and int(value) >= 1 << 63):
+        kind = TYPES[name]
+        expected = _EXAMPLES.get(kind, kind.replace("|", ", ") if "|" in kind else "")
+        expected = _FORMS[name][1] if name in _FORMS else expected
+        raise UsageError(
+            f"{name}: invalid value {sanitize(text, 60)!r}",
+            f"expected {expected or 'text without spaces, quotes or shell characters'}",
+        )
+    return value
+
+
+def _normalized(name: str, text: str) -> str | None:
+    kind = TYPES.get(name, "text")
+    if not text.isascii() or len(text) > 1000:
+        return None
+    if kind == "size":
+        size = _SIZE.fullmatch(text)
+        if size is None or not size[2]:
+            return str(int(size[1])) if size and size[1].isdecimal() else None
+        unit = (1024 if size[3] else 1000) ** ("kmgt".index(size[2].lower()) + 1)
+        return str(round(float(size[1]) * unit))
+    if kind in ("number", "milliseconds") and text.isdecimal():
+        # Go would read a leading zero as octal.
+        return str(int(text))
+    if kind == "milliseconds":
+        return str(_nanoseconds(text) // 10**6) if GO_DURATION.fullmatch(text) else None
+    if kind == "boolean":
+        return _BOOLEANS.get(text.lower())
+    is_valid: object
+    if kind == "duration" or name == RETENTION:
+        is_valid = GO_DURATION.fullmatch(text) or text == "0" or (name == RETENTION and text.isdecimal())
+    elif kind in ("text", "list"):
+        is_valid = re.fullmatch(r"[\w./:,=+@*\[\]-]+", text)
+        is_valid = is_valid and re.fullmatch(_FORMS.get(name, (".*",))[0], text)
+    else:
+        is_valid = "|" in kind and text in kind.split("|")
+    return text if is_valid else None
+
+
+def _nanoseconds(duration: str) -> int:
+    parts = re.findall(r"(\d*\.?\d+)(ns|us|µs|ms|s|m|h)", duration)
+    return sum(round(float(number) * _NANOSECONDS[unit]) for number, unit in parts)
+
+
+def is_same(name: str, first: str | None, second: str | None) -> bool:
+    """Return whether two values mean the same, such as ``1h`` and ``1h0m0s``. None is an unset value."""
+
+    def canonical(text: str) -> object:
+        if TYPES.get(name) == "duration" and text.isdecimal():
+            return int(text)
+        if (TYPES.get(name) == "duration" or name == RETENTION) and GO_DURATION.fullmatch(text):
+            return _nanoseconds(text)
+        return _normalized(name, text) or text
+
+    return first == second if first is None or second is None else canonical(first) == canonical(second)
+
+
+def file_values(changes: Mapping[str, str | None], present: Container[str]) -> dict[str, object]:
+    """Return changes with the types that a configuration file needs.
+
+    Args:
+        present: the settings that the file has.
+    """
+    convert = {
+        "size": int, "number": int, "milliseconds": int, "duration": _nanoseconds,
+        "boolean": lambda text: text == "true", "list": lambda text: text.split(","),
+    }  # fmt: skip
+    values: dict[str, object] = {
+        name: value and convert.get(TYPES.get(name, ""), str)(value)  # type: ignore[operator]
+        for name, value in changes.items()
+    }
+    if changes.get(RETENTION) and MODE not in changes and MODE not in present:
+        # Unlike the flag, the file has no default mode in older versions, and etcd exits without one.
+        values[MODE] = "periodic"
+    return values
+
+
+def with_changes(settings: MemberSettings, changes: Mapping[str, str | None]) -> MemberSettings:
+    """Return the settings after a change."""
+    kept = {name: setting for name, setting in settings.values.items() if name not in changes}
+    new = {name: Setting(name, value, "new") for name, value in changes.items() if value is not None}
+    return replace(settings, values=kept | new, is_complete=True)
+
+
+def change_problems(
+    settings: MemberSettings, changes: Mapping[str, str | None], version: tuple[int, ...] | None
+) -> Iterator[str]:
+    """Yield the reasons why changes would keep etcd from starting, or would have no effect."""
+    after = with_changes(settings, changes)
+    new = {name: value for name, value in changes.items() if value is not None}
+    for name, value in new.items():
+        other = name.removeprefix(_EXPERIMENTAL) if name.startswith(_EXPERIMENTAL) else _EXPERIMENTAL + name
+        if version and refused([Setting(name, value, "", is_flag=True)], version):
+            is_renamed = other in TYPES and not refused([Setting(other, value, "", is_flag=True)], version)
+            instead = f"; use {other}" if is_renamed else ""
+            yield f"etcd {'.'.join(map(str, version))} does not support {name}={value}{instead}"
+        elif other in after.values:
+            yield f"{name} and {other} cannot both be set; unset {other} first"
+    before = set(startup_problems(replace(settings, is_complete=True)))
+    yield from (problem for problem in startup_problems(after) if problem not in before)
+    if changes.keys() & {RETENTION, MODE}:
+        yield from _compaction_problems(after.get(RETENTION, "0"), after.get(MODE), MODE in new)
+    if changes.keys() & {"tls-min-version", "tls-max-version", "cipher-suites"}:
+        if after.get("tls-min-version") > after.get("tls-max-version", "TLS1.3"):
+            yield "tls-min-version is higher than tls-max-version"
+        elif after.get("tls-min-version") == "TLS1.3" and after.get("cipher-suites"):
+            yield "cipher-suites cannot be set with tls-min-version=TLS1.3"
+    for name in ("max-request-bytes", "max-txn-ops"):
+        if new.get(name) == "0":
+            yield f"{name}=0 would make etcd reject requests"
+
+
+def compacts(settings: MemberSettings) -> bool:
+    """Return whether auto-compaction is enabled and effective."""
+    retention = settings.get(RETENTION, "0")
+    return not any(_compaction_problems(retention, settings.get(MODE), sets_mode=True))
+
+
+def _compaction_problems(retention: str, mode: str, sets_mode: bool) -> Iterator[str]:
+    if retention in ("0", "0s"):
+        if sets_mode:
+            yield f"{MODE} has no effect without {RETENTION}"
+    elif mode == "revision" and not retention.isdecimal():
+        yield f"{MODE}=revision with {RETENTION}={retention} never compacts; set {MODE}=periodic too"
+    elif mode != "revision" and retention.isdecimal() and int(retention) >= USELESS_RETENTION_HOURS:
+        yield (
+            f"{RETENTION}={retention} means {retention} hours; "
+            f"set {MODE}=revision too, or give a duration such as 1h"
+        )

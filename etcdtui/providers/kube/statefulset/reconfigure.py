@@ -1,0 +1,262 @@
+"""Changes Secrets, ConfigMaps and the etcd container of a StatefulSet, with a backup in the same object.
+
+A path is ``secret/NAME/KEY``, ``configmap/NAME/KEY`` or ``statefulset/NAME/container``. One patch writes the
+new content and its backup, so neither can exist without the other. The backup of a Secret is another key,
+because annotations are shown by ``kubectl describe``. Other backups are an annotation.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from etcdtui.errors import NodeError
+from etcdtui.model.setting_values import TYPES, file_values
+from etcdtui.model.settings import changed_flags, of_argv
+from etcdtui.providers.bootstrap import settings_in
+from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.permissions import Permission
+from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
+from etcdtui.providers.kube.statefulset.node_config import read_config
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.resources import POD, command_of, container_of, program_of
+from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
+from etcdtui.providers.ssh.host.config_file import changed_file
+from etcdtui.providers.ssh.host.settings import variable
+
+Json = dict[str, Any]
+Contents = Mapping[str, str | None]
+"""Text by path or key, in base64 for a Secret. None is a key that does not exist."""
+MAX_PATCH_ATTEMPTS = 5
+_SET = "statefulset"
+_CONTAINER_FIELDS = ("command", "args", "env")
+
+
+class Reconfiguration:
+    """Implements `HasNodeFiles` and `CanChangeSettings` for one StatefulSet."""
+
+    def __init__(self, client: KubeProviderBase) -> None:
+        self._client = client
+
+    # -- HasNodeFiles ----------------------------------------------------------------------
+
+    def read_file(self, node: str, path: str) -> bytes | None:
+        del node
+        kind, name, key = path.split("/", 2)
+        text = _contents(kind, self._client.reader().api.find(self._url(kind, name)) or {}).get(key)
+        if text is None:
+            return None
+        return base64.b64decode(text) if kind == "secret" else text.encode()
+
+    def check_files(self, node: str, paths: Sequence[str]) -> None:
+        for kind, name in _by_object(dict.fromkeys(paths)):
+            group = "apps" if kind == _SET else ""
+            self._client.require_permissions(Permission("patch", group, f"{kind}s", f"change {kind} {name}"))
+            data = self._client.reader().api.find(self._url(kind, name))
+            if data is None or data.get("immutable"):
+                raise NodeError(f"{node}: {kind} {name} {'is immutable' if data else 'does not exist'}")
+
+    def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
+        del node
+        texts = {
+            path: (base64.b64encode(content) if path.startswith("secret/") else content).decode()
+            for path, content in files.items()
+        }
+        return self._write(texts, backup_id)
+
+    def _write(self, contents: Contents, backup_id: str) -> str:
+        def with_backup(new: Contents, old: Contents, backup: Contents) -> tuple[Contents, Contents]:
+            return new, {**{key: old.get(key) for key in new}, **backup}
+
+        self._patch(contents, backup_id, with_backup)
+        return f"wrote {', '.join(contents)} (backup: before-{backup_id})" if contents else "nothing to write"
+
+    def restore_files(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        del node
+
+        def from_backup(keys: Contents, _old: Contents, backup: Contents) -> tuple[Contents, Contents]:
+            restored = {key: text for key, text in backup.items() if key in keys}
+            return restored, {key: text for key, text in backup.items() if key not in keys}
+
+        self._patch(dict.fromkeys(paths), backup_id, from_backup)
+        return f"restored {', '.join(paths)}"
+
+    def _patch(
+        self,
+        contents: Contents,
+        backup_id: str,
+        change: Callable[[Contents, Contents, Contents], tuple[Contents, Contents]],
+    ) -> None:
+        """Patch each object with the contents and the backup that `change` derives from the current ones."""
+        reader = self._client.reader()
+        for (kind, name), given in _by_object(contents).items():
+            for attempts_left in reversed(range(MAX_PATCH_ATTEMPTS)):
+                data = reader.api.get(self._url(kind, name))
+                new, backup = change(given, _contents(kind, data), _backup(kind, data, backup_id))
+                try:
+                    reader.api.patch(self._url(kind, name), _body(kind, data, new, backup, backup_id))
+                    break
+                except ApiError as error:
+                    if error.status != 409 or not attempts_left:
+                        raise
+        reader.invalidate()
+
+    def _url(self, kind: str, name: str) -> str:
+        reader = self._client.reader()
+        return reader.set_path if kind == _SET else f"{reader.core}/{kind}s/{name}"
+
+    # -- CanChangeSettings -----------------------------------------------------------------
+
+    def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
+        edits = self._edits(node, changes)
+        self.check_files(node, list(edits))
+        return tuple(
+            FileEdit(path, _shown(path, old), _shown(path, new)) for path, (old, new) in edits.items()
+        )
+
+    def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        edits = self._edits(node, changes)
+        require_reviewed(node, [FileEdit(path, "", "") for path in edits], paths)
+        return self._write({path: new for path, (_, new) in edits.items()}, backup_id)
+
+    def running_settings(self, node: str) -> Mapping[str, str] | None:
+        """Return the settings in the pod's own spec, and in the ConfigMaps that it names."""
+        if node not in self._client.refresh().pods:
+            return None
+        settings = read_config(self._client, node, is_static=True).settings
+        values = {name: setting.value for name, setting in settings.values.items()}
+        reader = self._client.reader()
+        for name in () if settings.is_complete else config_maps_of(reader.api.get(reader.set_path)):
+            for text in _contents("configmap", reader.api.find(self._url("configmap", name)) or {}).values():
+                # A script in a ConfigMap may start etcd.
+                matches = {flag: setting_pattern(flag).search(text) for flag in TYPES if flag not in values}
+                values |= {flag: match["value"] for flag, match in matches.items() if match}
+        return values
+
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+        del node
+        etcd = self._client.state().etcd
+        notes = [owner.sentence() for owner in etcd.owners]
+        if not etcd.on_delete and any(edit.path.startswith(_SET) for edit in edits):
+            notes.append("the updateStrategy becomes OnDelete, because a RollingUpdate ignores etcd's health")
+        return tuple(notes)
+
+    def _edits(self, node: str, changes: Changes) -> dict[str, tuple[str | None, str | None]]:
+        """Return the old and the new content of each path that has to change."""
+        reader, etcd = self._client.reader(), self._client.state().etcd
+        data = reader.api.get(reader.set_path)
+        container = container_of(data)
+        sources = [source.get("configMapRef", {}).get("name") for source in container.get("envFrom") or ()]
+        old: dict[str, str | None] = {f"{_SET}/{reader.name}/container": _contents(_SET, data)["container"]}
+        for name in dict.fromkeys((*config_maps_of(data), *filter(None, sources))):
+            entries = _contents("configmap", reader.api.find(self._url("configmap", name)) or {})
+            old |= {f"configmap/{name}/{key}": text for key, text in entries.items()}
+        new = dict(old)
+        if etcd.config_map:
+            path = f"configmap/{etcd.config_map}/{etcd.config_file.replace(POD, node)}"
+            try:
+                if not (text := old.get(path)):
+                    raise ValueError("missing or empty")
+                new[path] = changed_file(text, file_values(changes, settings_in(text)))
+            except ValueError as error:
+                raise NodeError(f"{node}: {path}: {error}", "fix the file") from None
+        elif "config-file" in json.dumps([container, old]).lower().replace("_", "-"):
+            raise NodeError(f"{node}: cannot tell which configuration file etcd reads", "edit it manually")
+        else:
+            path = next(iter(old))
+            fields = json.loads(old[path] or "")
+            for name, value in changes.items():
+                _change(fields, new, name, value, is_direct=program_of(container) == "etcd")
+            new[path] = json.dumps(fields)
+        return {path: (old[path], text) for path, text in new.items() if text != old[path]}
+
+
+def _change(
+    fields: Json, files: dict[str, str | None], name: str, value: str | None, *, is_direct: bool
+) -> None:
+    """Change one setting wherever it is set: flags, scripts, variables or ConfigMaps. Otherwise add it."""
+    words = [*fields["command"], *fields["args"]]
+    uses_flags = (
+        len(words) > 1 if is_direct else not fields["command"] and bool(words) and words[0][:1] == "-"
+    )
+    is_set = False
+    for key in ("command", "args"):
+        if uses_flags and any(flag.name == name for flag in of_argv(["", *fields[key]], "")):
+            fields[key], is_set = changed_flags(["", *fields[key]], {name: value})[1:], True
+        elif any(map(setting_pattern(name).search, fields[key])):
+            fields[key], is_set = [_in_script(word, name, value) for word in fields[key]], True
+    if any(entry["name"] == variable(name) for entry in fields["env"]):
+        changed = [{"name": variable(name), "value": value}] if value is not None else []
+        entries = (changed if entry["name"] == variable(name) else [entry] for entry in fields["env"])
+        fields["env"], is_set = [entry for group in entries for entry in group], True
+    for path, text in files.items():
+        if path.endswith(f"/{variable(name)}"):
+            files[path], is_set = value, True
+        elif not is_direct and path.startswith("configmap/") and text and setting_pattern(name).search(text):
+            files[path], is_set = _in_script(text, name, value), True
+    if not is_set and value is not None:
+        if uses_flags:
+            fields["args" if fields["args"] else "command"].append(f"--{name}={value}")
+        else:
+            fields["env"].append({"name": variable(name), "value": value})
+
+
+def _in_script(text: str, name: str, value: str | None) -> str:
+    """Change or remove every occurrence of a setting in a script."""
+    pattern = re.compile(rf"""{setting_pattern(name).pattern}["']?""", re.MULTILINE)
+    if value is None:
+        return pattern.sub(lambda match: match["head"] if match["head"].startswith("ETCD_") else "", text)
+    return setting_pattern(name).sub(lambda match: match[0].removesuffix(match["value"]) + value, text)
+
+
+def _shown(path: str, text: str | None) -> str:
+    """Return content as lines for a diff."""
+    if not path.startswith(_SET) or text is None:
+        return text or ""
+    fields = json.loads(text)
+    variables = (f"{entry['name']}={entry.get('value', '(valueFrom)')}" for entry in fields["env"])
+    return "\n".join((*command_of(fields), *variables))
+
+
+def _by_object(contents: Contents) -> dict[tuple[str, str], dict[str, str | None]]:
+    objects: dict[tuple[str, str], dict[str, str | None]] = {}
+    for path, text in contents.items():
+        kind, name, key = path.split("/", 2)
+        objects.setdefault((kind, name), {})[key] = text
+    return objects
+
+
+def _contents(kind: str, data: Json) -> dict[str, str]:
+    if kind != _SET:
+        return data.get("data") or {}
+    return {"container": json.dumps({key: container_of(data).get(key) or [] for key in _CONTAINER_FIELDS})}
+
+
+def _backup(kind: str, data: Json, backup_id: str) -> Contents:
+    if kind != "secret":
+        annotations = data["metadata"].get("annotations") or {}
+        return dict(json.loads(annotations.get(f"etcdtui/before-{backup_id}", "{}")))
+    suffix, entries = f".before-{backup_id}", _contents(kind, data).items()
+    return {key.removesuffix(suffix): text or None for key, text in entries if key.endswith(suffix)}
+
+
+def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str) -> Json:
+    """Return a merge patch that fails if the object has changed since it was read."""
+    body: Json = {"metadata": {"resourceVersion": data["metadata"]["resourceVersion"]}}
+    if kind == "secret":
+        keys: Iterable[str] = {*_backup(kind, data, backup_id), *backup}
+        copies = {f"{key}.before-{backup_id}": (backup[key] or "") if key in backup else None for key in keys}
+        return {**body, "data": {**new, **copies}}
+    body["metadata"]["annotations"] = {f"etcdtui/before-{backup_id}": json.dumps(backup) if backup else None}
+    if kind != _SET:
+        return {**body, "data": dict(new)}
+    if text := new.get("container"):
+        own, pod = container_of(data), data["spec"]["template"]["spec"]
+        containers = [{**own, **json.loads(text)} if entry == own else entry for entry in pod["containers"]]
+        # A Kubernetes rolling update ignores etcd's health, so pods are replaced only when we delete them.
+        strategy = {"type": "OnDelete", "rollingUpdate": None}
+        body["spec"] = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
+    return body

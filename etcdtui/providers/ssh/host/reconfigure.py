@@ -1,0 +1,166 @@
+"""Changes etcd's settings on a host with a backup, and reads the settings of the running process."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from etcdtui.errors import NodeError
+from etcdtui.model.setting_values import file_values
+from etcdtui.model.text import sanitize
+from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
+from etcdtui.providers.ssh.host import detect, settings
+from etcdtui.providers.ssh.host.config_file import changed_file
+from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.files import Files
+from etcdtui.providers.ssh.host.flags import parse_variables, read_settings
+from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
+from etcdtui.providers.ssh.host.manifest import command_in
+from etcdtui.providers.ssh.host.probe import stopped_manifest
+from etcdtui.providers.ssh.host.replace_files import check_files, replace_files, restore_files
+from etcdtui.providers.ssh.host.supervision import Action
+
+COMMAND_LINE = "command line"
+"""Takes the place of a path for a process that was started manually."""
+_MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
+
+
+def preview(files: Files, changes: Changes) -> tuple[FileEdit, ...]:
+    """Return the edits for a change. Raises NodeError or GuardRefused if they cannot be made."""
+    edits = _edits(files.host, settings.read(files.host), changes)
+    if paths := [edit.path for edit in edits if edit.path != COMMAND_LINE]:
+        check_files(files, [_real_path(files.host, path) for path in paths] + paths)
+    return edits
+
+
+def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileEdit, ...]:
+    host.require(Action.CONFIGURE)
+    if source.config_file:
+        if not source.config_text:
+            raise NodeError(f"{host.name}: {sanitize(source.config_file)} is missing, empty or not readable")
+        try:
+            after = changed_file(source.config_text, file_values(changes, source.settings))
+        except ValueError as error:
+            raise NodeError(f"{host.name}: {source.config_file}: {error}", "fix the file") from None
+        edits = [FileEdit(source.config_file, source.config_text, after)]
+    elif source.manager is ServiceManager.STATIC_POD:
+        _require_plain_flags(host, source, changes)
+        (after,) = settings.changed(source, changes).values()
+        edits = [FileEdit(source.manifest, source.manifest_text, after, needs_stop=True)]
+    elif source.manager is ServiceManager.SYSTEMD:
+        # A drop-in cannot remove a variable of the unit, but etcd ignores an empty one.
+        in_unit = parse_variables(source.environment)
+        changes = {
+            name: "" if value is None and name in in_unit else value for name, value in changes.items()
+        }
+        try:
+            texts = settings.changed(source, changes)
+        except NodeError as error:
+            raise NodeError(f"{host.name}: {error.message}", error.hint) from None
+        edits = [FileEdit(path, host.text(path), text) for path, text in texts.items()]
+    elif source.manager is ServiceManager.SUPERVISED or host.configured.command:
+        where = "the profile" if host.configured.command else "its supervisor"
+        raise NodeError(f"{host.name}: its command line is set in {where}", "change it there")
+    else:
+        before, argv = settings.command_of(source, {}), settings.command_of(source, changes)
+        edits = [FileEdit(COMMAND_LINE, "\n".join(before), "\n".join(argv), needs_stop=True)]
+    return tuple(edit for edit in edits if edit.before != edit.after)
+
+
+def _require_plain_flags(host: Host, source: settings.Source, changes: Changes) -> None:
+    variables = parse_variables(command_in(source.manifest_text).env)
+    if held := sorted(changes.keys() & variables.keys()):
+        reason = f"sets {settings.variable(held[0])} as a variable"
+    elif re.search(r"""^\s*- ["']?-\w*c["']?\s*$|, *["']?-c["']?,""", source.manifest_text, re.MULTILINE):
+        reason = "starts etcd in a script"
+    else:
+        return
+    raise NodeError(
+        f"{host.name}: {source.manifest} {reason}, which etcdtui does not edit", "edit it manually"
+    )
+
+
+def _real_path(host: Host, path: str) -> str:
+    """Return where a file is while etcd is stopped. This keeps backups out of the kubelet's directory."""
+    return stopped_manifest(path) if path == host.etcd.manifest else path
+
+
+def apply(files: Files, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+    """See `CanChangeSettings.apply_settings`."""
+    host = files.host
+    source = settings.read(host)
+    edits = _edits(host, source, changes)
+    require_reviewed(host.name, edits, paths)
+    if any(edit.needs_stop for edit in edits):
+        host.require_stopped("reconfigured")
+    if edits and edits[0].path == COMMAND_LINE:
+        if not host.kept(f"before-{backup_id}"):
+            host.record()
+            host.keep(f"before-{backup_id}", host.kept())
+        settings.change_settings(files, source, changes)
+        return "saved the new command line"
+    result = replace_files(
+        files, {_real_path(host, edit.path): edit.after.encode() for edit in edits}, backup_id
+    )
+    _reload(files)
+    return result
+
+
+def revert(files: Files, paths: Sequence[str], backup_id: str) -> str:
+    """See `CanChangeSettings.revert_settings`."""
+    host = files.host
+    if COMMAND_LINE not in paths:
+        result = restore_files(files, [_real_path(host, path) for path in paths], backup_id)
+        _reload(files)
+        return result
+    if record := host.kept(f"before-{backup_id}"):
+        host.keep("", record)
+        host.refresh(replace(host.etcd, argv=tuple(record["argv"]), env=record.get("env", {})))
+    return "restored the command line"
+
+
+def _reload(files: Files) -> None:
+    if files.host.etcd.manager is ServiceManager.SYSTEMD:
+        files.run(["systemctl", "daemon-reload"])
+    files.host.refresh(files.host.etcd)
+
+
+def running(host: Host) -> Mapping[str, str] | None:
+    """Return the settings from the process's command line and environment, and from the file they name."""
+    probe = host.probe(full=True)
+    if host.etcd.manager is ServiceManager.SYSTEMD:
+        process = detect.unit_process(probe)
+    else:
+        process = detect.member_process(probe, host.configured, host.etcd)
+    # The environment of another account's process is only visible to root, as is its working directory.
+    if process is None or not process.cwd:
+        return None
+    return read_settings(process.argv, process.env, host.text, process.cwd)
+
+
+def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
+    """Name the tools that may overwrite the edits, and where the change belongs."""
+    notes = []
+    for edit in edits:
+        if edit.path == COMMAND_LINE:
+            notes.append("etcd was started manually: update the command or script that you start it with")
+        elif "kubeadm" in edit.before or (edit.needs_stop and "tier: control-plane" in edit.before):
+            notes.append(
+                "`kubeadm upgrade` rewrites the manifest: also set etcd.local.extraArgs in the "
+                "ClusterConfiguration (kubectl -n kube-system edit configmap kubeadm-config)"
+            )
+        elif edit.path == KUBESPRAY_ENVIRONMENT:
+            notes.append(
+                f"Kubespray (Ansible) rewrites {edit.path}: also set its etcd_* variables or etcd_extra_vars "
+                "in the inventory"
+            )
+        elif tool := _MANAGED.search(edit.before):
+            notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
+    return tuple(f"warning: {sanitize(note)}" for note in notes)
+
+
+def resolve(host: Host, name: str) -> tuple[str, ...]:
+    """Return the IP addresses of a DNS name, as the host resolves it."""
+    lines = host.shell.run(["getent", "ahosts", name]).text.splitlines()
+    return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))
