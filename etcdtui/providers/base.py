@@ -358,7 +358,7 @@ def file_stamp(path: Path) -> tuple[int, ...]:
 _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
-    "connect_now", "node_config", "running_settings",
+    "connect_now", "node_config", "tls_layout", "running_settings",
 )  # fmt: skip
 
 

@@ -43,6 +43,7 @@ RENEW = Action(
         Field("only", "Only this node", Kind.TEXT, "default: all"),
     ),
     group="maintenance",
+    resumable=True,
 )
 
 ROTATE_CA = Action(
@@ -58,4 +59,5 @@ ROTATE_CA = Action(
         _DAYS_FIELD,
     ),
     group="maintenance",
+    resumable=True,
 )

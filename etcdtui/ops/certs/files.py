@@ -20,7 +20,7 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.providers import pki
 from etcdtui.providers.base import Credentialed, Provider
-from etcdtui.providers.certificates import describe, load, public_key_of
+from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
 from etcdtui.providers.facts import HANDSHAKE_TIMEOUT
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles, node_files
@@ -72,6 +72,8 @@ def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> pki.Pair:
     )
     if not old:
         raise NodeError(f"{File(node, leaf['cert'])} is not a certificate")
+    if leaf.get("same_ca") and trust_anchor(old[:1], [ca]) is None:
+        raise NodeError(f"{File(node, leaf['cert'])} has another CA than at the review", "make a new plan")
     if key.node == HERE:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from cryptography import x509
 
-from etcdtui import paths
+from etcdtui import exit_codes, paths
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.facts import Role
@@ -35,6 +35,12 @@ LEAF_SETTINGS = {
 }
 CA_SETTINGS = ("trusted-ca-file", "peer-trusted-ca-file")
 MAX_LISTED = 8
+
+
+class InputRefused(UsageError):
+    """A refusal that other options can resolve. For a UsageError, the console opens the action's form."""
+
+    exit_code = exit_codes.REFUSED
 
 
 class File(NamedTuple):

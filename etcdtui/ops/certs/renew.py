@@ -16,7 +16,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.certs.actions import RENEW
 from etcdtui.ops.certs.files import files_of, handshake
-from etcdtui.ops.certs.inventory import HERE, File, Inventory, Leaf, tls_urls
+from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf, tls_urls
 from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
@@ -96,9 +96,9 @@ def _is_valid(leaf: Leaf) -> bool:
     return bool(leaf.chain) and leaf.chain[0].not_valid_after_utc > utc_now()
 
 
-def issued_by(ca: x509.Certificate, key: File, names: Sequence[str] = ()) -> dict[str, Any]:
+def issued_by(ca: x509.Certificate, key: File) -> dict[str, Any]:
     """Return the source of a certificate that a CA reissues."""
-    return {"ca": pem(ca).decode(), "ca_key": list(key), "names": list(names)}
+    return {"ca": pem(ca).decode(), "ca_key": list(key), "names": []}
 
 
 def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[str, Any]]:
@@ -107,7 +107,7 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[st
     trusted = inventory.certificates(*inventory.member_cas, *inventory.client_cas)
     for leaf in leaves:
         if not leaf.chain:
-            raise GuardRefused(f"{leaf.file} is damaged, so its names are unknown", "use --from DIR")
+            raise InputRefused(f"{leaf.file} is damaged, so its names are unknown", "use --from DIR")
         ca = inventory.issuer_of(leaf)
         for link in (ca, trust_anchor(leaf.chain, trusted)):
             if link is not None and link.not_valid_after_utc <= utc_now():
@@ -115,17 +115,17 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[st
                 raise GuardRefused(problem, "run `etcdtui certs rotate-ca`")
         key = inventory.key_of(ca, leaf.file.node) if ca else None
         if ca and key:
-            sources[leaf.file] = issued_by(ca, key)
+            sources[leaf.file] = {**issued_by(ca, key), "same_ca": True}
         elif not leaf.is_client:
             issuer = f"{sanitize(describe(leaf.chain[0]).issuer, 120)}, which issued {leaf.file}"
             if ca is None:
-                raise GuardRefused(f"no file has the certificate of {issuer}", "use --from DIR")
+                raise InputRefused(f"no file has the certificate of {issuer}", "use --from DIR")
             problem = f"{given} is not the key of {issuer}" if given else f"found no key of {issuer}"
-            raise GuardRefused(
+            raise InputRefused(
                 problem, "give that key with --ca-key FILE, or new certificates with --from DIR"
             )
     if given and all(File(*source["ca_key"]) != given for source in sources.values()):
-        raise GuardRefused(f"{given} is not the key of a CA that issued these certificates", "omit --ca-key")
+        raise InputRefused(f"{given} is not the key of a CA that issued these certificates", "omit --ca-key")
     return sources
 
 
@@ -181,7 +181,8 @@ def file_steps(request: Request, changes: Iterable[NodeChange], tag: str = "") -
     steps: list[Step] = []
     for change in changes:
         if change.node != HERE:
-            steps += change_steps(request, [change], Restart.NONE, tag=tag)
+            (step,) = change_steps(request, [change], Restart.NONE, tag=tag)
+            steps.append(step if change.paths else replace(step, call="TLS handshake", undo=None))
             continue
         # etcdtui's own directory is created when it is needed.
         here = files_of(request.provider, HERE)
@@ -243,7 +244,7 @@ def verified_steps(
 def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -> list[NodeChange]:
     """Return the changes that add host names or addresses, by node, to server and peer certificates.
 
-    The old names stay. Raises GuardRefused if a certificate lacks a name and its CA key is not found.
+    The old names stay. Raises InputRefused if a certificate lacks a name and its CA key is not found.
     """
     rows = [row for row in map(request.snapshot.row_of_node, names) if row is not None]
     if not any(urls for row in rows for urls in tls_urls(row).values()):

@@ -13,7 +13,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.actions import ROTATE_CA
 from etcdtui.ops.certs.files import Rotation, bundle_file
-from etcdtui.ops.certs.inventory import HERE, File, Leaf, store_directory
+from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.certs.renew import (
     RECOVERY_WAIT,
     file_steps,
@@ -105,7 +105,7 @@ class _Planner:
     def _replace_leaves(self) -> Plan:
         request, inventory = self.request, self.inventory
         if not request.options.get("clients_have_bundle"):
-            raise GuardRefused(
+            raise InputRefused(
                 "round 2 of 3 gives the members certificates of the new CA, which clients must trust first",
                 f"give them {bundle_file(request.provider)}, then add --clients-have-bundle",
             )
@@ -137,7 +137,7 @@ class _Planner:
 
     def _drop_old(self) -> Plan:
         if not self.request.options.get("clients_have_certs"):
-            raise GuardRefused(
+            raise InputRefused(
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 "give them certificates of the new CA, then add --clients-have-certs",
             )

@@ -10,10 +10,10 @@ from typing import Any
 
 from cryptography import x509
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import UsageError
 from etcdtui.model.facts import Role
 from etcdtui.model.text import sanitize
-from etcdtui.ops.certs.inventory import File, Inventory, Leaf, hosts_of, read_public, tls_urls
+from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, hosts_of, read_public, tls_urls
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
 from etcdtui.providers import certificates
@@ -35,7 +35,7 @@ def supplied_files(
 ) -> tuple[dict[File, dict[str, Any]], tuple[Check, ...]]:
     """Return the source of each certificate, and guards against differences that may break other clients.
 
-    Raises GuardRefused if a member's certificate has no replacement, or if a replacement would not work.
+    Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
     """
     directory = Path(request.options["from"]).absolute()
     if not directory.is_dir():
@@ -51,20 +51,20 @@ def supplied_files(
             continue
         if path is None:
             hint = f"put it there as {leaf.uses[0][0]}/{PurePath(leaf.file.path).name}, or use --only NODE"
-            raise GuardRefused(
+            raise InputRefused(
                 f"{sanitize(str(directory), 300)} has no new certificate for {leaf.file}", hint
             )
         chain, name = chains[path], sanitize(str(path), 300)
         public = keys.setdefault(leaf.key, public_pem(chain[0]))
         key = next((other for other, file in files.items() if file.public_key == public_pem(chain[0])), None)
         if key is None:
-            raise GuardRefused(
+            raise InputRefused(
                 f"{name} matches none of the unencrypted keys in {sanitize(str(directory), 300)}"
             )
         if problem := next(_problems(inventory, leaf, chain), ""):
-            raise GuardRefused(f"{name} cannot replace {leaf.file}: it {problem}")
+            raise InputRefused(f"{name} cannot replace {leaf.file}: it {problem}")
         if public != public_pem(chain[0]):
-            raise GuardRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
+            raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
         guards += [
             Check("certs-differ", {"reason": f"{name} {text}"}) for text in _differences(leaf, chain[0])
         ]
@@ -75,7 +75,7 @@ def supplied_files(
             and other.chain
             and keys.get(other.key) not in (None, public_pem(other.chain[0]))
         ):
-            raise GuardRefused(f"{other.file} needs a new certificate too, because its key is replaced")
+            raise InputRefused(f"{other.file} needs a new certificate too, because its key is replaced")
     return sources, tuple(guards)
 
 
