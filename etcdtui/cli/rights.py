@@ -23,7 +23,7 @@ SUDOERS = """\
 SUDOER = "# on {hosts}:\n{user} ALL=(root) NOPASSWD: ALL\n"
 NO_ROOT = "# A login on every host is enough.\n"
 OPERATING = """\
-# Whoever may change a StatefulSet can run any program in its namespace, and read all Secrets there.
+# An account that may change a StatefulSet can run any command in its namespace and read all its Secrets.
 """
 ETCD = """\
 # etcd with authentication: any user may watch. Maintenance and changes of members need the role root.

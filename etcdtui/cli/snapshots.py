@@ -50,7 +50,7 @@ def save(args: argparse.Namespace) -> int:
         from etcdtui.cli.fleet import run_on_each
 
         if args.file:
-            raise UsageError("--file names one file, and these are several clusters", "use --directory")
+            raise UsageError("--file cannot be used with several clusters", "use --directory")
         return run_on_each(profiles, args, partial(_reply, args, config))
     with opened(args, config) as (session, timeout):
         saved = _save(args, config, session, timeout, _progress_printer)

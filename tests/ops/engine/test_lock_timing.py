@@ -59,7 +59,7 @@ def suspended(cluster: Cluster) -> Cluster:
 Script = Callable[[Cluster], object]
 
 MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
-    "nobody else": (lambda c: None, DONE, ALL, HELD),
+    "no other console": (lambda c: None, DONE, ALL, HELD),
     "another console has it": (taken, REFUSED, [], "ops@bastion holds the cluster: restart n3, since"),
     "another console takes it first": (
         lambda c: c.on("put_if", lambda: taken(c)), REFUSED, ["revoke lease 1"], "ops@bastion holds",

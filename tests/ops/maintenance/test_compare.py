@@ -44,7 +44,9 @@ class Member:
 
 def do(snapshot: ClusterSnapshot, step: Any, *members: Member) -> str:
     apis = {url(number): member for number, member in enumerate(members, 1)}
-    context = SimpleNamespace(fresh=lambda _timeout: snapshot, reader=lambda endpoint: apis[endpoint])
+    context = SimpleNamespace(
+        fresh=lambda _timeout: snapshot, snapshot=lambda: snapshot, reader=lambda endpoint: apis[endpoint]
+    )
     return EXECUTORS[step.verb](step.args, cast("Context", context))
 
 

@@ -92,7 +92,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
     "the promotion never arrives": (
         "add-member", "", lambda c: c.fail("member.promote", LOST), UNKNOWN, ADD[:3], "check the cluster",
     ),
-    "somebody promotes it first": (
+    "another console promotes it first": (
         "add-member", "", lambda c: c.on("node.start done", lambda: setattr(c.seat(51), "learner", False)),
         DONE, ADD[:3], SAME,
     ),
@@ -128,7 +128,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
     "one does not tell whether it has": (
         "remove-member", "n3", lambda c: c.fail("member_list", LOST), DONE, REMOVE, "",
     ),
-    "nobody tells": (
+    "no member responds": (
         "remove-member", "n3", lambda c: c.fail("member_list", LOST, times=999),
         FAILED, REMOVE[:1], "no member confirms it",
     ),
@@ -255,7 +255,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         "node.prepare", {"node": "n51", "peer_url": peer(51), "client_url": client(51)}, lambda c: None,
         [], Refused("n51: no member has the peer URL"), 0,
     ),
-    "nobody leads": (
+    "there is no leader": (
         "member.remove", new(3, 3), lambda c: setattr(c.world, "leader", 0),
         [], Refused("no leader: the membership cannot change"), 0,
     ),
@@ -266,7 +266,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         "member.remove", new(3, 3), lambda c: c.on("member.remove done", lambda: silent(c, 2)),
         REMOVE[:1], "the only responding member", 0,
     ),
-    "nobody can lead instead": (
+    "no other member can lead": (
         "member.remove", new(1, 1), lambda c: silent(c, 2, 3), [], Refused("n1 is the leader"), 0,
     ),
     "the leader goes on to lead": (
@@ -277,7 +277,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         "member.remove", new(1, 1), lambda c: c.fail("move_leader", LOST), [],
         OutcomeUnknown("no answer in 8 s"), 8,
     ),
-    "it leads again, and nobody else can": (
+    "it leads again, and no other member can": (
         "member.remove", new(1, 1), lambda c: c.on("fresh", lambda: leads_alone(c), 3),
         ["n1: move leadership to n2"], Refused("no other healthy voter"), 0,
     ),
