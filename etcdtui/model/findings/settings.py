@@ -15,9 +15,9 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 CHECK, COMPACTION = "settings", "compaction"
 UNCOMPACTED_REVISIONS = 100_000
 UNCOMPACTED_QUOTA_SHARE = 0.1
-"""History is reported from this share of the quota or `UNCOMPACTED_REVISIONS` on. Less does no harm."""
+"""Uncompacted history is reported above this share of the quota, or above `UNCOMPACTED_REVISIONS`."""
 OVERDUE_QUOTA_SHARE = 0.5
-"""The same for a store that was compacted before: a periodic job may be doing that."""
+"""The higher threshold for a store that was compacted before, because a periodic job may compact it."""
 KEPT_REVISIONS = 1000
 USELESS_RETENTION_HOURS = 720
 _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
@@ -146,7 +146,7 @@ def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
 
 
 def _retention_flaw(own: MemberSettings) -> str:
-    """Return why an auto-compaction setting has no effect in practice; empty if it works."""
+    """Return the reason that an auto-compaction setting has no effect; empty if it works."""
     retention = own.values[_RETENTION]
     if own.get(_MODE) == "revision":
         is_duration = GO_DURATION.fullmatch(retention.value)
