@@ -121,12 +121,16 @@ def _open(
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
+        launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
         def prepare() -> str:
             # Imported here, after the first frame, to keep startup fast.
             from etcdtui.runtime import preparing
 
-            return preparing.prepare(cluster)
+            try:
+                return preparing.prepare(cluster)
+            finally:
+                launched()
 
         def fleet() -> Fleet:
             clusters = _fleet(args, config, [profile, *all_profiles(config)], prompter, cleanup)

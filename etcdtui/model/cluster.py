@@ -68,6 +68,17 @@ GLYPHS: Mapping[State, str] = {
 """One glyph a state, so that color is never the only sign."""
 
 
+class Activity(StrEnum):
+    """What a running plan is doing to a member."""
+
+    STARTING = "starting"
+    STOPPING = "stopping"
+    JOINING = "joining"
+
+
+ACTIVITY_GLYPH = "◌"
+
+
 class Route(StrEnum):
     """How an endpoint relates to the members of the cluster."""
 
@@ -295,6 +306,8 @@ class EndpointRow:
     reading: Reading = field(default_factory=Reading)
     member: Member | None = None
     node: Node | None = None
+    activity: Activity | None = None
+    """Set while a running plan explains why the member is not a healthy voter."""
 
     @property
     def member_id(self) -> int | None:
@@ -318,8 +331,16 @@ class EndpointRow:
         return self.reading.state
 
     @property
+    def activity_text(self) -> str:
+        """The activity as a word; empty if there is none."""
+        ended = self.node is not None and self.node.run_state.has_ended
+        return "stopped" if self.activity is Activity.STOPPING and ended else self.activity or ""
+
+    @property
     def state_text(self) -> str:
         """The state with its sign, in words: a member that has never run is ``unstarted``, as in etcdctl."""
+        if self.activity is not None:
+            return f"{ACTIVITY_GLYPH} {self.activity_text}"
         waits = self.member is not None and not self.member.started and self.state is State.UNKNOWN
         return f"{GLYPHS[self.state]} {'unstarted' if waits else self.state.value}"
 
@@ -412,6 +433,20 @@ class ClusterSnapshot:
     revision_gaps: tuple[RevisionGap, ...] = ()
     refused_remedies: frozenset[str] = frozenset()
     """`Remedy.key` of the remedies that the planner refuses now. Only a console asks the planner."""
+    as_planned: bool = False
+    """Whether a running plan stops, starts or adds members, and no other member has failed."""
+
+    @property
+    def activities(self) -> str:
+        """Describes what running plans are doing, such as ``n4 is joining``. Untrusted text."""
+        groups: dict[str, list[str]] = {}
+        for row in self.rows:
+            if row.activity is not None:
+                groups.setdefault(row.activity_text, []).append(row.name)
+        return "; ".join(
+            f"{', '.join(names)} {'is' if len(names) == 1 else 'are'} {word}"
+            for word, names in groups.items()
+        )
 
     @property
     def behind_proxy(self) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-from etcdtui.model.cluster import NO_ANSWER, ClusterSnapshot, EndpointRow, Route, RunState, State
+from etcdtui.model.cluster import NO_ANSWER, Activity, ClusterSnapshot, EndpointRow, Route, RunState, State
 from etcdtui.model.quorum import cut_off, is_healthy_voter, quorum_status, views
 from etcdtui.model.text import duration, sanitize
 
@@ -36,14 +36,18 @@ class Event:
 
 def _reachability(now: float, old: EndpointRow, new: EndpointRow) -> Event | None:
     name = sanitize(new.name)
-    if old.reading.answered and not new.reading.answered:
+    if new.activity is not None and not new.reading.answered:
+        return None
+    gone = new.member is None or (new.node is not None and new.node.run_state.has_ended)
+    was_expected = old.activity is not None and not (old.activity is Activity.STOPPING and gone)
+    if (old.reading.answered or was_expected) and not new.reading.answered:
         reason = sanitize(new.reading.reason)
         return Event(now, "down", Severity.CRITICAL, f"{name} {new.state.value}: {reason}", new.member_id)
     if new.reading.answered and not old.reading.answered and old.reading.read_at is not None:
-        gone = ""
+        after = ""
         if old.reading.answered_at is not None and new.reading.answered_at is not None:
-            gone = f" after {duration(new.reading.answered_at - old.reading.answered_at)}"
-        return Event(now, "up", Severity.OK, f"{name} is up{gone}: {new.state.value}", new.member_id)
+            after = f" after {duration(new.reading.answered_at - old.reading.answered_at)}"
+        return Event(now, "up", Severity.OK, f"{name} is up{after}: {new.state.value}", new.member_id)
     bad = (State.DOWN, State.NOT_PERMITTED)
     if old.state in bad and new.state in bad and old.state is not new.state:
         text = f"{name} {new.state.value}: {sanitize(new.reading.reason)}"
@@ -80,7 +84,10 @@ def _members(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Eve
         out.append(Event(now, "member", Severity.OK, text, mid))
     for mid in before.keys() - after.keys():
         text = f"member {sanitize(before[mid].label)} ({mid:x}) removed"
-        out.append(Event(now, "member", Severity.WARNING, text, mid))
+        planned = any(row.member_id == mid and row.activity for row in (*old.rows, *new.rows))
+        out.append(
+            Event(now, "member", Severity.OK if planned or new.as_planned else Severity.WARNING, text, mid)
+        )
     for mid in before.keys() & after.keys():
         one, two = before[mid], after[mid]
         changes = []
@@ -146,7 +153,7 @@ def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[E
     """Return who was cut off from the leader, and who is back."""
     before, after = ({row.key: row for row in cut_off(shot)} for shot in (old, new))
     out = []
-    if lost := [sanitize(row.name) for key, row in after.items() if key not in before]:
+    if lost := [sanitize(row.name) for key, row in after.items() if key not in before and not row.activity]:
         text = f"{', '.join(lost)} cut off from the leader: {sanitize(views(new))}"
         out.append(Event(now, "quorum", Severity.WARNING, text))
     for key in before.keys() - after.keys():
@@ -167,10 +174,16 @@ def between(
     now = new.wall_time
     events: list[Event] = list(_nodes(now, old, new))
     before = {row.key: row for row in old.rows} | {row.endpoint: row for row in old.rows if row.endpoint}
+    activities = {(row.name, row.activity) for row in old.rows}
+    for activity in Activity:
+        # A new member has no name until its node exists.
+        rows = (row for row in new.rows if row.activity is activity and row.node is not None)
+        if begun := [sanitize(row.name) for row in rows if (row.name, activity) not in activities]:
+            events.append(Event(now, "node", Severity.OK, f"{', '.join(begun)}: {activity} as planned"))
     alike: dict[str, list[str]] = {}
     for row in new.rows:
         was = before.get(row.key) or before.get(row.endpoint)
-        if was is not None and was.reading.answered and row.state is State.UNKNOWN:
+        if was is not None and was.reading.answered and row.state is State.UNKNOWN and not row.activity:
             alike.setdefault(sanitize(row.reading.reason), []).append(sanitize(row.name))
         elif was is not None and (event := _reachability(now, was, row)):
             events.append(event)

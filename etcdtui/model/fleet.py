@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ACTIVITY_GLYPH, ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
@@ -24,6 +24,8 @@ class Condition(StrEnum):
     WARNING = "warning"
     CLOSED = "not opened"
     """A password is missing, for example; opening the cluster prompts for it."""
+    CHANGING = "changing"
+    """A running plan stops, starts or adds members."""
     CONNECTING = "connecting"
     HEALTHY = "healthy"
     STOPPED = "not running"
@@ -36,6 +38,7 @@ GLYPHS = {
     Condition.UNREACHABLE: ("?", "warn"),
     Condition.WARNING: ("▲", "warn"),
     Condition.CLOSED: ("○", "warn"),
+    Condition.CHANGING: (ACTIVITY_GLYPH, "learner"),
     Condition.CONNECTING: ("…", "dim"),
     Condition.HEALTHY: ("●", "ok"),
     Condition.STOPPED: ("○", "dim"),
@@ -100,7 +103,9 @@ def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summar
     skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(snapshot))))
     finding = found[0].message if found else f"not checked: {skipped}" if skipped else ""
     lost_behind_proxy = snapshot.behind_proxy and answers and not quorum.confirmed
-    if lost_behind_proxy or (quorum.known and not quorum.has_quorum and not quorum.is_uncertain):
+    if snapshot.as_planned and not any(f.severity is Severity.CRITICAL for f in found):
+        condition, finding = Condition.CHANGING, snapshot.activities or finding
+    elif lost_behind_proxy or (quorum.known and not quorum.has_quorum and not quorum.is_uncertain):
         condition = Condition.NO_QUORUM
     elif not answers:
         condition = Condition.UNREACHABLE

@@ -13,7 +13,7 @@ from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
 from etcdtui.model.cluster import BackupState, ClusterSnapshot, EndpointRow
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
-from etcdtui.model.quorum import is_settled
+from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.text import sanitize
 
 if TYPE_CHECKING:
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.backups import Backups
     from etcdtui.runtime.facts import FactsWatcher
     from etcdtui.runtime.history import History
+    from etcdtui.runtime.planned_work import PlannedWork
     from etcdtui.runtime.poller import Poller
     from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 
@@ -98,6 +99,7 @@ class Session:
         self._opened_at = time.time()
         self.history: History | None = None
         """What the cluster looked like before; None unless `keep_history` was called."""
+        self._planned: PlannedWork | None = None
         self._reading: Poller | None = None
         self._changes: Changes | None = None
         self._pace = (refresh, timeout)
@@ -204,10 +206,23 @@ class Session:
         self._keep_latest(snapshot)
         return snapshot
 
-    def _keep_latest(self, snapshot: ClusterSnapshot) -> None:
+    def _keep_latest(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
+        """Store a snapshot unless a newer one exists. Return it with the planned work marked."""
+        if self._planned is not None:
+            snapshot = self._planned.mark(snapshot)
         with self._lock:
             if snapshot.seq > self._latest.seq:
                 self._latest = snapshot
+        return snapshot
+
+    def watch_plans(self) -> PlannedWork:
+        """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
+        if self._planned is None:
+            from etcdtui import paths
+            from etcdtui.runtime.planned_work import PlannedWork
+
+            self._planned = PlannedWork(self._store.directory if self._store else paths.plans_dir())
+        return self._planned
 
     def read_metrics(self, every: float) -> None:
         """Read the metrics of the members too, every so many seconds."""
@@ -245,6 +260,7 @@ class Session:
         Args:
             tell: for a recorder, which also saves the snapshots: called with a line for each.
         """
+        self.watch_plans()
         if self._attending:
             return
         self._attending.append(self._facts)
@@ -349,8 +365,8 @@ class Session:
         self._publish([Event(time.time(), kind, severity, sanitize(text))])
 
     def _arrived(self, snapshot: ClusterSnapshot) -> None:
+        snapshot = self._keep_latest(snapshot)
         old, self._published = self._published, snapshot
-        self._keep_latest(snapshot)
         with self._lock:
             watchers = list(self._watchers)
         for watcher in watchers:
@@ -382,6 +398,8 @@ class Session:
 
     def _last_agreed(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
         """Return what to compare the leader and the quorum with: the snapshot itself during an election."""
+        if _is_planned_outage(snapshot):
+            return snapshot
         if is_settled(snapshot):
             self._disagree_since = None
         elif self._disagree_since is None:
@@ -421,6 +439,8 @@ class Session:
 
     def can_judge(self, snapshot: ClusterSnapshot) -> bool:
         """Return whether what a snapshot lacks speaks of the cluster, and not of a slow start."""
+        if _is_planned_outage(snapshot):
+            return False
         if snapshot.is_pending:
             return time.monotonic() - self._began >= PENDING_WAIT
         return bool(snapshot.answers) or self._waited_long()
@@ -488,7 +508,7 @@ class Session:
         patience = self._poller.patience
         deadline = time.monotonic() + patience
         snapshot = self._poller.fresh(patience, compare_all=True)
-        self._keep_latest(snapshot)
+        snapshot = self._keep_latest(snapshot)
         # Right after hosts were connected to, the addresses of their members are still guesses.
         while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
@@ -592,6 +612,11 @@ class Session:
     ) -> Result:
         """See `Changes.execute`."""
         return self.changes.execute(plan, override=override, progress=progress, cancel=cancel)
+
+
+def _is_planned_outage(snapshot: ClusterSnapshot) -> bool:
+    """Return whether a running plan is the only reason why the cluster has no quorum."""
+    return snapshot.as_planned and not (snapshot.members_known and quorum_status(snapshot).has_quorum)
 
 
 def _is_guessed(row: EndpointRow) -> bool:

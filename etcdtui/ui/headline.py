@@ -53,11 +53,14 @@ def headline(snapshot: ClusterSnapshot, interrupted: str = "", *, demo: bool = F
 
 def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
     quorum = quorum_status(snapshot)
+    if snapshot.as_planned and not (quorum.known and quorum.has_quorum):
+        return None
     if not snapshot.answers:
         return _stopped_nodes_headline(snapshot)
     if not quorum.confirmed and (not quorum.known or quorum.is_uncertain):
         return None
     down = [row for row in snapshot.rows if row.member is not None and row.state is State.DOWN]
+    down = [row for row in down if row.activity is None]
     if not quorum.has_quorum:
         detail = f": {_describe_rows(down, 'down')}" if down else ""
         return _headline_with_remedy(snapshot, down, f"writes are rejected{detail}", Severity.CRITICAL)
@@ -82,6 +85,7 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
 def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
     """Return a headline for the stopped nodes when no member responds; None if no node has stopped."""
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
+    ended = [row for row in ended if row.activity is None] or ended
     read = any(row.reading.read_at for row in snapshot.rows)
     return (
         _headline_with_remedy(snapshot, ended, _describe_rows(ended, "down"), Severity.CRITICAL)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 
-from etcdtui.model.cluster import GLYPHS, ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterSnapshot, EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import (
     QuorumStatus,
@@ -70,6 +70,8 @@ MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
 
 
 def _status_tone(snapshot: ClusterSnapshot, row: EndpointRow, key: str, text: str) -> str:
+    if row.activity is not None and key != "name":
+        return "learner" if key == "state" else "dim"
     if key == "state":
         return STATE_STYLES[row.state]
     if key == "errors":
@@ -93,7 +95,9 @@ def status_sheet(snapshot: ClusterSnapshot) -> tuple[tuple[Column, ...], Sheet]:
     columns = status_columns(snapshot)
     rows = []
     for row in snapshot.rows:
-        texts = [(c.key, c.text(snapshot, row)) for c in columns]
+        texts = [
+            (c.key, "" if row.activity and c.key == "errors" else c.text(snapshot, row)) for c in columns
+        ]
         rows.append((row.key, tuple(Cell(t, _status_tone(snapshot, row, k, t)) for k, t in texts)))
     return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
 
@@ -105,7 +109,7 @@ def member_sheet(snapshot: ClusterSnapshot) -> Sheet:
     # The endpoint table has a row for every member. Use its order.
     for member in (row.member for row in snapshot.rows if row.member is not None):
         cells = [Cell(t, style) for t, style in zip(member_cells(snapshot, member), styles, strict=True)]
-        if not member.started:
+        if not member.started and not snapshot.as_planned:
             cells[1] = Cell(cells[1].text, "warn")
         if member.is_learner:
             cells[5] = Cell(cells[5].text, "learner")
@@ -126,7 +130,7 @@ def _identity(snapshot: ClusterSnapshot) -> Line:
             [Span(f"{GLYPHS[State.LEADER]} leader {name}", "leader"), Span(f", term {snapshot.raft_term}")]
         )
     elif snapshot.answers:
-        parts.append([Span("No leader", "bad")])
+        parts.append([Span("No leader", "dim" if snapshot.as_planned else "bad")])
     if snapshot.members_known:
         learners = sum(m.is_learner for m in snapshot.members)
         extra = f", {plural(learners, 'learner')}" if learners else ""
@@ -145,6 +149,8 @@ def _voter_markers(snapshot: ClusterSnapshot, well: str = "ok") -> Line:
     for row in snapshot.voters:
         if is_healthy_voter(snapshot, row):
             markers.append(Span("● ", well))
+        elif row.activity is not None:
+            markers.append(Span(f"{ACTIVITY_GLYPH} ", "learner"))
         elif is_unknown(row):
             markers.append(Span("? ", "warn"))
         else:
@@ -233,6 +239,14 @@ def _problem_line(snapshot: ClusterSnapshot, worst: Headline, key: str, width: i
     return (*lead, Span(text, tone), *tail, *((Span("  "), *fact) if fact else ()))
 
 
+def _planned_line(snapshot: ClusterSnapshot) -> Line:
+    """Return the header's line for a cluster whose members a plan is stopping, starting or adding."""
+    now = quorum_status(snapshot)
+    serves = f"{now.healthy} of {now.voters} voters healthy" if now.has_quorum else "no writes meanwhile"
+    activities = Span(sanitize(snapshot.activities) or "electing a leader", "learner")
+    return (*_voter_markers(snapshot), activities, DOT, Span(serves, "strong"))
+
+
 def _problems(snapshot: ClusterSnapshot) -> Line:
     spans: list[Span] = []
     if snapshot.alarms is None and snapshot.answers:
@@ -273,6 +287,8 @@ def header_lines(
     first = spread(_identity(snapshot), badges, width)
     if (worst := headline(snapshot, interrupted, demo=tour is not None)) is not None:
         return first, (Span(" "), *_problem_line(snapshot, worst, key_of(worst.remedy), width - 1))
+    if snapshot.as_planned and (snapshot.activities or not quorum_status(snapshot).has_quorum):
+        return first, fitted((Span(" "), *_planned_line(snapshot)), width)
     if unknown := _unknown_line(snapshot, width - 2):
         return first, (Span(" "), *unknown)
     markers = _voter_markers(snapshot)
@@ -304,6 +320,8 @@ def _notes(text: str) -> Iterator[str]:
 
 
 def _loss(snapshot: ClusterSnapshot, row: EndpointRow) -> Span:
+    if row.activity is not None:
+        return Span(f"{sanitize(row.name, 40)} is {row.activity_text} as planned", "learner")
     text = sanitize(loss_sentence(snapshot, row))
     if not row.is_voter or not quorum_status(snapshot).known:
         return Span(text)
@@ -316,6 +334,8 @@ def _loss(snapshot: ClusterSnapshot, row: EndpointRow) -> Span:
 def _condition(snapshot: ClusterSnapshot, row: EndpointRow) -> Line:
     reading = row.reading
     sign, style = row.state_text, STATE_STYLES[row.state]
+    if row.activity is not None:
+        return (Span(sign, "learner"),)
     if reading.answered:
         errors = errors_text(snapshot, row)
         error_span = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")
@@ -332,7 +352,7 @@ def _node(row: EndpointRow) -> list[Sequence[Span]]:
     node = row.node
     if node is None:
         return [[Span("Node not managed by this profile", "dim")]]
-    bad = node.run_state.cannot_answer
+    bad = node.run_state.cannot_answer and row.activity is None
     parts: list[Sequence[Span]] = [
         [Span(f"node {sanitize(node.name)} "), Span(node.run_state.value, "warn" if bad else "")]
     ]

@@ -27,8 +27,10 @@ from etcdtui.model.findings.base import warning as _warning
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.rules import link_causes
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import plural
+from etcdtui.model.text import plural, sanitize
 
+PLANNED_WORK = "planned work"
+"""The name of the finding that describes a running plan."""
 _Check = Callable[[ClusterSnapshot], Iterator[Finding]]
 
 
@@ -43,7 +45,7 @@ def findings(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
 
 def combine(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> tuple[Finding, ...]:
     """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
-    linked = link_causes(dict.fromkeys(results))
+    linked = link_causes(dict.fromkeys(_without_planned(snapshot, results)))
     silent = {row.key for row in snapshot.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}
@@ -61,6 +63,28 @@ def combine(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> tuple[Find
         return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=candidates)
 
     return tuple(map(avoid_broken, linked))
+
+
+_PLANNED_FOR_MEMBER = frozenset({"members", "learners", "nodes", "index lag", "membership", "removed member"})
+"""Checks that a member fails while a plan stops, starts or adds it."""
+_PLANNED_FOR_CLUSTER = frozenset({"members", "quorum", "leader agreement", "number of voters"})
+"""Checks that the cluster fails meanwhile."""
+
+
+def _without_planned(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> Iterator[Finding]:
+    """Replace the problems that a running plan causes with one line about the plan."""
+    rows = {row.key for row in snapshot.rows if row.activity is not None}
+    if rows:
+        yield _ok(PLANNED_WORK, sanitize(snapshot.activities, 200))
+    for finding in results:
+        of_member = finding.row in rows and finding.check in _PLANNED_FOR_MEMBER
+        of_cluster = snapshot.as_planned and (
+            finding.check in _PLANNED_FOR_CLUSTER
+            or (finding.check == "errors" and finding.follows == "leader agreement")
+            or (finding.check == "version skew" and finding.severity is Severity.WARNING)
+        )
+        if not (finding.is_problem and (of_member or of_cluster)):
+            yield finding
 
 
 def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:

@@ -1,0 +1,182 @@
+"""Outages that a running plan causes are shown as planned, and never hide a real failure."""
+
+from __future__ import annotations
+
+import itertools
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.events import Severity, between
+from etcdtui.model.findings import findings
+from etcdtui.model.fleet import Condition, summarize
+from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.store import PlanStore, StepStatus
+from etcdtui.providers.local.demo import open_demo
+from etcdtui.runtime.planned_work import PlannedWork
+from etcdtui.runtime.session import Session
+from etcdtui.ui.render import header_lines
+from tests.model import build
+from tests.providers.local.support import wait_until
+from tests.support.patience import patience
+from tests.support.tools import etcd
+
+RUN_STATES = {
+    "u": RunState.RUNNING, "l": RunState.RUNNING, "r": RunState.RUNNING, "s": RunState.STOPPED,
+    "f": RunState.FAILED, "z": RunState.FROZEN,
+}  # fmt: skip
+"""A node in one letter: up, leaderless, running without an answer, stopped, failed, frozen."""
+
+
+class Watched:
+    """A stored plan, and polls of its cluster one second apart."""
+
+    def __init__(self, directory: Path, *steps: str, cluster: int = build.CLUSTER) -> None:
+        parts = (step.partition(" ") for step in steps)
+        plan = Plan(
+            "p1", "x", "x", "demo", cluster, tuple(Step(verb, {"node": n}, "", "") for verb, _, n in parts)
+        )
+        self.file = PlanStore(directory).begin(plan, "demo", "local")
+        self.work = PlannedWork(directory)
+        self._clock = itertools.count(100)
+
+    def begin(self, index: int) -> None:
+        for earlier in range(index):
+            self.file.mark(earlier, StepStatus.DONE)
+        self.file.mark(index, StepStatus.RUNNING)
+
+    def poll(self, nodes: str) -> ClusterSnapshot:
+        now, numbered = next(self._clock), list(enumerate(nodes, 1))
+        readings = [
+            build.up(n, int(letter == "u"), now) if letter in "ul" else build.down(n, at=now)
+            for n, letter in numbered
+        ]
+        polled = build.snapshot(readings, nodes=[build.node(n, RUN_STATES[letter]) for n, letter in numbered])
+        return self.work.mark(replace(polled, taken_at=now))
+
+
+def problems(snapshot: ClusterSnapshot) -> str:
+    return "; ".join(
+        finding.message
+        for finding in findings(snapshot)
+        if finding.is_problem and finding.check != "known issues"
+    )
+
+
+def header(snapshot: ClusterSnapshot) -> str:
+    return "".join(span.text for span in header_lines(snapshot, False, 120, tour=())[1])
+
+
+def test_restart_is_shown_as_stopping_and_starting(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.stop n3", "node.start n3")
+    polls = [watched.poll("uuu")]
+    watched.begin(0)
+    polls += [watched.poll("uur"), watched.poll("uuf")]
+    watched.begin(1)
+    polls += [watched.poll("uuf"), watched.poll("uur"), watched.poll("uuu")]
+    states = [poll.rows[2].state_text[2:] for poll in polls]
+    assert states == ["follower", "stopping", "stopped", "starting", "starting", "follower"]
+    assert {event.severity for pair in itertools.pairwise(polls) for event in between(*pair)} == {Severity.OK}
+    assert not any(map(problems, polls))
+    assert "n3 is starting · 2 of 3 voters healthy" in header(polls[3])
+    assert summarize("demo", polls[3]).condition is Condition.CHANGING
+
+
+@pytest.mark.parametrize("verb", ["node.start", "node.restart"])
+@pytest.mark.parametrize("failure", "fz")
+def test_node_that_fails_while_the_plan_waits_is_a_failure(tmp_path: Path, verb: str, failure: str) -> None:
+    watched = Watched(tmp_path, f"{verb} n3")
+    watched.begin(0)
+    starting, failed = watched.poll("uur"), watched.poll(f"uu{failure}")
+    assert starting.as_planned and not failed.as_planned
+    assert "n3 is" in problems(failed) and "✖" in header(failed)
+    assert any(e.severity is Severity.CRITICAL and "n3 down" in e.text for e in between(starting, failed))
+    # A crash loop is not a planned start.
+    assert watched.poll("uur").rows[2].activity is None
+
+
+def test_start_that_fails_between_two_polls_is_a_failure(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.stop n3", "node.start n3")
+    watched.begin(0)
+    watched.poll("uuf")
+    watched.begin(1)
+    assert [watched.poll("uuf").as_planned for _ in range(4)] == [True, True, True, False]
+
+
+def test_other_member_that_dies_meanwhile_loses_the_quorum(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.stop n3")
+    watched.begin(0)
+    lost = watched.poll("lfs")
+    assert "quorum lost" in problems(lost) and "n2 is down" in problems(lost)
+    assert "No quorum" in header(lost) and "n2 is down" in header(lost)
+    assert summarize("demo", lost).condition is Condition.NO_QUORUM
+
+
+def test_member_that_dies_after_its_restart_is_a_failure(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.start n2", "node.stop n3")
+    watched.begin(0)
+    watched.poll("uru")
+    watched.poll("uuu")
+    watched.begin(1)
+    assert "n2 is down" in problems(watched.poll("lrs"))
+
+
+def test_election_that_does_not_end_is_a_failure(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.stop n3")
+    watched.begin(0)
+    polls = [watched.poll("lls") for _ in range(7)]
+    assert not problems(polls[0]) and "no leader" in problems(polls[-1])
+
+
+def test_kills_other_clusters_and_ended_plans_explain_nothing(tmp_path: Path) -> None:
+    killed, other = (
+        Watched(tmp_path / "a", "node.kill n3"),
+        Watched(tmp_path / "b", "node.stop n3", cluster=7),
+    )
+    ended = Watched(tmp_path / "c", "node.stop n3", "node.start n3")
+    for watched in (killed, other, ended):
+        watched.begin(0)
+    assert ended.poll("uus").as_planned
+    ended.file.end(Outcome.FAILED, "")
+    assert all("n3 is down" in problems(watched.poll("uus")) for watched in (killed, other, ended))
+
+
+def test_launch_of_a_local_cluster_is_not_an_outage(tmp_path: Path) -> None:
+    watched = Watched(tmp_path)
+    launched = watched.work.expect_launch()
+    assert "n1, n2, n3 are starting" in header(watched.poll("sss"))
+    launched()
+    assert not any(problems(watched.poll(nodes)) for nodes in ("rss", "lrr", "uuu"))
+    assert "n3 is down" in problems(watched.poll("uus"))
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(240)
+def test_real_plans_raise_no_warning_in_another_session(tmp_path: Path) -> None:
+    """The watching session stands for a recorder: it knows the plans only from their files."""
+    provider = open_demo(tmp_path / "demo", nodes=1, binary=etcd())
+    actor, watcher = (Session(provider, profile="demo", refresh=0.1, timeout=patience(5)) for _ in range(2))
+    polls: list[ClusterSnapshot] = []
+    try:
+        watcher.watch_plans()
+        for session in (actor, watcher):
+            session.start()
+            wait_until(
+                lambda session=session: session.snapshot().leader_id and session.events(), "a leader", 30
+            )
+        watcher.subscribe(lambda snapshot: polls.append(snapshot) if watcher.can_judge(snapshot) else None)
+        for action, options in (("restart-node", {}), ("scale", {"voters": 2}), ("scale", {"voters": 1})):
+            row = actor.fresh(10).rows[0] if action == "restart-node" else None
+            result = actor.execute(actor.prepare(action, row, options), override="demo")
+            assert result.outcome is Outcome.DONE, result.message
+    finally:
+        actor.close()
+        watcher.close()
+        provider.shutdown(everything=True)
+    texts = [event.text for event in watcher.events()]
+    assert [event.text for event in watcher.events() if event.severity is not Severity.OK] == [], texts
+    assert {"n1: starting as planned", "n2: joining as planned", "n2: stopping as planned"} <= set(texts)
+    # These are what alerts are sent for.
+    assert not [f for poll in polls for f in findings(poll) if f.severity is Severity.CRITICAL]
