@@ -144,9 +144,7 @@ def _quorum(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | N
         return Event(now, "quorum", Severity.OK, f"quorum {how}: {after.sentence()}")
     if after.is_uncertain:
         return Event(now, "quorum", Severity.WARNING, f"quorum unknown: {after.sentence()}")
-    return Event(
-        now, "quorum", Severity.CRITICAL, f"quorum lost: {after.healthy} of {after.voters} voters healthy"
-    )
+    return Event(now, "quorum", Severity.CRITICAL, f"quorum lost: {after.count_text()}")
 
 
 def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:

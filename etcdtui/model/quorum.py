@@ -26,6 +26,8 @@ class QuorumStatus:
     """Voters of unknown state: there is no route to them, or no permission to ask."""
     confirmed: bool = False
     """Whether a linearizable read proves a quorum although too few healthy voters can be reached."""
+    responding: int = field(default=0, compare=False)
+    """Voters that respond, whether or not they have a leader."""
 
     @property
     def quorum(self) -> int:
@@ -47,6 +49,12 @@ class QuorumStatus:
         """How many more voters may fail before quorum is lost; never negative."""
         return max(0, self.healthy - self.quorum)
 
+    def count_text(self) -> str:
+        """Return the number of healthy voters. Without a leader, return the number that respond."""
+        if self.healthy or not self.responding or self.confirmed:
+            return f"{self.healthy} of {self.voters} voters healthy"
+        return f"{self.responding} of {self.voters} voters responding, no leader"
+
     def sentence(self) -> str:
         """Return the status in words, for a header or a guard's reason."""
         if self.confirmed:
@@ -56,7 +64,7 @@ class QuorumStatus:
             return f"quorum confirmed by a linearizable read, {reachable}"
         if self.voters == 0 or not self.known:
             return "voters unknown"
-        text = f"{self.healthy} of {self.voters} voters healthy, quorum {self.quorum}"
+        text = f"{self.count_text()}, quorum {self.quorum}"
         if self.is_uncertain:
             return f"{text}, status of {self.unknown} unknown"
         if not self.has_quorum:
@@ -177,7 +185,8 @@ def quorum_status(snapshot: ClusterSnapshot) -> QuorumStatus:
     voters = snapshot.voters
     healthy = sum(1 for row in voters if is_healthy_voter(snapshot, row))
     unknown = sum(is_unknown(row) for row in voters)
-    return QuorumStatus(len(voters), healthy, snapshot.members_known, unknown, snapshot.quorum_confirmed)
+    known, responding = snapshot.members_known, sum(map(is_responding, voters))
+    return QuorumStatus(len(voters), healthy, known, unknown, snapshot.quorum_confirmed, responding)
 
 
 def is_unknown(row: EndpointRow) -> bool:
@@ -234,4 +243,4 @@ def loss_sentence(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
     if not after.has_quorum:
         return f"If {name} fails, the cluster loses quorum: {left}, {after.quorum} required"
     election = "a new leader is elected and " if row.state is State.LEADER else ""
-    return f"If {name} fails, {election}quorum holds (failure tolerance {after.failure_tolerance})"
+    return f"If {name} fails, {election}quorum holds with {after.healthy} of {after.voters} voters"

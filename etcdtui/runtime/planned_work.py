@@ -185,7 +185,7 @@ def _with_rows(snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], stopped: 
     """Replace the rows, and show some nodes as stopped. The etcd of a removed member exits with an error."""
 
     def shown(node: Node) -> Node:
-        return replace(node, run_state=RunState.STOPPED) if node.name in stopped else node
+        return replace(node, run_state=RunState.STOPPED, detail="") if node.name in stopped else node
 
     rows = [replace(row, node=shown(row.node)) if row.node is not None else row for row in rows]
     return replace(snapshot, rows=tuple(rows), nodes=tuple(map(shown, snapshot.nodes)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
+from etcdtui.model.findings import PLANNED_WORK
 from etcdtui.model.findings.rules import cause_of, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
@@ -12,20 +13,24 @@ from etcdtui.ui.render import SIGN
 from etcdtui.ui.spans import Line, Span, cut, fitted
 
 _INDENT = " " * 12
+_ALWAYS_LISTED = (PLANNED_WORK, "data")
+"""Passed checks that are not folded. The operator asks for the data comparison with a key."""
 
 
 def finding_lines(
-    findings: Iterable[Finding], remedies: Mapping[str, str], *, details: bool = False
+    findings: Iterable[Finding], remedies: Mapping[str, str], *, details: bool = False, fold: bool = False
 ) -> Iterator[Line]:
     """Yield the problems by urgency, then the checks that could not run, then the checks that passed.
 
     Args:
         remedies: the title and key of every available action, by ID.
         details: whether to include the details of each finding.
+        fold: whether to count the passed checks in one line instead of listing them.
     """
     findings, previous = tuple(findings), ""
-    passed = (finding for finding in findings if finding.severity is Severity.OK)
-    for finding in (*ranked(findings), *unchecked(findings), *passed):
+    passed = [finding for finding in findings if finding.severity is Severity.OK]
+    listed = [finding for finding in passed if not fold or finding.check in _ALWAYS_LISTED]
+    for finding in (*ranked(findings), *unchecked(findings), *listed):
         if finding.follows:
             yield (Span(f"{_INDENT}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
             continue
@@ -45,6 +50,9 @@ def finding_lines(
             yield from (
                 (Span(f"{_INDENT}- {sanitize(line)}"),) for line in (*finding.details, *finding.refusals)
             )
+    if count := len(passed) - len(listed):
+        glyph, tone = SIGN[Severity.OK]
+        yield (Span(f"{glyph} {plural(count, 'check')} passed", tone), Span("  Enter lists them", "dim"))
 
 
 def first_lines(

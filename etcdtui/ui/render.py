@@ -177,7 +177,7 @@ def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
             why = f"{'Not permitted' if denied else 'No answer'}: {sanitize(hint)}"
         line: Line = (*markers, Span(why, "warn"))
     elif now.is_uncertain:
-        text = f" {now.healthy} of {now.voters} voters healthy · quorum {now.quorum} · "
+        text = f" {now.count_text()} · quorum {now.quorum} · "
         text += f"status of {plural(now.unknown, 'voter')} unknown"
         line = (*markers, Span(" Quorum unknown ", "caution"), Span(text, "warn"))
     else:
@@ -191,7 +191,7 @@ def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
         confirmed = Span("Quorum confirmed", "strong")
         reachable = f"{now.healthy} of {now.voters} voters reachable" if now.known else "behind a gRPC proxy"
         return (confirmed, Span(f" by a read · {reachable}")), (confirmed,), ()
-    healthy, quorum = f"{now.healthy} of {now.voters} voters healthy", f" · quorum {now.quorum}"
+    healthy, quorum = now.count_text(), f" · quorum {now.quorum}"
     if not now.has_quorum:
         return (Span(healthy + quorum, "bad"),), (Span(healthy, "bad"),), ()
     if now.failure_tolerance:

@@ -28,7 +28,7 @@ def test_leader_dies_and_another_takes_over() -> None:
 def test_quorum_lost_and_back() -> None:
     two = snapshot([up(1), up(2), down(3)])
     one = snapshot([up(1, 0), down(2), down(3)])
-    assert "quorum lost: 0 of 3 voters healthy" in texts(two, one)
+    assert "quorum lost: 1 of 3 voters responding, no leader" in texts(two, one)
     assert any(t.startswith("quorum restored: 2 of 3") for t in texts(one, two))
     assert any(t.startswith("no leader (last leader: n1, term 2)") for t in texts(two, one))
 

@@ -201,8 +201,8 @@ UP, DOWN = build.up, build.down
     ("snapshot", "row", "sentence"),
     [
         (build.snapshot([UP(1), UP(2), UP(3)]), 0,
-         "If n1 fails, a new leader is elected and quorum holds (failure tolerance 0)"),
-        (build.snapshot([UP(1), UP(2), UP(3)]), 1, "If n2 fails, quorum holds (failure tolerance 0)"),
+         "If n1 fails, a new leader is elected and quorum holds with 2 of 3 voters"),
+        (build.snapshot([UP(1), UP(2), UP(3)]), 1, "If n2 fails, quorum holds with 2 of 3 voters"),
         (build.snapshot([UP(1), UP(2), DOWN(3)]), 1,
          "If n2 fails, the cluster loses quorum: 1 of 3 voters healthy, 2 required"),
         (build.snapshot([UP(1), UP(2), DOWN(3)]), 2, "n3 is down; 2 of 3 voters maintain quorum"),

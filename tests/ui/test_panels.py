@@ -228,7 +228,7 @@ async def test_the_health_check_keeps_the_old_result_while_it_runs_again() -> No
         finding = Finding("alarms", Severity.CRITICAL, "NOSPACE on n1")
         session.report = HealthReport((bad, learner), (finding,), NOW)
         session.health_gate.set()
-        await shows(app, pilot, "Unhealthy", "✖ false", "context deadline exceeded", "5000.0ms")
+        await shows(app, pilot, "Unhealthy", "✖ unhealthy", "context deadline exceeded", "5.0 s")
         await shows(app, pilot, "◐ learner", "✖ critical", "NOSPACE on n1")
         session.health_gate.clear()
         session.report = None
@@ -247,7 +247,7 @@ async def test_health_check_shows_known_findings_immediately() -> None:
     session.health_gate.clear()
     async with console(session, (120, 36)) as (app, pilot):
         await pilot.press("c")
-        text = await shows(app, pilot, "running", "4.2ms", "n1 is down", "waiting for its answer")
+        text = await shows(app, pilot, "running", "4.2 ms", "n1 is down", "waiting for its answer")
         assert text.count("waiting for its answer") == 2
         await pilot.press("s")
         await shows(app, pilot, "Stop n1?")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
-from etcdtui.model.cluster import GLYPHS
+from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import GROUPS, KEYS, shown
 from etcdtui.ui.screens.panel import Panel
@@ -61,6 +61,7 @@ def help_lines(
         ]
     lines.append((Span("Symbols", "title"),))
     lines += [entry(glyph, state.value) for state, glyph in GLYPHS.items()]
+    lines.append(entry(ACTIVITY_GLYPH, "starting, stopping or joining as planned"))
     lines.append((Span("  Arrow keys, page keys and the mouse also work. Esc closes any panel.", "dim"),))
     return lines
 

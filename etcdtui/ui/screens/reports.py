@@ -127,7 +127,13 @@ def _verdict(item: EndpointHealth) -> Span:
         return Span("·", "dim")
     if item.health is None:
         return Span("◐ learner", "learner") if item.note.startswith("learner") else Span("? unknown", "dim")
-    return Span("✔ true", "ok") if item.health else Span("✖ false", "bad")
+    return Span("✔ healthy", "ok") if item.health else Span("✖ unhealthy", "bad")
+
+
+def _took(seconds: float | None) -> str:
+    if seconds is None:
+        return "-"
+    return f"{seconds:.1f} s" if seconds >= 0.9995 else f"{seconds * 1000:.{int(seconds < 0.01)}f} ms"
 
 
 def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: bool = False) -> list[Line]:
@@ -135,29 +141,29 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: 
 
     Args:
         remedies: title and key of each available action, by action ID.
-        details: whether to include the details of each finding.
+        details: whether to include the details of each finding, and the checks that passed.
     """
     names = [sanitize(e.name, 16) for e in report.endpoints]
     width = max([len("name"), *map(len, names)])
     addresses = [sanitize(e.endpoint.split("://")[-1], 40) for e in report.endpoints]
     address_width = max([len("endpoint"), *map(len, addresses)])
-    heading = f"{'name':<{width}}  {'endpoint':<{address_width}}  {'health':<9}  {'took':>8}  error"
+    heading = f"{'name':<{width}}  {'endpoint':<{address_width}}  {'health':<11}  {'took':>8}  error"
     lines: list[Line] = [(Span(heading, "dim"),)]
     for item, name, address in zip(report.endpoints, names, addresses, strict=True):
-        took = "-" if item.took is None else f"{item.took * 1000:.1f}ms"
+        took = _took(item.took)
         verdict = _verdict(item)
         lines.append(
             (
                 Span(f"{name:<{width}}  ", "strong"),
                 Span(f"{address:<{address_width}}  "),
-                verdict._replace(text=f"{verdict.text:<9}  "),
+                verdict._replace(text=f"{verdict.text:<11}  "),
                 Span(f"{took:>8}  "),
                 Span(sanitize(item.error), "bad"),
                 Span(sanitize(item.note), "dim"),
             )
         )
     lines.append(())
-    return [*lines, *finding_lines(report.findings, remedies, details=details)]
+    return [*lines, *finding_lines(report.findings, remedies, details=details, fold=not details)]
 
 
 class HealthScreen(Panel[Finding]):
