@@ -297,7 +297,7 @@ def _changes(rows: Sequence[_Row]) -> list[str]:
 
 
 def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
-    from etcdtui.cli.printing import table
+    from etcdtui.cli.printing import MAX_KEY_PADDING, table
     from etcdtui.cli.results import print_json
     from etcdtui.model.kubernetes_keys import ROOTS, group_of
     from etcdtui.ops.keys import to_text
@@ -311,12 +311,12 @@ def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) 
         print_json([{args.by: name, **numbers} for name, numbers in counts.items()])
     else:
         cells = ((sanitize(name), *map(str, counts[name].values())) for name in sorted(counts))
-        print(table((args.by, *changes), cells))
+        print(table((args.by, *changes), cells, max_padding=MAX_KEY_PADDING))
 
 
 def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
     """Print the differences; deleted keys are sorted by deletion, the oldest first."""
-    from etcdtui.cli.printing import table
+    from etcdtui.cli.printing import MAX_KEY_PADDING, table
     from etcdtui.ops.keys import to_text
     from etcdtui.ops.undelete.deletions import format_time
 
@@ -329,7 +329,8 @@ def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
         for change, key, size_before, size, deletion in sorted(rows, key=lambda row: row.deletion.group)
     ]  # fmt: skip
     used = [column for column in range(len(headings)) if column < 4 or any(row[column] for row in cells)]
-    print(table([headings[column] for column in used], ([row[column] for column in used] for row in cells)))
+    shown = ([row[column] for column in used] for row in cells)
+    print(table([headings[column] for column in used], shown, max_padding=MAX_KEY_PADDING))
 
 
 # -- sources -------------------------------------------------------------------------------------

@@ -34,7 +34,7 @@ KEYS: tuple[Key, ...] = (
     Key("faster", "plus", "app.faster", "refresh faster", "Cluster"),
     Key("slower", "minus", "app.slower", "refresh slower", "Cluster"),
     Key("audit", "e", "app.audit", "audit log", "Cluster"),
-    Key("keys", "b", "app.keys", "browse keys", "Cluster"),
+    Key("keys", "b", "app.keys", "browse, edit or delete keys", "Cluster"),
     Key("undelete", UNBOUND, "app.undelete", "bring back deleted keys", "Cluster"),
     Key("metrics", "m", "app.metrics", "metrics", "Cluster"),
     Key("past.back", "left_square_bracket", "app.past(-60)", "back 1 minute", "Time"),

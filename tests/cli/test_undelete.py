@@ -328,6 +328,18 @@ def test_slow_watch_does_not_hide_deletions(
     assert "301 deleted" in capsys.readouterr().out
 
 
+def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
+    long = "/wide/" + "k" * 5000
+    before = store.api.put(b"/other", b"", 5)
+    for key in (f"{long}/a", f"{long}/b", "/wide/short/a", "/wide/short/b"):
+        store.api.put(key.encode(), b"value", 5)
+    assert store.run("diff", "/wide/", "--at", str(before)) == 0
+    assert main(["space", "/wide/", "--endpoints", store.cluster.urls[0]]) == 0
+    lines = capsys.readouterr().out.splitlines()
+    assert sum(long in line for line in lines) == 3
+    assert all(len(line) < 120 for line in lines if long not in line)
+
+
 def test_space_lists_the_largest_prefixes(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
     for number in range(5):
         store.api.put(b"/big/%d" % number, bytes(1000), 5)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,10 +12,11 @@ from etcdtui.model.events import Severity
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.keymap import KEYS
 from etcdtui.ui.listing import Entry, matching, text_of
+from etcdtui.ui.render import detail_lines, member_sheet, status_sheet
 from etcdtui.ui.screens.commands import commands, search, split_target
 from etcdtui.ui.spans import Span, folded
 from tests.ui.pilot import console, screen_text, shows, until
-from tests.ui.scripted import IDS, ScriptedSession, healthy
+from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
 
 
 @pytest.mark.parametrize(
@@ -129,3 +131,30 @@ async def test_action_keys_work_in_member_details() -> None:
         await pilot.press("x")
         await shows(app, pilot, "Stop n2?")
         assert session.prepared == [("stop-node", IDS[1])]
+
+
+@pytest.mark.parametrize("typed", ["del", "delete", "delete key"])
+def test_delete_does_not_select_a_change_of_the_cluster(typed: str) -> None:
+    all_commands = list(commands(ACTIONS, {}, {key.id: key.keys for key in KEYS}, print))
+    assert "keys" in search(all_commands, typed)[0].title
+
+
+@pytest.mark.parametrize("width", range(60, 100, 3))
+def test_detail_lines_hold_only_whole_fields(width: int) -> None:
+    snapshot = newer()
+    columns, _ = status_sheet(snapshot)
+    row = snapshot.rows[0]
+    lines = detail_lines(snapshot, row, columns, width, 4)
+    whole = {f"{column.title} {column.text(snapshot, row)}" for column in columns} | {
+        "node n1 running",
+        "pid 4711",
+    }
+    assert len(lines) == 4 and all(len(text_of(line)) <= width for line in lines)
+    assert set(text_of(lines[-1]).strip().split(" · ")) <= whole
+
+
+def test_member_list_has_the_order_of_the_endpoint_table() -> None:
+    snapshot = healthy()
+    assert (
+        member_sheet(replace(snapshot, members=snapshot.members[::-1])).keys == status_sheet(snapshot)[1].keys
+    )
