@@ -133,7 +133,7 @@ def _filter(args: argparse.Namespace) -> UndeleteFilter:
     for name in args.in_namespace:
         if not re.fullmatch(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?", name):
             raise UsageError(f"--in-namespace: {sanitize(name, 80)!r} is not the name of a namespace")
-    # The revision at a time is the last one before it.
+    # A time maps to the last revision before that time.
     since = _revision(args, args.since)[0] + (not args.since.isdecimal()) if args.since is not None else 0
     until = _revision(args, args.until)[0] if args.until is not None else 0
     if 0 < until < since:
@@ -427,7 +427,7 @@ def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
 
 @contextlib.contextmanager
 def _explaining_compaction(session: Session) -> Iterator[None]:
-    """Turn the error about a compacted revision into one that suggests a snapshot."""
+    """Replace the error about a compacted revision with an error that suggests using a snapshot."""
     from etcdtui.ops.maintenance.snapshots import directory_for, list_snapshots
     from etcdtui.runtime.keys import was_compacted
 

@@ -1,4 +1,4 @@
-"""The snapshot of a cluster: members, endpoints, nodes, readings, revision history."""
+"""The polled state of a cluster: members, endpoints, nodes, poll results and revision history."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ if TYPE_CHECKING:
     import etcdtui.model.measures
 
 REVISION_INTERVAL = 10.0
-"""Seconds between two entries."""
+"""Minimum seconds between two entries of the revision history."""
 MAX_REVISIONS = 10_000
-"""Entries: a day and a bit."""
+"""Limit of entries in the revision history, enough for a little more than one day."""
 
 RevisionHistory = tuple[tuple[float, int], ...]
-"""(monotonic seconds, revision that was current then), oldest first."""
+"""Pairs of a monotonic time in seconds and the revision at that time, oldest first."""
 
 
 def with_revision(history: RevisionHistory, when: float, revision: int) -> RevisionHistory:
-    """Return the history with one more revision; a lower one than before belongs to another cluster."""
+    """Append a revision to the history. A lower revision means another cluster, so it resets the history."""
     if history and revision < history[-1][1]:
         history = ()
     if history and when - history[-1][0] < REVISION_INTERVAL:
@@ -33,27 +33,27 @@ def with_revision(history: RevisionHistory, when: float, revision: int) -> Revis
 
 
 def revision_at(history: RevisionHistory, when: float) -> int | None:
-    """Return the latest known revision at or before that time; None if it is before all readings.
+    """Return the latest known revision at or before a time, or None if the history starts later.
 
-    Compacting to it keeps everything that was written since.
+    Compacting to this revision keeps everything that was written after that time.
     """
     return max((revision for seen, revision in history if seen <= when), default=None)
 
 
 class State(StrEnum):
-    """What one endpoint is, in the words the console shows."""
+    """The state of one endpoint. The values are shown in the console."""
 
     LEADER = "leader"
     FOLLOWER = "follower"
     LEARNER = "learner"
     NO_LEADER = "no leader"
-    """A voter that answers and knows no leader: in an election, or cut off from its peers."""
+    """A voter that responds but knows no leader, because of an election or a network partition."""
     DOWN = "down"
-    """It was asked and did not answer: refused, reset, or silent past the deadline."""
+    """The request failed: connection refused, connection reset or timeout."""
     UNKNOWN = "unknown"
-    """It could not be asked: not read yet, never started, or the route to it is lost."""
+    """No request was possible: the endpoint is not polled yet, never started, or has no route."""
     NOT_PERMITTED = "not permitted"
-    """It refused the call for lack of permission."""
+    """The endpoint rejected the request because of missing permissions."""
 
 
 GLYPHS: Mapping[State, str] = {
@@ -65,7 +65,7 @@ GLYPHS: Mapping[State, str] = {
     State.UNKNOWN: "?",
     State.NOT_PERMITTED: "⊘",
 }
-"""One glyph a state, so that color is never the only sign."""
+"""Each state has its own glyph, so that it can be recognized without color."""
 
 
 class Activity(StrEnum):
@@ -98,48 +98,48 @@ class RunState(StrEnum):
     STARTING = "starting"
     STOPPED = "stopped"
     FROZEN = "frozen"
-    """The process exists and is stopped by a signal (SIGSTOP)."""
+    """The process exists but is suspended by SIGSTOP."""
     FAILED = "failed"
     UNKNOWN = "unknown"
 
     @property
     def has_process(self) -> bool:
-        """Whether etcd's process is there, even if it is frozen: its data is in use."""
+        """Whether the etcd process exists and uses its data directory, even if it is frozen."""
         return self in (RunState.RUNNING, RunState.STARTING, RunState.FROZEN)
 
     @property
     def may_serve(self) -> bool:
-        """Whether etcd's process runs or is starting: of a frozen one nothing can be expected."""
+        """Whether the etcd process is running or starting. False for a frozen process."""
         return self in (RunState.RUNNING, RunState.STARTING)
 
     @property
     def has_ended(self) -> bool:
-        """Whether etcd's process is certainly gone."""
+        """Whether the etcd process is known to have exited."""
         return self in (RunState.STOPPED, RunState.FAILED)
 
     @property
     def cannot_answer(self) -> bool:
-        """Whether its member certainly neither votes nor answers now: it has ended or is frozen."""
+        """Whether the member can neither vote nor respond, because its process has exited or is frozen."""
         return self.has_ended or self is RunState.FROZEN
 
 
 @dataclass(frozen=True, slots=True)
 class EndpointStatus:
-    """One answer to Maintenance.Status, as etcd 3.3 to 3.6 give it.
+    """A Maintenance.Status response of etcd 3.3 to 3.6.
 
-    Fields that a server is too old to send are None. Sizes are bytes. Source:
+    Fields that a server is too old to send are None. Sizes are in bytes. Source:
     ``api/etcdserverpb/rpc.proto``, message StatusResponse.
     """
 
     cluster_id: int
-    """0 if unknown, as for a member that issues no token; so is `raft_term`."""
+    """0 if unknown, for example when the member cannot issue an auth token. Then `raft_term` is 0 too."""
     member_id: int
     revision: int
     raft_term: int
     version: str
     db_size: int
     leader: int
-    """Member ID of the leader this member knows, 0 when it knows none."""
+    """Member ID of the leader as seen by this member, or 0 if it knows no leader."""
     raft_index: int
     """The committed index."""
     raft_applied_index: int | None = None
@@ -159,52 +159,52 @@ class EndpointStatus:
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """The last attempt to read one endpoint's status.
+    """The result of the last status poll of one endpoint.
 
-    ``status`` is the answer when ``outcome`` is None, else the last answer before it was lost
-    (or None when there was never one).
+    If ``outcome`` is None, ``status`` is the current response. Otherwise it is the last successful response,
+    or None if the endpoint has never responded.
     """
 
     outcome: State | None = State.UNKNOWN
-    """None: it answered. Otherwise DOWN, UNKNOWN or NOT_PERMITTED."""
+    """None if the endpoint responded; otherwise DOWN, UNKNOWN or NOT_PERMITTED."""
     status: EndpointStatus | None = None
     reason: str = "not read yet"
-    """Why there is no answer, in words; empty when there is one."""
+    """The reason that the poll failed; empty if it succeeded."""
     rtt: float | None = None
-    """Round-trip time of the call in seconds."""
+    """Round-trip time of the request in seconds."""
     read_at: float | None = None
-    """When the attempt ended, monotonic seconds."""
+    """Monotonic time at which the poll finished."""
     answered_at: float | None = None
-    """When `status` was received, monotonic seconds; older than `read_at` when it was lost."""
+    """Monotonic time at which `status` was received. Older than `read_at` if the last poll failed."""
     mean_rtt: float | None = None
-    """Exponential mean of the round-trip times in seconds; None until there are two."""
+    """Exponential moving average of the round-trip time in seconds; None until there are two samples."""
     rtt_step: float | None = None
-    """The step of `etcdtui.model.text.rtt_step` that is shown."""
+    """The rounded round-trip time that is shown; see `etcdtui.model.text.rtt_step`."""
     answering_since: float | None = None
-    """When the unbroken run of answers began that lasts until now, monotonic seconds; None without one."""
+    """Monotonic time since which every poll has succeeded; None if the last poll failed."""
     denied: bool = False
-    """Whether a permission is missing on the way to the endpoint, so that trying again does not help."""
+    """Whether a missing permission blocks the route to the endpoint, so that a retry cannot help."""
     hint: str = ""
-    """What may help where there is no answer."""
+    """Advice for the operator if the poll failed."""
     pending: bool = False
-    """Whether the missing answer says nothing about the member, and may come a moment later."""
+    """Whether the poll failed for a temporary reason that is unrelated to the member's health."""
     route: Route = Route.DIRECT
 
     @property
     def shown_rtt(self) -> float | None:
-        """The round-trip time to show, in seconds; None when the endpoint does not answer."""
+        """The round-trip time to show, in seconds; None if the endpoint does not respond."""
         if not self.answered:
             return None
         return self.rtt if self.rtt_step is None else self.rtt_step
 
     @property
     def answer(self) -> EndpointStatus | None:
-        """The status if the endpoint responded to the last reading; otherwise None."""
+        """The status if the endpoint responded to the last poll; otherwise None."""
         return self.status if self.outcome is None else None
 
     @property
     def answered(self) -> bool:
-        """Whether the endpoint responded to the last reading."""
+        """Whether the endpoint responded to the last poll."""
         return self.answer is not None
 
     @property
@@ -236,7 +236,7 @@ class Member:
 
     @property
     def status(self) -> str:
-        """``started`` or ``unstarted``, etcdctl's words."""
+        """``started`` or ``unstarted``, as in etcdctl."""
         return "started" if self.started else "unstarted"
 
     @property
@@ -246,7 +246,7 @@ class Member:
 
     @property
     def label(self) -> str:
-        """Its name, or its ID while it has none."""
+        """The member's name, or its ID if it has no name yet."""
         return self.name or self.hex_id
 
 
@@ -265,36 +265,36 @@ class Node:
     name: str
     run_state: RunState = RunState.UNKNOWN
     detail: str = ""
-    """What the service manager says, in words, such as ``pid 4711`` or ``exited with 1``."""
+    """The service manager's status text, such as ``pid 4711`` or ``exited with 1``."""
     pid: int | None = None
     member_name: str = ""
-    """The ``--name`` its etcd is started with, when known."""
+    """The ``--name`` flag of the node's etcd, if known."""
     peer_urls: tuple[str, ...] = ()
     client_urls: tuple[str, ...] = ()
     data_dir: str = ""
     etcd_version: str = ""
     run: str = ""
-    """Distinguishes one run of its etcd from the next, where a pid does not; empty when nothing does."""
+    """Identifies one run of etcd where the pid cannot, as in a container; empty if there is no such ID."""
     restarts: int | None = None
-    """How often its service manager has started etcd again in this place; None when it does not count."""
+    """The number of restarts by the service manager; None if it does not count them."""
     last_end: str = ""
-    """Why etcd ended there before it was started again, in the manager's words, such as ``OOMKilled 137``."""
+    """The service manager's reason for the previous exit of etcd, such as ``OOMKilled 137``."""
     memory_limit: int | None = None
-    """Bytes beyond which the system kills it; None for no limit."""
+    """Memory limit of the process in bytes; None if there is no limit."""
     brief: str = ""
-    """What the service manager says in a column's few words; empty for no column."""
+    """A short status from the service manager for a table column; empty hides the column."""
     details: tuple[tuple[str, str], ...] = ()
-    """Additional titles and values for the details, untrusted text."""
+    """Additional titles and values for the details view. Untrusted text."""
     cells: tuple[tuple[str, str], ...] = ()
-    """Titles and values that have a column of their own where there is room, untrusted text."""
+    """Titles and values that get their own column if there is room. Untrusted text."""
     set_back: str = ""
-    """How somebody has undone that it was stopped, in words, untrusted text; empty if nobody has."""
+    """Describes how something else restarted the node after it was stopped, or is empty. Untrusted text."""
     is_restarting: bool = False
-    """Whether it has failed and its service manager is about to start it again."""
+    """Whether etcd has failed and its service manager is about to restart it."""
     unreachable: bool = False
-    """Whether its machine gives no sign of life, as one without power."""
+    """Whether the node's machine does not respond at all, for example after a power failure."""
     disks: tuple[tuple[int, int], ...] = ()
-    """Free and all bytes of the file systems of its data, and of a WAL directory of its own."""
+    """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -302,7 +302,7 @@ class EndpointRow:
     """One row of the endpoint table: an endpoint with the member and the node it belongs to."""
 
     endpoint: str
-    """The client URL that is read; empty for a member that has published none."""
+    """The client URL that is polled; empty if the member has published none."""
     reading: Reading = field(default_factory=Reading)
     member: Member | None = None
     node: Node | None = None
@@ -311,14 +311,14 @@ class EndpointRow:
 
     @property
     def member_id(self) -> int | None:
-        """ID of the member behind it, as the member list or its own answers say."""
+        """The member's ID, from the member list or else from the endpoint's status."""
         if self.member is not None:
             return self.member.id
         return self.reading.status.member_id if self.reading.status else None
 
     @property
     def key(self) -> str:
-        """Identity of the row: the member's ID in hex, else the node or the endpoint."""
+        """The row's identity: the member's hex ID, or else the endpoint or the node name."""
         if self.reading.route in (Route.PROXY, Route.CLONE):
             return self.endpoint
         if (member_id := self.member_id) is not None:
@@ -338,7 +338,7 @@ class EndpointRow:
 
     @property
     def state_text(self) -> str:
-        """The state with its sign, in words: a member that has never run is ``unstarted``, as in etcdctl."""
+        """The glyph and name of the state. A member that has never run is ``unstarted``, as in etcdctl."""
         if self.activity is not None:
             return f"{ACTIVITY_GLYPH} {self.activity_text}"
         waits = self.member is not None and not self.member.started and self.state is State.UNKNOWN
@@ -346,21 +346,21 @@ class EndpointRow:
 
     @property
     def name(self) -> str:
-        """What to call it: the member's name, the node's, or the endpoint."""
+        """The display name: the member's name, or else the node's name or the endpoint."""
         if self.member is not None and self.member.name:
             return self.member.name
         return self.node.name if self.node else self.endpoint or self.key
 
     @property
     def is_voter(self) -> bool:
-        """Whether it counts for quorum: any member that is no learner."""
+        """Whether the member counts toward quorum, which all members except learners do."""
         if self.member is not None:
             return not self.member.is_learner
         return self.reading.status is not None and not self.reading.status.is_learner
 
 
 NO_ANSWER = "no endpoint answers"
-"""A `members_error`: nobody could be asked for the member list."""
+"""The `members_error` if no endpoint responded to the member list request."""
 
 
 class RevisionGap(NamedTuple):
@@ -375,59 +375,59 @@ class RevisionGap(NamedTuple):
 
 
 class BackupState(NamedTuple):
-    """What is known of the snapshots of a cluster that are saved at their times."""
+    """The state of a cluster's scheduled snapshots."""
 
     every: float
-    """Seconds between two."""
+    """Seconds between two snapshots."""
     saved_at: float | None
-    """When the last good one was saved, in Unix seconds; None if there is none."""
+    """Unix time of the last good snapshot; None if there is none."""
     trouble: str = ""
-    """Why the last attempt failed; empty if it did not."""
+    """The error of the last attempt; empty if it succeeded."""
 
 
 @dataclass(frozen=True, eq=False)
 class ClusterSnapshot:
-    """Everything known of a cluster at one moment. Compared by identity, never by value."""
+    """The polled state of a cluster at one point in time. Compared by identity, never by value."""
 
     name: str
-    """What the operator calls the cluster (the profile's name)."""
+    """The cluster's display name, which is the name of its profile."""
     rows: tuple[EndpointRow, ...] = ()
     members: tuple[Member, ...] = ()
     members_known: bool = False
-    """Whether a member list was ever read; otherwise `members` is empty and means nothing."""
+    """Whether a member list has ever been read. If not, `members` is empty and must be ignored."""
     members_error: str = ""
-    """Why the last reading of the member list failed; empty when it did not."""
+    """The error of the last member list request; empty if it succeeded."""
     alarms: tuple[Alarm, ...] | None = None
     """Active alarms; None when they could not be read."""
     alarms_error: str = ""
     nodes: tuple[Node, ...] = ()
     provider_error: str = ""
-    """Why the provider could not list its nodes; empty when it could."""
+    """The provider's error from listing the nodes; empty if it succeeded."""
     taken_at: float = 0.0
-    """Monotonic seconds; ages are `taken_at` minus a reading's times."""
+    """Monotonic time of this state. Subtract the times of a `Reading` from it to get their age."""
     wall_time: float = 0.0
-    """Unix seconds of the same moment, for people."""
+    """The same time in Unix seconds, for display."""
     seq: int = 0
     refresh: float = 1.0
-    """Seconds between two readings."""
+    """Seconds between two polls."""
     paused: bool = False
     history: RevisionHistory = ()
     """Revisions that were current while the cluster was watched, with their times."""
     provider_note: str = ""
-    """What the provider says of itself in a few words, untrusted text; empty for nothing."""
+    """A short status text from the provider, or empty. Untrusted text."""
     place: str = ""
-    """Distinguishes the place where the members run from others of that name; empty when not known."""
+    """Identifies where the members run, to tell apart clusters with the same name; empty if unknown."""
     members_denied: bool = False
-    """Whether `members_error` is a missing permission, so that trying again does not help."""
-    # Named in full: the history can look that up, and a launch does not have to import it.
+    """Whether `members_error` is a missing permission, so that a retry cannot help."""
+    # Fully qualified, so that the history can resolve the type and startup does not have to import it.
     measures: Mapping[str, etcdtui.model.measures.Measures] = field(default_factory=dict)
-    """Performance figures by endpoint, of the members whose metrics are read."""
+    """Performance figures by endpoint, for the members whose metrics are scraped."""
     facts: etcdtui.model.facts.ClusterFacts | None = None
-    """Certificates and settings, condensed. None until they have been read."""
+    """A summary of the certificates and settings. None until they have been read."""
     backups: BackupState | None = None
-    """None where no snapshots are saved at their times, or nothing is known of them."""
+    """None if no snapshots are scheduled or their state is unknown."""
     metrics_errors: Mapping[str, str] = field(default_factory=dict)
-    """Why the metrics could not be read, by endpoint."""
+    """The errors from scraping the metrics, by endpoint."""
     quorum_confirmed: bool = False
     """Whether a linearizable read succeeded. It is only tried if too few voters respond."""
     revision_gaps: tuple[RevisionGap, ...] = ()
@@ -455,9 +455,10 @@ class ClusterSnapshot:
 
     @cached_property
     def cluster_id(self) -> int | None:
-        """The ID that most answering endpoints give; None before the first answer.
+        """The cluster ID that most responding endpoints report; None before the first response.
 
-        Endpoints of listed members decide over others: a foreign endpoint may answer while ours are down.
+        Endpoints of listed members take precedence, because an endpoint of another cluster may respond while
+        ours are down.
         """
         counts: dict[int, int] = {}
         for row in self.rows:
@@ -470,7 +471,7 @@ class ClusterSnapshot:
 
     @cached_property
     def answering(self) -> tuple[tuple[EndpointRow, EndpointStatus], ...]:
-        """The rows that answered this time and belong to this cluster, each with its status."""
+        """The rows of this cluster that responded to the last poll, each with its status."""
         duplicates = (Route.CLONE, Route.PROXY) if self.members_known else (Route.CLONE,)
         answers = ((row, row.reading.answer) for row in self.rows if row.reading.route not in duplicates)
         return tuple((row, status) for row, status in answers if status is not None and self.is_ours(status))
@@ -482,26 +483,26 @@ class ClusterSnapshot:
 
     @property
     def is_pending(self) -> bool:
-        """Whether nothing is known yet of a member: see `Reading.pending`."""
+        """Whether a member's state is still pending; see `Reading.pending`."""
         return any(row.reading.pending for row in self.rows)
 
     def is_ours(self, status: EndpointStatus) -> bool:
-        """Return whether a status is one of this cluster, as far as it says of which it is."""
+        """Return whether a status belongs to this cluster. A status without a cluster ID is accepted."""
         return status.cluster_id in (0, self.cluster_id)
 
     def is_foreign(self, row: EndpointRow) -> bool:
-        """Return whether a row is none of a member, and its etcd last answered for another cluster."""
+        """Return whether a row has no member and its etcd last reported the ID of another cluster."""
         status = row.reading.status
         return row.member is None and status is not None and not self.is_ours(status)
 
     @property
     def raft_term(self) -> int | None:
-        """The highest term any answering member reports."""
+        """The highest term that any responding member reports."""
         return max((s.raft_term for s in self.answers), default=None)
 
     @property
     def leader_id(self) -> int | None:
-        """The leader of the highest term that knows one; None when no member knows a leader."""
+        """The leader's ID in the highest term that has a leader; None if no member knows a leader."""
         leadership = self.leadership
         return leadership[1] if leadership is not None else None
 
@@ -522,10 +523,10 @@ class ClusterSnapshot:
 
     @cached_property
     def voters(self) -> tuple[EndpointRow, ...]:
-        """The rows that count for quorum, one a member.
+        """The rows that count toward quorum, one per member.
 
-        Once the member list is known only its members count: a second URL of the same member, a
-        removed member that still answers and a foreign endpoint have rows but no vote.
+        Once the member list is known, only listed members are included. A member's second URL, a removed
+        member that still responds and an endpoint of another cluster have rows but no vote.
         """
         by_id: dict[int, EndpointRow] = {}
         for row in self.rows:
@@ -553,10 +554,10 @@ class ClusterSnapshot:
         return next((row for row in self.rows if row.key == key), None)
 
     def find(self, word: str) -> EndpointRow | None:
-        """Return the row an operator means by a node's name, a member's name, its hex ID or an endpoint."""
+        """Return the row that matches a node name, a member name, a hex member ID or an endpoint."""
 
         def at_node(row: EndpointRow) -> bool:
-            # A node may run the member of another cluster, and one of ours may have its name.
+            # A node may run another cluster's member, while one of our members has that node's name.
             return row.node is not None and row.node.name == word and not self.is_foreign(row)
 
         for match in (
@@ -571,7 +572,7 @@ class ClusterSnapshot:
         return None
 
     def label(self, member_id: int | None) -> str:
-        """Return what to call a member: its name, else its hex ID, else a dash."""
+        """Return a member's display name: its name, or else its hex ID, or a dash without an ID."""
         if not member_id:
             return "-"
         row = self.row_of_member(member_id)

@@ -1,4 +1,4 @@
-"""The events of the timeline, from the differences between two snapshots."""
+"""Derives the timeline's events from the differences between two cluster states."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from etcdtui.model.text import duration, sanitize
 
 
 class Severity(StrEnum):
-    """How bad a finding or an event is."""
+    """The severity of a finding or an event."""
 
     OK = "ok"
     WARNING = "warning"
@@ -30,7 +30,7 @@ class Event:
     """``down``, ``up``, ``leader``, ``member``, ``alarm``, ``quorum``, ``node``, ``action``, ``provider``."""
     severity: Severity
     text: str
-    """Harmless text, see `etcdtui.model.text.sanitize`."""
+    """Sanitized text; see `etcdtui.model.text.sanitize`."""
     member_id: int | None = None
 
 
@@ -74,7 +74,7 @@ def _members(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Eve
         return []
     before, after = {m.id: m for m in old.members}, {m.id: m for m in new.members}
     if before.keys().isdisjoint(after):
-        # Another cluster, which `ReplacementDetector` reports.
+        # This is another cluster, which `ReplacementDetector` reports.
         return []
     out = []
     for mid in after.keys() - before.keys():
@@ -148,7 +148,7 @@ def _quorum(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | N
 
 
 def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:
-    """Return who was cut off from the leader, and who is back."""
+    """Return events for the members that were cut off from the leader or follow it again."""
     before, after = ({row.key: row for row in cut_off(shot)} for shot in (old, new))
     out = []
     if lost := [sanitize(row.name) for key, row in after.items() if key not in before and not row.activity]:
@@ -164,10 +164,11 @@ def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[E
 def between(
     old: ClusterSnapshot, new: ClusterSnapshot, agreed: ClusterSnapshot | None = None
 ) -> tuple[Event, ...]:
-    """Return what happened between two snapshots of one cluster, in the order a person would tell it.
+    """Return the events between two states of one cluster, with causes before their effects.
 
     Args:
-        agreed: what leader and quorum are compared with, `old` if None; `new` says nothing about them.
+        agreed: the state to compare leader and quorum with; `old` by default. Pass `new` to report no changes
+            of leader or quorum.
     """
     now = new.wall_time
     events: list[Event] = list(_nodes(now, old, new))
@@ -185,7 +186,7 @@ def between(
             alike.setdefault(sanitize(row.reading.reason), []).append(sanitize(row.name))
         elif was is not None and (event := _reachability(now, was, row)):
             events.append(event)
-    # A lost route affects many endpoints: one event for all of them.
+    # A lost route affects many endpoints, so report them in one event.
     events += [
         Event(now, "down", Severity.WARNING, f"{', '.join(names)} unknown: {reason}")
         for reason, names in alike.items()
@@ -197,11 +198,11 @@ def between(
 
 
 def initial_event(snapshot: ClusterSnapshot) -> Event | None:
-    """Return the first line of a timeline: what was found. None until the endpoints have been read once."""
+    """Return the timeline's first event, which describes the initial state. None until the first poll."""
     if not snapshot.rows or any(r.endpoint and r.reading.read_at is None for r in snapshot.rows):
         return None
     if snapshot.answers and not snapshot.members_known and snapshot.members_error in ("", NO_ANSWER):
-        # Nobody had answered yet when the member list was last asked for.
+        # No endpoint had responded yet when the member list was last requested.
         return None
     out = [
         sanitize(r.name)
@@ -219,11 +220,11 @@ def initial_event(snapshot: ClusterSnapshot) -> Event | None:
 
 
 LAG = 1.0
-"""Seconds that a lower revision must last: a leader that was just elected may not have applied everything."""
+"""Seconds that a lower revision must persist, because a new leader may not have applied all entries yet."""
 
 
 class ReplacementDetector:
-    """Detects that another cluster answers at the same addresses, or the same one with older data."""
+    """Detects that another cluster, or the same cluster with older data, responds at the same addresses."""
 
     def __init__(self) -> None:
         self._cluster_id: int | None = None
@@ -231,7 +232,7 @@ class ReplacementDetector:
         self._behind_since: float | None = None
 
     def check(self, snapshot: ClusterSnapshot) -> Event | None:
-        """Return what has happened to the cluster since the last call; None if it is the same."""
+        """Return an event if the cluster was replaced or rolled back since the last call."""
         now = snapshot.cluster_id
         if now is None or snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:
             return None

@@ -1,4 +1,4 @@
-"""Many clusters at a glance: one line each, the one in trouble first."""
+"""The overview of many clusters: one line per cluster, with the most severe problems first."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from etcdtui.model.text import has_words, sanitize, si_bytes
 
 
 class Condition(StrEnum):
-    """How a whole cluster is, the worst first."""
+    """The overall health of a cluster, ordered from worst to best."""
 
     NO_QUORUM = "no quorum"
     CRITICAL = "critical"
@@ -43,12 +43,12 @@ GLYPHS = {
     Condition.HEALTHY: ("●", "ok"),
     Condition.STOPPED: ("○", "dim"),
 }
-"""Sign and tone of a condition."""
+"""The glyph and the color tone of each condition."""
 
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """One cluster in a line."""
+    """One cluster's line in the overview."""
 
     name: str
     """The name of its profile."""
@@ -58,23 +58,23 @@ class Summary:
     leader: str = ""
     version: str = ""
     db_size: int | None = None
-    """Of the largest member."""
+    """The database size of the largest member."""
     db_size_quota: int | None = None
     finding: str = ""
-    """What is wrong, the most urgent; or why nothing is known."""
+    """The most urgent problem, or the reason that the cluster could not be read."""
 
     @property
     def rank(self) -> tuple[int, str]:
-        """Return what to sort by: trouble first, then the name."""
+        """The sort key: worst condition first, then the name."""
         return _ORDER.index(self.condition), self.name
 
     def matches(self, words: str) -> bool:
-        """Return whether all of these words are in what is shown."""
+        """Return whether the displayed text contains all of these words."""
         text = " ".join((self.name, self.condition, self.leader, self.version, self.finding))
         return has_words(text, words)
 
     def object(self) -> dict[str, object]:
-        """Return it for JSON."""
+        """Return the summary as a JSON object."""
         return {
             "name": sanitize(self.name),
             "health": self.condition.value,
@@ -89,10 +89,10 @@ class Summary:
 
 
 def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summary:
-    """Return the line of a cluster.
+    """Summarize a cluster's state in one line.
 
     Args:
-        problem: what prevents reading it; told as long as no member answers.
+        problem: the error that prevents polling; shown as long as no member responds.
     """
     answers = snapshot.answers
     if not answers and (problem or not any(row.reading.read_at for row in snapshot.rows)):
@@ -131,7 +131,7 @@ def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summar
 
 
 def _reason(snapshot: ClusterSnapshot) -> str:
-    """Return why the first endpoint does not answer."""
+    """Return the error of the first polled endpoint."""
     asked = (row.reading for row in snapshot.rows if row.endpoint and row.reading.read_at)
     return next((reading.reason for reading in asked), "")
 
@@ -147,14 +147,14 @@ COLUMNS = (
     ColumnLayout("quota", "of quota", 5, rank=1.4, right=True),
     ColumnLayout("errors", "finding", 30),
 )
-"""Of the list of clusters."""
+"""The columns of the cluster list."""
 
 
 def sheet(summaries: Iterable[Summary], numbers: dict[str, int]) -> Sheet:
-    """Return the list of clusters as cells, the one in trouble first.
+    """Return the cluster list as cells, with the worst condition first.
 
     Args:
-        numbers: the key that opens each, by name; it stays while the order changes.
+        numbers: the number key that opens each cluster, by name. It does not change with the order.
     """
     return Sheet(
         tuple(column.key for column in COLUMNS),

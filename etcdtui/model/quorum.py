@@ -16,14 +16,14 @@ def quorum_of(voters: int) -> int:
 
 @dataclass(frozen=True, slots=True)
 class QuorumStatus:
-    """The quorum arithmetic of one snapshot."""
+    """The quorum arithmetic of one cluster state."""
 
     voters: int
     healthy: int
     known: bool = True
     """False when the member list was never read, so that `voters` may be too few."""
     unknown: int = field(default=0, compare=False)
-    """Voters of unknown state: there is no route to them, or no permission to ask."""
+    """The number of voters in an unknown state, because of a missing route or permission."""
     confirmed: bool = False
     """Whether a linearizable read proves a quorum although too few healthy voters can be reached."""
     responding: int = field(default=0, compare=False)
@@ -31,7 +31,7 @@ class QuorumStatus:
 
     @property
     def quorum(self) -> int:
-        """Healthy voters that the cluster needs."""
+        """The number of healthy voters that the cluster needs."""
         return quorum_of(self.voters)
 
     @property
@@ -46,7 +46,7 @@ class QuorumStatus:
 
     @property
     def failure_tolerance(self) -> int:
-        """How many more voters may fail before quorum is lost; never negative."""
+        """The number of additional voters that can fail without losing quorum; never negative."""
         return max(0, self.healthy - self.quorum)
 
     def count_text(self) -> str:
@@ -73,10 +73,10 @@ class QuorumStatus:
 
 
 def is_healthy_voter(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
-    """Return whether a row is a voter that answered, knows the agreed leader and is in its term.
+    """Return whether a row is a responding voter that reports the cluster's current leader and term.
 
-    A member cut off from its peers still answers: it then knows no leader, or one of an older term.
-    A response from another member, as behind a shared URL, does not count.
+    A partitioned member still responds, but reports no leader or an older term. A response from another
+    member, for example behind a shared URL, is ignored.
     """
     status = row.reading.status
     if not row.is_voter or status is None or not is_responding(row):
@@ -86,18 +86,18 @@ def is_healthy_voter(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 
 def is_responding(row: EndpointRow) -> bool:
-    """Return whether it is the row's member that answered, and not another one behind its URL."""
+    """Return whether the row's own member responded, and not another member behind its URL."""
     status = row.reading.answer
     return status is not None and status.member_id == row.member_id
 
 
 def runs(row: EndpointRow) -> bool:
-    """Return whether a row's member answers, or its process runs."""
+    """Return whether a row's member responds or its process is running."""
     return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)
 
 
 def too_few_run(snapshot: ClusterSnapshot) -> bool:
-    """Return whether the nodes prove that there is no quorum; without a member list, every node counts."""
+    """Return whether too many nodes are stopped for a quorum. Without a member list, all nodes are voters."""
     voters = snapshot.voters if snapshot.members_known else [row for row in snapshot.rows if row.node]
     ended = sum(row.node is not None and row.node.run_state.has_ended for row in voters)
     return len(voters) - ended < quorum_of(len(voters))
@@ -109,7 +109,7 @@ def waits_for_peers(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 
 def unhealthy_reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
-    """Return why a voter is not healthy, such as ``is down``; empty if it is healthy."""
+    """Return the reason that a voter is unhealthy, such as ``is down``, or "" if it is healthy."""
     status = row.reading.status
     if is_healthy_voter(snapshot, row):
         return ""
@@ -125,21 +125,21 @@ def unhealthy_reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
 
 
 def is_settled(snapshot: ClusterSnapshot) -> bool:
-    """Return whether the voters that answer agree on a leader, or are too few to elect one."""
+    """Return whether the responding voters agree on a leader, or are too few to elect one."""
     answering = [row for row in snapshot.voters if is_responding(row)]
     enough = len(answering) >= quorum_of(len(snapshot.voters))
     return not enough or all(is_healthy_voter(snapshot, row) for row in answering)
 
 
 def cut_off(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
-    """Return the voters that answer and do not follow the leader that a quorum follows."""
+    """Return the responding voters that do not follow the quorum's leader."""
     if not quorum_status(snapshot).has_quorum:
         return ()
     return tuple(r for r in snapshot.voters if is_responding(r) and not is_healthy_voter(snapshot, r))
 
 
 def views(snapshot: ClusterSnapshot) -> str:
-    """Return which voters follow whom, such as ``n1, n2 follow n1; n3 knows no leader``."""
+    """Describe the leader that each voter follows, such as ``n1, n2 follow n1; n3 knows no leader``."""
     groups: dict[tuple[int, int], list[str]] = {}
     for row in snapshot.voters:
         if (status := row.reading.answer) is not None and snapshot.is_ours(status):
@@ -153,17 +153,17 @@ def views(snapshot: ClusterSnapshot) -> str:
 
 
 TRANSFER_LAG = 1000
-"""Raft entries a transferee may be behind the leader: with more, the transfer would wait for it and fail."""
+"""Maximum raft entries that a new leader may be behind. With more, the transfer would time out."""
 
 
 def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
-    """Return how many raft entries a member is behind the leader; 0 unless both have answered."""
+    """Return the number of raft entries that a member is behind the leader; 0 unless both have responded."""
     own, leading = row.reading.status, leader.reading.status if leader is not None else None
     return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
 
 
 def transferee(snapshot: ClusterSnapshot, prefer: Collection[int | None] = ()) -> EndpointRow | None:
-    """Return the healthy voter to lead next, None if no other voter can.
+    """Return the best healthy voter to become the next leader, or None if there is none.
 
     Members that lag too far come last. Otherwise the order is: members in `prefer` (IDs), the smallest raft
     lag, the name.
@@ -181,7 +181,7 @@ def transferee(snapshot: ClusterSnapshot, prefer: Collection[int | None] = ()) -
 
 
 def quorum_status(snapshot: ClusterSnapshot) -> QuorumStatus:
-    """Return the quorum status of a snapshot."""
+    """Return the quorum status of a cluster."""
     voters = snapshot.voters
     healthy = sum(1 for row in voters if is_healthy_voter(snapshot, row))
     unknown = sum(is_unknown(row) for row in voters)
@@ -206,7 +206,7 @@ def after_losing(snapshot: ClusterSnapshot, rows: Iterable[EndpointRow]) -> Quor
 
 
 def loss_sentence(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
-    """Return what a failure of this row's member would mean, in one sentence."""
+    """Describe in one sentence the effect of a failure of this row's member."""
     name, now = row.name, quorum_status(snapshot)
     if row.member is None and row.reading.status is None:
         return f"{name} is not a member: quorum does not depend on it"
