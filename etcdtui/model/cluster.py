@@ -566,9 +566,9 @@ class ClusterSnapshot:
             lambda r: r.member_id is not None and f"{r.member_id:x}" == word.lower().removeprefix("0x"),
             lambda r: bool(r.endpoint) and word in (r.endpoint, r.endpoint.split("://")[-1]),
         ):
-            found = [row for row in self.rows if match(row)]
-            if len(found) == 1:
-                return found[0]
+            matches = [row for row in self.rows if match(row)]
+            if len(matches) == 1:
+                return matches[0]
         return None
 
     def label(self, member_id: int | None) -> str:

@@ -219,7 +219,7 @@ def initial_event(snapshot: ClusterSnapshot) -> Event | None:
     return Event(snapshot.wall_time, "provider", severity, f"connected: {lead}; {total.sentence()}{missing}")
 
 
-LAG = 1.0
+REVISION_ROLLBACK_GRACE = 1.0
 """Seconds that a lower revision must persist, because a new leader may not have applied all entries yet."""
 
 
@@ -240,7 +240,7 @@ class ReplacementDetector:
         revision = max(status.revision for status in snapshot.answers)
         if before == now and revision < last:
             self._behind_since = self._behind_since or snapshot.taken_at
-            if snapshot.taken_at - self._behind_since < LAG:
+            if snapshot.taken_at - self._behind_since < REVISION_ROLLBACK_GRACE:
                 return None
         self._cluster_id, self._revision, self._behind_since = now, revision, None
         if before is not None and before != now:

@@ -99,19 +99,19 @@ def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summar
         why = sanitize(_reason(snapshot) or problem or snapshot.provider_error, 300)
         return Summary(name, Condition.UNREACHABLE if why else Condition.CONNECTING, finding=why)
     quorum = quorum_status(snapshot)
-    found = ranked(findings(snapshot))
+    problems = ranked(findings(snapshot))
     skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(snapshot))))
-    finding = found[0].message if found else f"not checked: {skipped}" if skipped else ""
+    finding = problems[0].message if problems else f"not checked: {skipped}" if skipped else ""
     lost_behind_proxy = snapshot.behind_proxy and answers and not quorum.confirmed
-    if snapshot.as_planned and not any(f.severity is Severity.CRITICAL for f in found):
+    if snapshot.as_planned and not any(f.severity is Severity.CRITICAL for f in problems):
         condition, finding = Condition.CHANGING, snapshot.activities or finding
     elif lost_behind_proxy or (quorum.known and not quorum.has_quorum and not quorum.is_uncertain):
         condition = Condition.NO_QUORUM
     elif not answers:
         condition = Condition.UNREACHABLE
         finding = _reason(snapshot) or finding
-    elif found:
-        critical = found[0].severity is Severity.CRITICAL
+    elif problems:
+        critical = problems[0].severity is Severity.CRITICAL
         condition = Condition.CRITICAL if critical else Condition.WARNING
     else:
         condition = Condition.HEALTHY
