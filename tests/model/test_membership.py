@@ -166,7 +166,7 @@ def at(snapshot: ClusterSnapshot, indexes: dict[int, int]) -> ClusterSnapshot:
 
 
 @pytest.mark.parametrize(("index", "refused"), [(899, True), (900, False), (1000, False)])
-def test_a_learner_must_hold_nine_tenths_of_the_leaders_log(index: int, refused: bool) -> None:
+def test_learner_needs_90_percent_of_the_leaders_log(index: int, refused: bool) -> None:
     found = promote(at(seen(3, learner="answers"), {1: 1000, 9: index}))
     assert found.refused is refused
     assert found.explanation == (

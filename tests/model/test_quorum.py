@@ -97,23 +97,23 @@ def test_learners_have_no_vote() -> None:
     assert "quorum is not affected" in loss_sentence(snap, row)
 
 
-def test_an_unstarted_voter_counts_but_is_not_healthy() -> None:
+def test_unstarted_voter_counts_but_is_not_healthy() -> None:
     listed = (*members(1), Member(9, "", ("http://10.0.0.9:2380",)))
     assert quorum_status(snapshot(listed, {url(1): answer(1)})) == QuorumStatus(2, 1)
 
 
-def test_a_member_cut_off_is_not_healthy() -> None:
+def test_partitioned_member_is_not_healthy() -> None:
     cut_off = answer(3, leader=0, term=9)
     snap = snapshot(members(3), {url(1): answer(1), url(2): answer(2), url(3): cut_off})
     assert quorum_status(snap) == QuorumStatus(3, 2)
 
 
-def test_a_member_that_knows_the_leader_of_an_older_term_is_not_healthy() -> None:
+def test_member_that_knows_the_leader_of_an_older_term_is_not_healthy() -> None:
     snap = snapshot(members(3), {url(1): answer(1, 1, 7), url(2): answer(2, 1, 7), url(3): answer(3, 1, 5)})
     assert quorum_status(snap) == QuorumStatus(3, 2)
 
 
-def test_a_second_url_of_a_member_is_no_second_vote() -> None:
+def test_second_url_of_a_member_is_not_a_second_vote() -> None:
     readings = {"http://lb:2379": answer(1), "http://vip:2379": answer(1)}
     readings |= {url(n): answer(n) for n in (1, 2)} | {url(3): down()}
     assert quorum_status(snapshot(members(3), readings)) == QuorumStatus(3, 2)
@@ -124,7 +124,7 @@ def test_second_url_is_not_a_second_vote_without_a_member_list() -> None:
     assert quorum_status(snap) == QuorumStatus(2, 2, known=False)
 
 
-def test_a_foreign_endpoint_and_a_removed_member_have_no_vote() -> None:
+def test_foreign_endpoint_and_a_removed_member_have_no_vote() -> None:
     readings = {url(n): answer(n) for n in (1, 2, 3)}
     readings |= {url(7): answer(7, cluster=0xF0), url(8): answer(8)}
     assert quorum_status(snapshot(members(3), readings)) == QuorumStatus(3, 3)
@@ -140,7 +140,7 @@ def test_one_answer_behind_a_shared_url_is_one_healthy_voter() -> None:
     assert row.reading.reason == f"another member answers at {shared}"
 
 
-def test_an_answer_of_an_unlisted_member_does_not_make_a_listed_one_healthy() -> None:
+def test_answer_of_an_unlisted_member_does_not_make_a_listed_one_healthy() -> None:
     snap = snapshot(members(3), {url(1): answer(1), url(2): answer(2), url(3): answer(77)})
     row = snap.row_of_member(3)
     assert row is not None
@@ -148,13 +148,13 @@ def test_an_answer_of_an_unlisted_member_does_not_make_a_listed_one_healthy() ->
     assert not is_healthy_voter(snap, row)
 
 
-def test_a_url_that_answers_is_preferred_to_a_lost_one() -> None:
+def test_responding_url_is_preferred() -> None:
     readings = {"http://lb:2379": down(answer(1)), url(1): answer(1)}
     row = snapshot(members(1), readings).rows[0]
     assert row.endpoint == url(1)
 
 
-def test_two_members_of_one_name_do_not_share_a_node() -> None:
+def test_members_with_the_same_name_do_not_share_a_node() -> None:
     nodes = (
         Node("a", RunState.RUNNING, member_name="x", peer_urls=("http://10.0.0.2:2380",)),
         Node("b", RunState.RUNNING, member_name="x"),
@@ -165,7 +165,7 @@ def test_two_members_of_one_name_do_not_share_a_node() -> None:
     assert rows[1] is nodes[1]
 
 
-def test_a_node_is_found_by_the_url_its_member_answers_at() -> None:
+def test_node_is_found_by_the_url_its_member_answers_at() -> None:
     node = Node("host-a", RunState.RUNNING, client_urls=("http://127.0.0.1:9999",))
     rows = join_rows(members(1), (node,), {"http://127.0.0.1:9999": answer(1)})
     assert [(r.member_id, r.node) for r in rows] == [(1, node)]
@@ -211,7 +211,7 @@ def test_members_that_do_not_follow_the_leader_are_reported() -> None:
     assert not is_settled(snapshot(members(3), few))
 
 
-def test_advice_for_restoring_quorum() -> None:
+def test_advice_names_how_many_members_to_start() -> None:
     leaderless = {url(n): answer(n, 0) for n in (1, 2, 3)}
     row = snapshot(members(3), leaderless).rows[0]
     assert "in an election" in loss_sentence(snapshot(members(3), leaderless), row)
@@ -224,7 +224,7 @@ def test_advice_for_restoring_quorum() -> None:
     assert loss_sentence(none, none.rows[0]) == "n1 is down; start it and 1 more to restore quorum"
 
 
-def test_a_started_member_waits_for_its_peers() -> None:
+def test_started_member_waits_for_its_peers() -> None:
     """After a start, etcd responds to no client until a quorum has elected a leader."""
     states = (RunState.RUNNING, RunState.STOPPED, RunState.STOPPED)
     few = build.snapshot([build.down()] * 3, nodes=[build.node(n, s) for n, s in enumerate(states, 1)])

@@ -157,7 +157,7 @@ async def test_planning_error_is_shown_as_a_notice() -> None:
         await until(pilot, lambda: isinstance(app.screen, Review))
 
 
-async def test_a_running_plan_shows_its_step_and_can_be_cancelled() -> None:
+async def test_running_plan_shows_its_step_and_can_be_cancelled() -> None:
     session = ScriptedSession(healthy())
     session.run_gate.clear()
     async with console(session) as (app, pilot):
@@ -214,7 +214,7 @@ async def test_every_outcome_is_displayed_by_name(outcome: Outcome) -> None:
         await shows(app, pilot, outcome.value.capitalize())
 
 
-async def test_the_health_check_keeps_the_old_result_while_it_runs_again() -> None:
+async def test_health_check_keeps_the_old_result_while_it_runs_again() -> None:
     session = ScriptedSession(healthy())
     session.health_gate.clear()
     async with console(session) as (app, pilot):

@@ -91,9 +91,9 @@ FULL = NodeError("no permission")
 
 MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
     "nobody else": ("restart-node", lambda n: None, None, DONE, BOTH, "/etcdtui/lock is held until"),
-    "somebody has them": ("restart-node", taken, None, REFUSED, [], "ops@bastion holds"),
-    "somebody has them for good": ("restart-node", taken, "lab", REFUSED, [], "ops@bastion holds"),
-    "somebody may have lost them": (
+    "another console has them": ("restart-node", taken, None, REFUSED, [], "ops@bastion holds"),
+    "another console has them for good": ("restart-node", taken, "lab", REFUSED, [], "ops@bastion holds"),
+    "another console may have lost them": (
         "restart-node", lambda n: taken(n, True), None, REFUSED, [], "ops@bastion holds the cluster",
     ),
     "they are taken over": (
@@ -105,7 +105,7 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
     "they cannot be unlocked": (
         "restart-node", lambda n: n.fail("unlock_nodes done", FULL), None, DONE, BOTH, "",
     ),
-    "somebody has the cluster, and not the nodes": (
+    "another console has the cluster, and not the nodes": (
         "restart-node", lambda n: takes_the_key(n, since=n.clock.time() - 60), None, REFUSED,
         ["lock the nodes", "unlock the nodes"], "ops@bastion holds the cluster",
     ),
@@ -129,7 +129,7 @@ def test_node_lock_scenario(nodes: Nodes, what: str) -> None:
     assert (result.outcome, nodes.sent) == (outcome, sent), result.message
     notes = [record["result"] for record in nodes.audit.read() if record["phase"] == "lock"]
     assert any(text.startswith(said) for text in (result.message, *notes)), (result.message, notes)
-    assert result.overridable is (what == "somebody may have lost them")
+    assert result.overridable is (what == "another console may have lost them")
 
 
 def test_review_shows_the_node_lock_holder_without_a_quorum(nodes: Nodes) -> None:
