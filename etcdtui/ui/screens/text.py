@@ -194,7 +194,9 @@ class Sheet(ModalScreen[T]):
         self.app.push_screen(HelpScreen([(Span(f"  {key:<8}", "key"), Span(text)) for key, text in parts]))
 
     async def action_filter(self) -> None:
-        """Open the filter."""
+        """Open the filter, if the screen has text to filter."""
+        if not self.query(TextView):
+            return
         if self._filter is None:
             from etcdtui.ui.filter import FilterField
 
