@@ -46,6 +46,10 @@ def add_actions(commands: Subparsers) -> None:
         for field in action.fields:
             if field.kind is Kind.SECRET or not field.required:
                 _add_option(group, field)
+        if action.id == "salvage":
+            text = "only write a snapshot; NODE is then a data directory or database file on this machine"
+            group.add_argument("--to", metavar="FILE", help=text)
+            group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
         add_target(command)
         if action.id in ON_SEVERAL:
             add_several(command)

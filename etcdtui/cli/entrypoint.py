@@ -47,6 +47,7 @@ COMMANDS = {
     "snapshot delete": "snapshots:delete",
     "snapshot status": "etcdctl.snapshots:delegate",
     "snapshot restore": "etcdctl.snapshots:delegate",
+    "salvage": "salvage:salvage",
     "undelete": "undelete:undelete",
     "diff": "undelete:diff",
     "space": "keys:space",
@@ -62,7 +63,7 @@ COMMANDS = {
 }
 """``module:function`` of each command. The module is imported only when the command runs."""
 ACTING = "actions:act"
-"""``module:function`` that handles all action commands."""
+"""``module:function`` that handles all other commands, which are actions."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -144,7 +145,7 @@ def _run(argv: Sequence[str]) -> int:
     gc.disable()
     args = build_parser(argv[0]).parse_args(argv)
     Output.action = getattr(args, "action", args.command)
-    module, name = (ACTING if hasattr(args, "action") else COMMANDS[args.command]).split(":")
+    module, name = COMMANDS.get(args.command, ACTING).split(":")
     run: Callable[[argparse.Namespace], int] = getattr(import_module(f"etcdtui.cli.{module}"), name)
     if args.command in ("launch", "demo", "browse"):
         return run(args)

@@ -11,7 +11,7 @@ SUBJECTS: Mapping[str, str] = {
     "nodes": "start stop restart kill start-all stop-all rolling-restart upgrade downgrade",
     "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls",
     "maintenance": "free-space compact defrag defrag-member disarm-alarm",
-    "backup and recovery": "snapshot restore recover-quorum undelete diff",
+    "backup and recovery": "snapshot restore recover-quorum salvage undelete diff",
     "interrupted and saved changes": "plans resume undo forget run audit",
     "new clusters": "bootstrap render destroy auth-enable auth-disable",
     "settings": "config adopt doctor rights themes completion man",
@@ -72,6 +72,8 @@ disarm-alarm prod
 restore snapshot.db prod --dry-run
 restore snapshot.db prod --override prod
 recover-quorum prod --node n2 --override prod
+salvage n1 prod
+salvage /var/lib/etcd --to rescued.db
 plans prod
 resume prod
 resume 3f9c prod

@@ -38,7 +38,9 @@ def browse(args: argparse.Namespace) -> int:
             provider = SnapshotProvider(file)
             session = Session(provider, profile=provider.name, read_only=True)
             try:
-                return run_console(BrowserApp(session, UiSettings(read_only=True)))
+                app = BrowserApp(session, UiSettings(read_only=True))
+                app.warnings = file.warnings
+                return run_console(app)
             finally:
                 session.close()
 

@@ -8,6 +8,7 @@ from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
 from etcdtui.ops.recovery import actions as recovery_actions
+from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
 from etcdtui.providers.base import Provider
 
@@ -42,6 +43,7 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DISARM_ALARM,
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,
+    salvage.SALVAGE,
 )
 """All actions, in menu order."""
 

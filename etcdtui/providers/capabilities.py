@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 if TYPE_CHECKING:
     from etcdtui.model.upgrade_settings import Setting
-    from etcdtui.providers.data_dir import StoredData
+    from etcdtui.providers.data_dir import DataFiles, StoredData
     from etcdtui.providers.sole_member import SoleMember
 
 
@@ -164,6 +164,14 @@ class DataInspectable(Protocol):
 
         Raises ProviderError if the data cannot be read, or NodeError if it is damaged.
         """
+
+
+@runtime_checkable
+class HasDataFiles(Protocol):
+    """A provider that can read a node's database and WAL files, even if they are damaged."""
+
+    def data_files(self, node: str) -> DataFiles:
+        """Return read-only access to the files. Raises ProviderError; a pod must be stopped first."""
 
 
 @dataclass(frozen=True, slots=True)

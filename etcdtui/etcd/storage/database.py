@@ -57,8 +57,8 @@ class File:
         return start
 
 
-_MAGIC, BRANCH, LEAF, BUCKET = 0xED0CDAED, 0x01, 0x02, 1
-DAMAGED = (ValueError, IndexError, AttributeError, RecursionError, struct.error)
+MAGIC, BRANCH, LEAF, BUCKET = 0xED0CDAED, 0x01, 0x02, 1
+DAMAGED = (ValueError, IndexError, AttributeError, OverflowError, RecursionError, struct.error)
 """Errors that reading a damaged file raises."""
 
 
@@ -180,7 +180,7 @@ def read_root(file: File) -> tuple[Tree, int]:
         magic, _, page_size, _, root, _, _, pages, number, digest = struct.unpack_from(
             "<IIIIQQQQQQ", head, 16
         )
-        if magic == _MAGIC and digest == _fnv(head[16:72]) and at in (0, page_size):
+        if magic == MAGIC and digest == fnv(head[16:72]) and at in (0, page_size):
             metas.append((number, root, page_size, pages))
     if not metas:
         raise ValueError("the database has no valid meta page")
@@ -188,7 +188,8 @@ def read_root(file: File) -> tuple[Tree, int]:
     return Tree(file, page_size, root), pages * page_size
 
 
-def _fnv(data: bytes) -> int:
+def fnv(data: bytes) -> int:
+    """Return the FNV-1a hash, which is the checksum of a meta page."""
     value = 0xCBF29CE484222325
     for byte in data:
         value = (value ^ byte) * 0x100000001B3 & (1 << 64) - 1

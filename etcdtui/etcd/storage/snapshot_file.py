@@ -57,6 +57,8 @@ class SnapshotFile:
     """
 
     is_whole = True
+    warnings: tuple[str, ...] = ()
+    """What is missing, if this is the salvaged copy of a damaged file."""
 
     def __init__(self, path: Path) -> None:
         self.path = path / "member/snap/db" if path.is_dir() else path
@@ -189,7 +191,9 @@ def _leaves(tree: Tree) -> Iterator[tuple[int, bytes]]:
         at = stack.pop() * size
         # A page is usually as large as the previous one, so one read is usually enough.
         page = read(at, min(last_size, tree.file.size - at))
-        flags, count, overflow = struct.unpack_from("<HHI", page, 8)
+        page_id, flags, count, overflow = struct.unpack_from("<QHHI", page)
+        if page_id * size != at or at + size * (overflow + 1) > tree.file.size:
+            raise ValueError(f"page {at // size} of the database is missing or truncated")
         if len(page) < (last_size := size * (overflow + 1)):
             page = read(at, last_size)
         seen += 1

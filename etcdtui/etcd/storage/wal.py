@@ -12,30 +12,30 @@ from itertools import islice
 
 from etcdtui.etcd.storage.database import CHUNK, File
 
-_METADATA, _ENTRY, _STATE, _CRC, _SNAPSHOT = range(1, 6)
-_RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
+METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
+RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
 
 
 def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     """Return (cluster ID, member ID, last term, last index) and the last committed index."""
-    head = {kind: data for kind, data in islice(_frames(file, 0), 3) if kind == _METADATA}
-    ids = _integer_fields(head[_METADATA]) if _METADATA in head else {}
+    head = {kind: data for kind, data in islice(_frames(file, 0), 3) if kind == METADATA}
+    ids = _integer_fields(head[METADATA]) if METADATA in head else {}
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
     start = _find_frame_before(file, file.filled())
     for kind, data in _frames(file, start):
         fields = _integer_fields(data)
-        if kind == _ENTRY:
+        if kind == ENTRY:
             term, index = fields.get(2, 0), fields.get(3, 0)
-        elif kind == _SNAPSHOT and fields.get(1, 0) > index:
+        elif kind == SNAPSHOT and fields.get(1, 0) > index:
             term, index = fields.get(2, 0), fields.get(1, 0)
-        elif kind == _STATE:
+        elif kind == STATE:
             term, committed = term or fields.get(1, 0), fields.get(3, 0)
     while start and not committed:
         # Many entries can follow the last HardState record, so search further back.
         start = _find_frame_before(file, start)
-        states = (_integer_fields(data) for kind, data in _frames(file, start) if kind == _STATE)
+        states = (_integer_fields(data) for kind, data in _frames(file, start) if kind == STATE)
         committed = max((state.get(3, 0) for state in states), default=0)
     if not ids.get(1):
         raise ValueError(f"{name} has no member ID")
@@ -46,9 +46,9 @@ def _find_frame_before(file: File, offset: int) -> int:
     """Return the offset of an earlier frame that is followed by raft entries; 0 if there is none."""
     distance = CHUNK
     while offset > distance:
-        for match in _RECORD_START.finditer(file.read(offset - distance, distance)):
+        for match in RECORD_START.finditer(file.read(offset - distance, distance)):
             at = offset - distance + match.start() - 8
-            if at % 8 == 0 and any(kind == _ENTRY for kind, _ in islice(_frames(file, at), 8)):
+            if at % 8 == 0 and any(kind == ENTRY for kind, _ in islice(_frames(file, at), 8)):
                 return at
         distance *= 8
     return 0
@@ -75,7 +75,7 @@ def _read_frame(file: File, at: int) -> tuple[int, bytes, int] | None:
     ):
         return None
     record = file.read(at + 8, min(length, 128))
-    if not _RECORD_START.match(record):
+    if not RECORD_START.match(record):
         return None
     _, data_tag = _varint(record, 3)
     data = b""

@@ -184,5 +184,7 @@ def _remedies(snapshot: ClusterSnapshot, row: EndpointRow, failure: Failure) -> 
         yield Remedy("update-peer-urls", row.key, (("peer_urls", ",".join(node.peer_urls)),))
     if failure.manual == _REPLACE:
         yield Remedy("replace-member", row.key)
+        if failure.check == "damaged data" and not quorum_status(snapshot).has_quorum:
+            yield Remedy("salvage", row.key)
         if len(snapshot.nodes) == 1 and not quorum_status(snapshot).has_quorum:
             yield Remedy("restore")

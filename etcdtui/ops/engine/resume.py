@@ -22,7 +22,7 @@ from etcdtui.ops.engine.plan import WAIT_CALL, Args, Check, Plan, Step, bind_mem
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 
-_REBUILDS = ("restore", "recover-quorum")
+_REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
 _READ_ONLY_VERBS = executors.READS - _SAVES | {"restore.rehearse", "node.require-data"}
 """Steps that leave nothing to undo."""

@@ -46,17 +46,22 @@ def newest(request: Request) -> str | None:
     return str(ours[-1].path) if ours else None
 
 
+def require_all_managed(request: Request) -> None:
+    """Raise UsageError if a member is running on a node that this profile cannot stop."""
+    if serving := [name for name, answers in recovery_steps.elsewhere(request).items() if answers]:
+        raise UsageError(
+            f"not managed by this profile: {', '.join(serving)}: the old cluster would keep running there",
+            "add its host to the profile, or remove the member and stop its etcd",
+        )
+
+
 def plan_restore(request: Request) -> Plan:
     """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
     given = request.options.get("snapshot") or newest(request)
     if not given:
         raise UsageError("snapshot required", "specify the snapshot file")
     pairs = recovery_steps.pairs_of(request)
-    if serving := [name for name, answers in recovery_steps.elsewhere(request).items() if answers]:
-        raise UsageError(
-            f"not managed by this profile: {', '.join(serving)}: the old cluster would keep running there",
-            "add its host to the profile, or remove the member and stop its etcd",
-        )
+    require_all_managed(request)
     identity = request.options.get("identity")
     path = local_file(str(given), Path(str(identity)) if identity else None)
     held = recovery_steps.held_data(request.provider, pairs)
@@ -71,7 +76,7 @@ def plan_restore(request: Request) -> Plan:
         check,
         *dry_run,
         *rebuild.steps,
-        *_compare_steps(rebuild.founds, source, bump),
+        *compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),
     )
     plan = make_plan(
@@ -82,16 +87,16 @@ def plan_restore(request: Request) -> Plan:
         (
             *recovery_steps.absent_sentences(request),
             *source.consequences,
-            *_restore_consequences(rebuild.founds, pairs),
+            *restore_consequences(rebuild.founds, pairs),
         ),
         (),
         dangerous=True,
     )
     clusters = recovery_steps.held_clusters(pairs, held)
-    return replace(plan, founds=rebuild.founds, undone_before=_first_start(steps), clusters=clusters)
+    return replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
 
 
-def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
+def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
     """Return the steps that compare the new members with each other and with the snapshot."""
     saved, origin = source.status.revision, source.origin
     if saved is None:
@@ -102,7 +107,8 @@ def _compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step,
     return compare_step(), count_step(founds, keys, revisions, source.path)
 
 
-def _restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ...]:
+def restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ...]:
+    """Describe the effects of restoring a snapshot on these nodes."""
     return (
         _new_cluster_sentence(founds, pairs),
         "no reads or writes from the first stop until the new cluster has quorum",
@@ -335,10 +341,10 @@ def _recovery_plan(
     gated = (replace(steps[0], guards=(gone, *steps[0].guards)), *steps[1:])
     title = f"recover {sanitize(request.snapshot.name)} from {sanitize(chosen[1].name)} (force new cluster)"
     plan = make_plan(request, RECOVER_QUORUM.id, title, gated, sentences, rows, dangerous=True)
-    return replace(plan, undone_before=_first_start(steps))
+    return replace(plan, undone_before=first_start(steps))
 
 
-def _first_start(steps: tuple[Step, ...]) -> int:
+def first_start(steps: tuple[Step, ...]) -> int:
     """Return the number of steps before the new cluster starts, or before the single survivor serves."""
     alone = any(step.verb == "data.copy" for step in steps)
     started = ("write.prove",) if alone else ("node.start", "nodes.start")

@@ -311,6 +311,7 @@ class KubeProvider(KubePods):
     describe_archive = _delegate(lambda kube: kube.data_dir.describe_archive)
     archive = _delegate(lambda kube: kube.data_dir.archive)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
+    data_files = _delegate(lambda kube: kube.data_dir.data_files)
     describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)
     unarchive = _delegate(lambda kube: kube.data_dir.unarchive)
     restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)

@@ -47,6 +47,10 @@ class LocalArchive:
         archived = held.empty and not local.spec.initial_cluster
         return replace(held, archived=self._last_archive(node)) if archived else held
 
+    def data_files(self, node: str) -> LocalFiles:
+        """Return the database and WAL files of a node; see `HasDataFiles`."""
+        return LocalFiles(self._cluster.node(node).data_dir)
+
     def _last_archive(self, node: str) -> str:
         """Return the path of a node's newest archive, or an empty string."""
         archives = [note.parent for note in (self.directory / ASIDE).glob(f"{node}-*/{NOTE}")]

@@ -14,7 +14,7 @@ from etcdtui.providers.capabilities import Release
 
 if TYPE_CHECKING:
     from etcdtui.model.upgrade_settings import Setting
-    from etcdtui.providers.data_dir import StoredData
+    from etcdtui.providers.data_dir import DataFiles, StoredData
     from etcdtui.providers.disks import Disk
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
@@ -98,6 +98,10 @@ class NodeCapabilities:
     def inspect_data(self, node: str) -> StoredData:
         """Describe the contents of a stopped node's data directory."""
         return self._host(node).data_dir.inspect()
+
+    def data_files(self, node: str) -> DataFiles:
+        """Return the database and WAL files of a node. See `HasDataFiles`."""
+        return self._host(node).data_dir.data_files()
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         """Return the file systems that a restore writes to. See `HasDisks`."""

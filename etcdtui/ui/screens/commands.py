@@ -49,6 +49,7 @@ SYNONYMS: Mapping[str, str] = {
     "action.disarm-alarm": "alarm clear",
     "action.restore": "backup import",
     "action.recover-quorum": "disaster force-new-cluster",
+    "action.salvage": "corrupt rescue repair wal",
     "health": "check status doctor diagnose pulse",
     "details": "describe show info",
     "log": "logs journal tail",

@@ -358,11 +358,15 @@ class DataDir:
             raise self._pods.no_shell_error()
         return self._inspect(self._pods.create(node))
 
-    def _inspect(self, helper: Helper) -> StoredData:
-        def read(argv: Sequence[str]) -> bytes:
-            return b"".join(self._pods.stream(helper, argv))
+    def data_files(self, node: str) -> ShellFiles:
+        """Return the database and WAL files on a stopped pod's volume; see `HasDataFiles`."""
+        return self._files(self._pods.create(node))
 
-        return inspect(helper.node, ShellFiles(helper.place.data_dir, read))
+    def _files(self, helper: Helper) -> ShellFiles:
+        return ShellFiles(helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)))
+
+    def _inspect(self, helper: Helper) -> StoredData:
+        return inspect(helper.node, self._files(helper))
 
     def describe_read_database(self, node: str) -> str:
         """Describe the commands that read the database."""

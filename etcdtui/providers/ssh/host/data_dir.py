@@ -103,6 +103,10 @@ class DataDir:
 
     def inspect(self) -> StoredData:
         """Describe the contents of a stopped etcd's data directory. Read-only."""
+        return inspect(self.host.name, self.data_files())
+
+    def data_files(self) -> ShellFiles:
+        """Return read-only access to the database and the WAL."""
         host = self.host
         if not host.probed:
             host.probe()
@@ -110,7 +114,7 @@ class DataDir:
             raise NotOffered(f"{host.name}: its data is in a container")
         path = self._full_path()
         wal = host.etcd.settings.get("wal-dir", "")
-        return inspect(host.name, ShellFiles(path, lambda argv: self.files.run(argv).out, wal))
+        return ShellFiles(path, lambda argv: self.files.run(argv).out, wal)
 
     def require(self) -> str:
         """Make an added member list only itself in initial-cluster, so that it cannot start

@@ -1,0 +1,132 @@
+"""Loads the readable records of a database into a `Store`, and notes which revisions are missing."""
+
+from __future__ import annotations
+
+import contextlib
+from bisect import bisect_left
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from etcdtui.etcd.salvage.pages import DamagedFile, Item
+from etcdtui.etcd.salvage.store import BUCKETS, TOMBSTONE, Store, decode
+from etcdtui.etcd.storage.database import BUCKET
+
+END = 1 << 62
+"""Higher than any revision."""
+
+
+@dataclass(slots=True)
+class DatabaseDamage:
+    """The parts of a database that could not be read."""
+
+    holes: list[tuple[int, int]] = field(default_factory=list)
+    """The readable revisions before and after each unreadable part of the key bucket."""
+    buckets: set[bytes] = field(default_factory=set)
+    """The other buckets that are incomplete."""
+    meta_page: bool = False
+    """Whether a meta page is unusable, so that the other one was used."""
+    no_tree: bool = False
+    """Whether neither meta page leads to the buckets, so that only leaf pages were read."""
+
+    @property
+    def has_end(self) -> bool:
+        """Whether the last revision of the database is known."""
+        return not self.holes or self.holes[-1][1] != END
+
+
+def load_database(file: DamagedFile, store: Store) -> DatabaseDamage:
+    """Load everything that is reachable from a meta page, then fill the holes from other leaf pages."""
+    roots = [_bucket_headers(file.walk(root)) for root in file.roots]
+    damage = DatabaseDamage(meta_page=len(roots) < 2 or not roots[0], no_tree=not any(roots))
+    if damage.no_tree:
+        # Free pages hold earlier versions of the root page.
+        roots = [max(map(_bucket_headers, file.leaves()), key=lambda root: _applied(file, root), default={})]
+    headers = next(filter(None, roots), {})
+    for name in BUCKETS:
+        for item in file.bucket(headers[name]) if name in headers else ():
+            if item is not None and _belongs_to(name, item):
+                store.put(name, item.key, item.value)
+            else:
+                damage.buckets.add(name)
+    if damage.no_tree:
+        damage.holes.append((0, END))
+        damage.buckets.update(() if headers else BUCKETS)
+    else:
+        _load_keys(file.bucket(headers[b"key"]), store, damage)
+    if damage.holes:
+        _fill_holes(file, store, damage.holes)
+    return damage
+
+
+def _bucket_headers(items: Iterable[Item | None]) -> dict[bytes, bytes]:
+    """Return the buckets in a root page by name; empty if it is damaged or another kind of page."""
+    headers = {}
+    for item in items:
+        if item is None or item.flags != BUCKET:
+            return {}
+        headers[item.key] = item.value
+    return headers if {b"key", b"meta"} <= headers.keys() else {}
+
+
+def _applied(file: DamagedFile, headers: dict[bytes, bytes]) -> bytes:
+    items = file.bucket(headers[b"meta"]) if headers else ()
+    return next((item.value for item in items if item and item.key == b"consistent_index"), b"")
+
+
+def _belongs_to(bucket: bytes, item: Item) -> bool:
+    """Return whether an item is valid in a bucket. etcd panics on an invalid lease, user or role."""
+    try:
+        if bucket == b"lease":
+            return len(item.key) == 8 and decode(item.value).get(1) == int.from_bytes(item.key)
+        return bucket not in (b"authUsers", b"authRoles") or decode(item.value).get(1) == item.key
+    except ValueError:
+        return False
+
+
+def _record(item: Item | None) -> tuple[int, int, bytes, bool, int, bytes] | None:
+    """Return the arguments of `Store.add_record`; None unless the item is a valid change of a key."""
+    if item is None or item.key[8:9] != b"_" or len(item.key) < 17 or item.key[17:] not in (b"", TOMBSTONE):
+        return None
+    main, sub, deleted = int.from_bytes(item.key[:8]), int.from_bytes(item.key[9:17]), len(item.key) > 17
+    with contextlib.suppress(ValueError):
+        fields = decode(item.value)
+        valid = all(
+            number <= 6 and isinstance(v, bytes) == (number in (1, 5)) for number, v in fields.items()
+        )
+        if valid and max(main, sub) < END and (deleted or not fields or fields.get(3) == main):
+            return main, sub, fields.get(1, b""), deleted, fields.get(6, 0), item.value
+    return None
+
+
+def _load_keys(items: Iterable[Item | None], store: Store, damage: DatabaseDamage) -> None:
+    compacted, last, broken = store.compacted, (1, 0), False
+    for item in items:
+        record = _record(item)
+        if item is None or record is None or record[:2] <= last:
+            broken = True
+            continue
+        main, sub = record[:2]
+        # After the compacted revision, no revision is skipped.
+        follows = main <= compacted or (main, sub) in ((main, last[1] + 1), (max(last[0], compacted) + 1, 0))
+        if broken or not follows:
+            damage.holes.append((last[0], main))
+        store.add_record(*record)
+        last, broken = (last, True) if item.suspect else ((main, sub), False)
+    if broken:
+        damage.holes.append((last[0], END))
+
+
+def _fill_holes(file: DamagedFile, store: Store, holes: list[tuple[int, int]]) -> None:
+    """Look for the missing revisions in all leaf pages. A record never changes, so any copy of it is right.
+
+    But a free page can hold a record that was compacted, and then a deleted key can come back.
+    """
+    ends = [end for _, end in holes]
+    for items in file.leaves():
+        for item in items:
+            index = bisect_left(ends, main := int.from_bytes(item.key[:8]))
+            if index == len(holes) or main < holes[index][0] or not (record := _record(item)):
+                continue
+            known = store.value("SELECT 1 FROM records WHERE main = ? AND sub = ?", *record[:2])
+            if not known and not item.suspect:
+                store.add_record(*record)

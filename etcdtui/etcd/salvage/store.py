@@ -1,0 +1,157 @@
+"""etcd's buckets in a temporary SQLite file, so that memory does not grow with the database."""
+
+from __future__ import annotations
+
+import sqlite3
+import struct
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from etcdtui.etcd.salvage.pages import write_database
+from etcdtui.model import wire
+
+BUCKETS = (
+    b"alarm", b"auth", b"authRoles", b"authUsers", b"cluster", b"lease",
+    b"members", b"members_removed", b"meta",
+)  # fmt: skip
+"""All buckets except ``key``."""
+TOMBSTONE = b"t"
+"""The suffix of the revision of a deletion."""
+_SCHEMA = """
+PRAGMA synchronous = OFF;
+PRAGMA cache_size = -8000;
+CREATE TABLE records (
+    main INTEGER, sub INTEGER, key BLOB, deleted INTEGER, lease INTEGER, data BLOB, UNIQUE (main, sub)
+);
+CREATE INDEX by_key ON records (key, main, sub, deleted, lease);
+CREATE TABLE live (key BLOB PRIMARY KEY, record INTEGER, lease INTEGER) WITHOUT ROWID;
+CREATE INDEX by_lease ON live (lease) WHERE lease != 0;
+CREATE TABLE items (bucket BLOB, key BLOB, value BLOB, PRIMARY KEY (bucket, key));
+CREATE TABLE entries (id INTEGER PRIMARY KEY, term INTEGER, data BLOB);
+BEGIN;
+"""
+_IS_LATEST = """(main, sub) = (
+    SELECT main, sub FROM records WHERE key = r.key AND main <= :revision ORDER BY main DESC, sub DESC LIMIT 1
+)"""
+
+
+def decode(data: bytes) -> dict[int, Any]:
+    """Return the fields of a protobuf message by number. Raises ValueError."""
+    return {number: value for number, _, value in wire.fields(data)}
+
+
+def repeated(data: bytes, field: int) -> list[bytes]:
+    """Return all values of a repeated field."""
+    return [value for number, _, value in wire.fields(data) if number == field]
+
+
+def encode(*fields: tuple[int, int | bytes]) -> bytes:
+    """Return a protobuf message. Like etcd, it omits empty fields."""
+    return b"".join(
+        _varint(number << 3) + _varint(value)
+        if isinstance(value, int)
+        else _varint(number << 3 | wire.BYTES) + _varint(len(value)) + value
+        for number, value in fields
+        if value
+    )
+
+
+def _varint(value: int) -> bytes:
+    value &= (1 << 64) - 1
+    encoded = bytearray()
+    while value > 127:
+        encoded.append(value & 127 | 128)
+        value >>= 7
+    return bytes((*encoded, value))
+
+
+def revision_key(main: int, sub: int = 0) -> bytes:
+    """Return a revision as etcd stores it."""
+    return struct.pack(">QcQ", main, b"_", sub)
+
+
+class Store:
+    """The tables are ``records`` (the key bucket), ``items`` (other buckets), ``entries`` (the WAL) and
+    ``live`` (the keys at one revision).
+    """
+
+    def __init__(self, path: Path) -> None:
+        self._connection = sqlite3.connect(path, isolation_level=None)
+        self._connection.executescript(_SCHEMA)
+        self.sql = self._connection.execute
+
+    def close(self) -> None:
+        """Close the file."""
+        self._connection.close()
+
+    def value(self, query: str, *parameters: object) -> Any:
+        """Return the first column of the first row; None if there is no row."""
+        row = self.sql(query, parameters).fetchone()
+        return row[0] if row else None
+
+    def get(self, bucket: bytes, key: bytes) -> bytes | None:
+        """Return an item of a bucket."""
+        value: bytes | None = self.value("SELECT value FROM items WHERE bucket = ? AND key = ?", bucket, key)
+        return value
+
+    def put(self, bucket: bytes, key: bytes, value: bytes | None) -> None:
+        """Set an item of a bucket. None deletes it."""
+        if value is None:
+            self.sql("DELETE FROM items WHERE bucket = ? AND key = ?", (bucket, key))
+        else:
+            self.sql("REPLACE INTO items VALUES (?, ?, ?)", (bucket, key, value))
+
+    def clear(self, bucket: bytes) -> None:
+        """Delete all items of a bucket."""
+        self.sql("DELETE FROM items WHERE bucket = ?", (bucket,))
+
+    def items(self, bucket: bytes) -> Iterator[tuple[bytes, bytes]]:
+        """Yield the items of a bucket in order."""
+        yield from self.sql("SELECT key, value FROM items WHERE bucket = ? ORDER BY key", (bucket,))
+
+    def count(self, bucket: bytes) -> int:
+        """Return the number of items in a bucket."""
+        return int(self.value("SELECT count(*) FROM items WHERE bucket = ?", bucket))
+
+    def number(self, bucket: bytes, key: bytes) -> int:
+        """Return an item that is an integer or a revision; 0 if it is missing."""
+        return int.from_bytes((self.get(bucket, key) or b"")[:8]) & (1 << 62) - 1
+
+    @property
+    def compacted(self) -> int:
+        """The revision of the last compaction, finished or not."""
+        return max(self.number(b"meta", b"scheduledCompactRev"), self.number(b"meta", b"finishedCompactRev"))
+
+    @property
+    def revision(self) -> int:
+        """The last revision."""
+        return max(self.value("SELECT max(main) FROM records") or 1, self.compacted)
+
+    def add_record(
+        self, main: int, sub: int, key: bytes, deleted: bool, lease: int, data: bytes
+    ) -> int | None:
+        """Store one change of a key and return its row ID."""
+        row = (main, sub, key, deleted, wire.signed(lease), data)
+        return self.sql("REPLACE INTO records VALUES (?, ?, ?, ?, ?, ?)", row).lastrowid
+
+    def load_live(self, revision: int) -> None:
+        """Fill the table ``live`` with the keys at a revision."""
+        self.sql("DELETE FROM live")
+        # The record without a key is the marker of `etcdutl snapshot restore --bump-revision`.
+        self.sql(
+            "INSERT INTO live SELECT key, rowid, lease FROM records r INDEXED BY by_key "  # noqa: S608
+            f"WHERE main <= :revision AND NOT deleted AND key != x'' AND {_IS_LATEST}",
+            {"revision": revision},
+        )
+
+    def write(self, path: Path) -> None:
+        """Write everything as a bbolt file, without the history that was compacted."""
+        rows = self.sql(
+            "SELECT main, sub, deleted, data FROM records r "  # noqa: S608
+            f"WHERE main >= :revision OR (NOT deleted AND {_IS_LATEST}) ORDER BY main, sub",
+            {"revision": self.compacted},
+        )
+        records = ((revision_key(main, sub) + TOMBSTONE * deleted, data) for main, sub, deleted, data in rows)
+        with path.open("wb") as stream:
+            write_database(stream, {b"key": records, **{name: self.items(name) for name in BUCKETS}})

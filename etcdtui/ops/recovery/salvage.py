@@ -1,0 +1,231 @@
+"""The action that rebuilds a cluster from the readable data of damaged members.
+
+Planning copies the data to this machine and writes the snapshot, so that the review can show what was saved.
+The volume of a pod can be read only while the pod is stopped, so there a first plan only stops the nodes.
+The same applies to a cluster that still accepts writes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, UsageError
+from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.quorum import is_healthy_voter
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops import nodes
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
+from etcdtui.ops.engine.data_checks import quorum_to_elect
+from etcdtui.ops.engine.executors import Context, executor, startable
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.recovery import actions as recovery_actions
+from etcdtui.ops.recovery import salvage_file
+from etcdtui.ops.recovery import steps as recovery_steps
+from etcdtui.ops.recovery.disk_space import space_checks
+from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.restore_source import restore_source
+from etcdtui.ops.recovery.steps import Pair
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.data_dir import DataFiles
+from etcdtui.providers.orchestrated import Orchestrated
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.salvage.rescue import Rescued
+
+
+@guard("salvage-needed")
+def _salvage_needed(args: Args, snapshot: ClusterSnapshot) -> Answer:
+    """Refuse if the cluster has a quorum, or could have one without a salvage.
+
+    Args: ``node``; ``intact``, the other nodes in whose data no damage was found.
+    """
+    quorum, name = quorum_to_elect(snapshot), sanitize(args["node"])
+    healthy = [row for row in snapshot.voters if is_healthy_voter(snapshot, row)]
+    if sum(row.node is None or row.node.name != args["node"] for row in healthy) >= quorum:
+        return Answer(False, f"the other members have quorum: `etcdtui replace-member {name}` loses nothing")
+    if len(healthy) >= quorum:
+        return Answer(False, "the cluster is serving clients: salvage it only if its data is wrong", True)
+    hidden = (State.UNKNOWN, State.NOT_PERMITTED)
+    usable = [
+        row.name
+        for row in snapshot.rows
+        if row.reading.answered
+        or (row.node is not None and row.node.name in args["intact"])
+        or (row.state in hidden and (row.node is None or row.node.name != args["node"]))
+    ]
+    if len(usable) >= quorum:
+        text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
+        return Answer(False, f"{text}: start them, then use `etcdtui replace-member {name}`", True)
+    return Answer(True, "too few undamaged members are left for a quorum")
+
+
+def _files(provider: Provider, node: str) -> DataFiles:
+    return cast("HasDataFiles", provider).data_files(node)
+
+
+def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
+    """Return the steps that stop all nodes, including failed ones that a service manager would restart."""
+    if isinstance(provider, Orchestrated):
+        return recovery_steps.stop_steps(provider, pairs)
+    answering = [pair for pair in pairs if pair[0] is not None and pair[0].reading.answered]
+    looping = [pair for pair in pairs if pair not in answering and pair[1].run_state is not RunState.STOPPED]
+    return (
+        *(nodes.bare_stop(row, node, startable(provider).describe_stop(node.name)) for row, node in looping),
+        *recovery_steps.stop_steps(provider, answering, healthy=False),
+    )
+
+
+def _with_guard(steps: Sequence[Step], check: Check) -> tuple[Step, ...]:
+    return (replace(steps[0], guards=(check, *steps[0].guards)), *steps[1:])
+
+
+def plan_salvage(request: Request) -> Plan:
+    """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
+    provider, name = request.provider, target(request, "salvage")[1].name
+    needed = Check("salvage-needed", {"node": name, "intact": []})
+    answer = _salvage_needed(needed.args, request.snapshot)
+    if not answer.ok and not answer.overridable:
+        raise GuardRefused(answer.reason)
+    pairs = recovery_steps.pairs_of(request)
+    recovery_actions.require_all_managed(request)
+    has_pods = isinstance(provider, Orchestrated) and any(
+        node.run_state is not RunState.STOPPED for _, node in pairs
+    )
+    # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
+    if has_pods or request.snapshot.leader_id is not None or request.reader is None:
+        steps = (*recovery_steps.dry_run_step(provider), *_stop_steps(provider, pairs))
+        steps = steps or (nodes.bare_stop(*pairs[0]),)
+        consequences = (
+            "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
+            "a second review follows, which shows what can be saved; in the console, run salvage again",
+        )
+        title = f"stop all nodes to read the data of {sanitize(name)}"
+        return make_plan(request, SALVAGE.id, title, _with_guard(steps, needed), consequences, ())
+    return _plan_restore(request, pairs, name)
+
+
+def _salvage_nodes(
+    provider: Provider, names: Sequence[str], work: Path
+) -> tuple[dict[str, Rescued], dict[str, str]]:
+    """Salvage each node into a numbered file. Returns the results, and the errors of the other nodes."""
+    results, errors = {}, {}
+    for number, name in enumerate(names):
+        try:
+            results[name] = salvage_file.salvage_copy(_files(provider, name), work / f"{number}.db")
+        except EtcdtuiError as error:
+            errors[name] = f"{sanitize(name)}: {error}"
+    if not results:
+        raise NodeError("; ".join(errors.values()))
+    return results, errors
+
+
+def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
+    provider, all_names = request.provider, [node.name for _, node in pairs]
+    names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
+    default_directory = snapshots.directory_for(request.snapshot.name)
+    directory = Path(request.options.get("directory") or default_directory).absolute()
+    with salvage_file.work_directory(directory) as work:
+        results, errors = _salvage_nodes(provider, names, work)
+        best = _best(results, request.snapshot.cluster_id)
+        rescued, database = results[best], work / f"{names.index(best)}.db"
+        # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
+        path = directory / f"salvaged-{rescued.revision}-{snapshots.check(database)[1][:8]}.db"
+        salvage_file.save_snapshot(database, path)
+
+    failed = {node.name for _, node in pairs if node.run_state is RunState.FAILED}
+    intact = [name for name, result in results.items() if not result.damage and name not in {named, *failed}]
+    needed = Check("salvage-needed", {"node": named, "intact": intact})
+    source = restore_source(request, path, all_names, {})
+    check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))
+    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", BUMP)
+    confirm = Step(
+        verb="salvage.confirm",
+        args={"node": best, "revision": rescued.revision, "keys": rescued.keys, "directory": str(directory)},
+        title=f"check that the data of {sanitize(best)} is still as reviewed",
+        call="copy member/snap/db and the WAL to this machine again, and salvage the copy",
+    )
+    # Without the stop for pods, which are stopped already: its undo would start them again.
+    stops = () if isinstance(provider, Orchestrated) else _stop_steps(provider, pairs)
+    restore = [step for step in rebuild.steps if step.verb not in ("node.stop", "nodes.stop")]
+    steps = (
+        *_with_guard([check], needed),
+        *recovery_steps.dry_run_step(provider),
+        *_with_guard([*stops, confirm], needed),
+        *restore,
+        *recovery_actions.compare_steps(rebuild.founds, source, BUMP),
+    )
+    consequences = (
+        *salvage_file.describe(rescued),
+        *salvage_file.compare_with_backup(rescued, filter(None, (default_directory, request.kept.to))),
+        *(_runner_up(name, result) for name, result in results.items() if name != best),
+        *(f"warning: not readable: {error}" for error in errors.values()),
+        *recovery_steps.absent_sentences(request),
+        f"the snapshot is {path}",
+        *recovery_actions.restore_consequences(rebuild.founds, pairs),
+    )
+    title = f"salvage {plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
+    plan = make_plan(request, SALVAGE.id, title, steps, consequences, (), dangerous=True)
+    clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
+    first_start = recovery_actions.first_start(steps)
+    return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
+
+
+def _best(results: Mapping[str, Rescued], cluster_id: int | None) -> str:
+    """Return the node with the newest data that has no holes, otherwise the one with the most keys."""
+    # A spare host may still hold the data of another cluster. The named node has the first result.
+    cluster_id = cluster_id or next(iter(results.values())).cluster_id
+    ours = {name: r for name, r in results.items() if not cluster_id or r.cluster_id in (0, cluster_id)}
+    if not ours:
+        raise UsageError(f"the data belongs to another cluster than {cluster_id:x}", "check the profile")
+
+    def rank(name: str) -> tuple[int, ...]:
+        result = ours[name]
+        return (0, result.keys, result.revision) if result.holes or not result.keys else (1, result.revision)
+
+    return max(ours, key=rank)
+
+
+def _runner_up(name: str, result: Rescued) -> str:
+    holes = ", with earlier writes missing" * bool(result.holes)
+    figures = f"{plural(result.keys, 'key')} at revision {result.revision}{holes}"
+    return f"not used: {sanitize(name)} has {figures}; to use it, salvage it with --only"
+
+
+@executor("salvage.confirm")
+def _confirm(args: Args, context: Context) -> str:
+    """Fail if a node has accepted writes since the review. Args: ``node``, ``revision``, ``keys``,
+    ``directory`` for temporary files.
+    """
+    with salvage_file.work_directory(Path(args["directory"])) as work:
+        now = salvage_file.salvage_copy(_files(context.provider, args["node"]), work / "again.db")
+    figures = f"{sanitize(args['node'])} has {plural(now.keys, 'key')} at revision {now.revision}"
+    if (now.revision, now.keys) != (args["revision"], args["keys"]):
+        raise NodeError(f"the data has changed since the review: {figures}", "run salvage again")
+    return figures
+
+
+SALVAGE = Action(
+    id="salvage",
+    title="Salvage damaged data",
+    help="Save the readable data of a damaged member, and rebuild the cluster from it",
+    scope=Scope.NODE,
+    offered=lambda provider: recovery_steps.can_recover(provider) and isinstance(provider, HasDataFiles),
+    plan=plan_salvage,
+    fields=(
+        Field("only", "Only this node", Kind.BOOL, "use its data even if another node has better data"),
+        Field(
+            name="directory",
+            label="Snapshot directory",
+            kind=Kind.PATH,
+            help="for the snapshot and temporary copies",
+            default=lambda request: str(snapshots.directory_for(request.snapshot.name)),
+        ),
+    ),
+    group="maintenance",
+)

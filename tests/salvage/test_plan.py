@@ -1,0 +1,72 @@
+"""Salvages local clusters of real etcd through the plan engine."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+
+from etcdtui.errors import GuardRefused
+from etcdtui.ops.recovery.executors import BUMP
+from tests.providers.local.support import etcdctl, wait_until
+from tests.salvage.damage import PAGE
+from tests.support.consoles import cluster, console, do, done, prepare, ready
+
+pytestmark = pytest.mark.timeout(180)
+
+
+def database_of(provider, name):
+    return Path(provider.data_files(name).path) / "member/snap/db"
+
+
+def damage_database(provider, name):
+    with database_of(provider, name).open("r+b") as stream:
+        os.pwrite(stream.fileno(), bytes(20 * PAGE), 2 * PAGE)
+
+
+def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path):
+    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        etcdctl(provider, "put", "color", "blue")
+        stop = prepare(session, "salvage", "n1")
+        assert "is serving clients" in session.execute(stop).message
+        done(session.execute(stop, override="demo"))
+        stale = prepare(session, "salvage", "n1")
+        done(do(session, "start-node", "n1"))
+        etcdctl(provider, "put", "color", "red")
+        provider.kill_node("n1")
+        wait_until(lambda: session.fresh(3).node("n1").run_state.has_ended, "n1 has exited")
+        damage_database(provider, "n1")
+        damaged = database_of(provider, "n1").read_bytes()
+        assert "has changed since the review" in session.execute(stale).message
+        plan = prepare(session, "salvage", "n1")
+        assert plan.title.endswith(" from n1 (complete)")
+        done(session.execute(plan))
+        assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
+        assert session.fresh(3).answers[0].revision > BUMP
+        assert (provider.archived("n1", plan.id) / "member/snap/db").read_bytes() == damaged
+
+
+@pytest.mark.slow
+def test_best_member_is_taken_once_the_quorum_is_gone(tmp_path):
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        ready(session)
+        etcdctl(provider, "put", "color", "blue")
+        done(do(session, "stop-node", "n1"))
+        damage_database(provider, "n1")
+        with pytest.raises(GuardRefused, match="replace-member n1"):
+            prepare(session, "salvage", "n1")
+        etcdctl(provider, "put", "color", "red")
+        done(do(session, "stop-all", override="demo"))
+        refused = session.execute(prepare(session, "salvage", "n1"))
+        assert "n2, n3 may be able to form a quorum" in refused.message
+
+        damage_database(provider, "n2")
+        damage_database(provider, "n3")
+        assert " from n1 " in prepare(session, "salvage", "n1", {"only": True}).title
+        plan = prepare(session, "salvage", "n1")
+        assert " from n1 " not in plan.title and "may be incomplete" in plan.title
+        done(session.execute(plan))
+        ready(session)
+        assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
