@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import re
+import sys
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial
@@ -344,14 +345,12 @@ def opened_file(path: str, identity: str | None = None) -> Iterator[SnapshotFile
         identity: file with the secret key of an encrypted snapshot.
     """
     from etcdtui.ops.backups.files import readable as local
-    from etcdtui.ops.maintenance.snapshots import check
-    from etcdtui.providers.snapshot_file import SnapshotFile
+    from etcdtui.ops.recovery.salvage_file import readable_keys
 
-    with local(path, Path(identity).expanduser() if identity else None) as file:
-        if not file.is_dir():
-            check(file)
-        with contextlib.closing(SnapshotFile(file)) as keys:
-            yield keys
+    with local(path, Path(identity).expanduser() if identity else None) as file, readable_keys(file) as keys:
+        for warning in keys.warnings:
+            print(f"warning: {sanitize(warning)}", file=sys.stderr)
+        yield keys
 
 
 def _open_file(

@@ -104,6 +104,18 @@ def test_partial_result_says_so_and_recommends_a_better_backup(samples, cli, tmp
     assert read_values(tmp_path / "partial.db")
 
 
+def test_undelete_reads_a_damaged_snapshot_and_says_what_it_skipped(samples, cli, tmp_path):
+    sample = samples("young")
+    salvage(sample, sample.data_dir, tmp_path)
+    with (tmp_path / "rescued.db").open("r+b") as stream:
+        os.pwrite(stream.fileno(), bytes(8 * PAGE), 30 * PAGE)
+    files = tmp_path / "files"
+    result = cli("undelete", "/app/", "--from", str(tmp_path / "rescued.db"), "--to-files", str(files))
+    assert "may be incomplete: the database is damaged at revisions" in result.stderr
+    assert result.returncode == 0 and any(files.rglob("*"))
+    assert not list((tmp_path / "cache").rglob("*salvage*"))
+
+
 def test_bad_input_gets_one_line(samples, cli, tmp_path):
     data_dir, output = copy_data(samples("young").data_dir, tmp_path / "data"), str(tmp_path / "new.db")
     (tmp_path / "noise").write_bytes(random.Random(1).randbytes(50_000))

@@ -115,8 +115,8 @@ def readable_keys(path: Path) -> Iterator[SnapshotFile]:
             keys = SnapshotFile(copy)
             skipped = rescued.losses if path.is_dir() else rescued.holes or ("any value may be wrong",)
             keys.warnings = (
-                f"{error.message}; reading the {plural(rescued.keys, 'key')} that could be salvaged",
                 *(f"may be incomplete: {text}" for text in skipped),
+                f"{error.message}; reading the {plural(rescued.keys, 'key')} that could be salvaged",
             )
         yield stack.enter_context(contextlib.closing(keys))
 
