@@ -30,12 +30,14 @@ from etcdtui.providers.kube.statefulset.logs import PodLogs
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
 if TYPE_CHECKING:
+    from etcdtui.config.profiles import TlsPaths
     from etcdtui.providers.kube.statefulset.budgets import Budgets
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
     from etcdtui.providers.kube.statefulset.node_lock import Lease
     from etcdtui.providers.kube.statefulset.scaling import Scaling
     from etcdtui.providers.node_config import NodeConfig
+    from etcdtui.providers.tls_files import TlsLayout
 
 CONNECT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
@@ -331,6 +333,29 @@ class KubeProvider(KubePods):
         from etcdtui.providers.kube.statefulset.node_config import read_config
 
         return read_config(self.siblings.of(node), node)
+
+    def local_tls(self) -> TlsPaths | None:
+        """See `HasTlsFiles`."""
+        return self.profile.tls
+
+    def _client_secret(self) -> str:
+        return self.profile.tls_secret
+
+    def tls_layout(self, node: str) -> TlsLayout:
+        from etcdtui.providers.kube.statefulset.tls_files import read_layout
+
+        return read_layout(self.siblings.of(node), node, self._client_secret())
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        from etcdtui.providers.node_files import node_files
+        from etcdtui.providers.reissue import sign_with
+
+        return sign_with(node_files(self).read_file(node, key_path) or b"", data)
+
+    def refresh_mounts(self, node: str) -> None:
+        from etcdtui.providers.kube.statefulset.tls_files import refresh_mounts
+
+        refresh_mounts(self.siblings.of(node), node)
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
         profile = replace(self.profile, statefulset=name, namespace=namespace, bootstrap=None)

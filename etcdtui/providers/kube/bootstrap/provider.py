@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
@@ -116,6 +117,15 @@ class KubeBootstrapProvider(KubeProvider):
     def _client_tls(self) -> ClientTls | None:
         generated = self._store.client() if self.boot.tls is Tls.GENERATED else None
         return super()._client_tls() or generated
+
+    def local_tls(self) -> TlsPaths | None:
+        """Return the profile's TLS files, else the generated ones."""
+        is_generated = self.boot.tls is Tls.GENERATED and self._store.bundle[1].exists()
+        return self.profile.tls or (TlsPaths(*self._store.bundle) if is_generated else None)
+
+    def _client_secret(self) -> str:
+        generated = f"{self._manifests().name}-client" if self.boot.tls is Tls.GENERATED else ""
+        return super()._client_secret() or generated
 
     def _exists(self) -> bool:
         """Return whether the StatefulSet exists. Raises ProviderError."""
