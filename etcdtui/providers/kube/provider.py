@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
     from etcdtui.providers.kube.statefulset.node_lock import Lease
+    from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
     from etcdtui.providers.kube.statefulset.scaling import Scaling
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.tls_files import TlsLayout
@@ -307,6 +308,16 @@ class KubeProvider(KubePods):
     describe_replace_volume = _delegate(lambda kube: kube.scaling.describe_replace_volume)
     replace_volume = _delegate(lambda kube: kube.scaling.replace_volume)
 
+    read_file = _delegate(lambda kube: kube.reconfiguration.read_file)
+    check_files = _delegate(lambda kube: kube.reconfiguration.check_files)
+    replace_files = _delegate(lambda kube: kube.reconfiguration.replace_files)
+    restore_files = _delegate(lambda kube: kube.reconfiguration.restore_files)
+    preview_settings = _delegate(lambda kube: kube.reconfiguration.preview_settings)
+    apply_settings = _delegate(lambda kube: kube.reconfiguration.apply_settings)
+    running_settings = _delegate(lambda kube: kube.reconfiguration.running_settings)
+    settings_remarks = _delegate(lambda kube: kube.reconfiguration.settings_remarks)
+    revert_settings = _delegate(lambda kube: kube.reconfiguration.restore_files)
+
     nodes_locked = _delegate(lambda kube: kube.lease.nodes_locked)
     lock_nodes = _delegate(lambda kube: kube.lease.lock_nodes)
 
@@ -323,6 +334,13 @@ class KubeProvider(KubePods):
     restore_node = _delegate(lambda kube: kube.data_dir.restore_node)
     describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)
     read_database = _delegate(lambda kube: kube.data_dir.read_database)
+
+    @cached_property
+    def reconfiguration(self) -> Reconfiguration:
+        """Changes settings, ConfigMaps and Secrets."""
+        from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
+
+        return Reconfiguration(self)
 
     @cached_property
     def siblings(self) -> Siblings[KubeProvider]:

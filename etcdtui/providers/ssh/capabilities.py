@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.data_dir import DataFiles, StoredData
     from etcdtui.providers.disks import Disk
     from etcdtui.providers.node_config import NodeConfig
+    from etcdtui.providers.node_files import Changes, FileEdit
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
@@ -181,6 +182,44 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.replace_files import restore_files
 
         return restore_files(self._host(node).files, paths, backup_id)
+
+    # -- CanChangeSettings, HasAddresses -----------------------------------------------------------------
+
+    def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        return reconfigure.preview(self._host(node).files, changes)
+
+    def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        return reconfigure.apply(self._host(node).files, changes, paths, backup_id)
+
+    def revert_settings(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        return reconfigure.revert(self._host(node).files, paths, backup_id)
+
+    def running_settings(self, node: str) -> Mapping[str, str] | None:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        return reconfigure.running(self._host(node))
+
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        del node
+        return reconfigure.remarks(edits)
+
+    def node_addresses(self, node: str) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.node_config import host_addresses
+
+        return host_addresses(self._host(node))
+
+    def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host import reconfigure
+
+        return reconfigure.resolve(self._host(node), name)
 
     # -- Upgradable, OldStoreChecked -----------------------------------------------------------------------
 
