@@ -1,1 +1,1 @@
-"""Benchmarks against the peers in the same run: ratios, never absolute claims. Run with `make bench`."""
+"""Benchmarks that compare etcdtui with a peer in the same run. Run them with `make bench`."""

@@ -1,69 +1,75 @@
-"""`python -m bench`: runs all benchmarks, prints each row as it comes and keeps it (docs/measurements.md).
-
-`python -m bench PART...` runs some of them and leaves the other rows alone. What cannot run here is skipped,
-and the reason is said: ``ssh`` needs sshd, ``hosts`` root and the lab of tests/labs/hosts, ``kube`` root and
-that of tests/labs/kube.
-"""
+"""`python -m bench` runs the benchmarks. Only a complete run at full size updates docs/measurements.md."""
 
 from __future__ import annotations
 
+import argparse
+import os
 import sys
 import tempfile
+import time
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
-from bench import (
-    bootstrap,
-    bootstrap_hosts,
-    console,
-    fleet,
-    history,
-    keys,
-    kube,
-    metrics,
-    reading,
-    snapshot,
-    ssh,
-    stopping,
-    undelete,
-)
-from bench.result import HEAD, Row, save
+from bench import console, keys, kube, result, scale, snapshot, ssh, status, undelete
+from bench.measure import Row
 
-PARTS: dict[str, Callable[[Path], Iterator[Row]]] = {
-    "reading": reading.run, "stopping": stopping.run, "console": console.run,
-    "history": history.run, "metrics": metrics.run, "fleet": fleet.run, "keys": keys.run,
-    "snapshot": snapshot.run, "undelete": undelete.run, "ssh": ssh.run, "bootstrap": bootstrap.run,
-    "hosts": bootstrap_hosts.run, "kube": kube.run,
-}  # fmt: skip
-CANNOT_RUN = (pytest.skip.Exception, pytest.fail.Exception)
-"""What the tests' support raises where a program or a lab is missing; the second under ``CI=true``."""
+PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
+    "status": ("Status and single commands", status.run),
+    "console": ("Console", console.run),
+    "keys": ("Key browser", keys.run),
+    "undelete": ("Undelete and snapshots", undelete.run),
+    "snapshot": ("Undelete and snapshots", snapshot.run),
+    "scale": ("Operations and remote clusters", scale.run),
+    "ssh": ("Operations and remote clusters", ssh.run),
+    "kube": ("Operations and remote clusters", kube.run),
+}
+"""The topic of each part, and the function that takes a directory and whether to use small sizes."""
+UNAVAILABLE = (pytest.skip.Exception, pytest.fail.Exception)
+"""Raised by the test helpers if a binary or a lab is missing; the second one under ``CI=true``."""
 
 
-def main(wanted: Sequence[str]) -> int:
-    """Return 0 when every goal holds that could be looked at, 1 otherwise, 2 for a part that is none."""
-    if unknown := set(wanted) - PARTS.keys():
-        print(f"no such part: {', '.join(sorted(unknown))} (there are: {', '.join(PARTS)})", file=sys.stderr)
+def main(argv: Sequence[str]) -> int:
+    """Return 0 if every measured goal is met, 1 if one is missed or a part failed, and 2 for bad usage."""
+    parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
+    parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(PARTS)} (default: all)")
+    parser.add_argument("--quick", action="store_true", help="small sizes, to check that the parts work")
+    args = parser.parse_args(argv)
+    if unknown := set(args.parts) - PARTS.keys():
+        print(f"unknown part: {', '.join(sorted(unknown))} (use {', '.join(PARTS)})", file=sys.stderr)
         return 2
-    rows: list[Row] = []
-    broken = False
-    print(HEAD, flush=True)
-    with tempfile.TemporaryDirectory(prefix="etcdtui-bench-") as directory:
-        for name in wanted or PARTS:
-            place = Path(directory) / name
-            place.mkdir()
+    run, began, has_failed = result.Run(), time.monotonic(), False
+    for name in args.parts or PARTS:
+        topic, measure = PARTS[name]
+        with (
+            tempfile.TemporaryDirectory(prefix="etcdtui-bench-") as directory,
+            mock.patch.dict(os.environ, _environment(directory), clear=True),
+        ):
             try:
-                for row in PARTS[name](place):
-                    rows.append(row)
-                    print(row.line(), flush=True)
-                    save(rows, all_of_them=not wanted)
-            except CANNOT_RUN as reason:
+                for row in measure(Path(directory), args.quick):
+                    run.topics.setdefault(topic, []).append(row)
+                    run.loads.append(os.getloadavg()[0])
+                    print(f"{time.monotonic() - began:3.0f} s {result.table_line(row)}", flush=True)
+            except UNAVAILABLE as reason:
+                run.skipped[name] = str(reason)
                 print(f"{name}: skipped: {reason}", flush=True)
-            except Exception as error:  # noqa: BLE001  # the other parts can be measured all the same
-                broken = True
+            except Exception as error:  # noqa: BLE001  # the other parts can still be measured
+                has_failed = True
+                run.skipped[name] = f"it failed with {type(error).__name__}"
                 print(f"{name}: failed: {type(error).__name__}: {error}", flush=True)
-    return int(broken or not all(row.holds for row in rows))
+    run.seconds = time.monotonic() - began
+    if not (args.parts or args.quick):
+        result.save(run)
+    return int(has_failed or not all(row.is_met for rows in run.topics.values() for row in rows))
+
+
+def _environment(directory: str) -> dict[str, str]:
+    """Return an environment without the user's configuration. Bytecode is cached, as in an installation."""
+    excluded = ("ETCDCTL_", "ETCDTUI_CONFIG", "PYTHONDONTWRITEBYTECODE")
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(excluded)}
+    return inherited | {f"XDG_{name}_HOME": f"{directory}/home" for name in ("CONFIG", "STATE", "DATA")}
 
 
 if __name__ == "__main__":

@@ -1,163 +1,119 @@
-"""The console on a pseudo-terminal: first frame, bytes, kill to down, election to shown, idle cost."""
+"""The console on a pseudo-terminal.
+
+Except for the first frame, the console and its peer run at the same time and observe the same cluster.
+"""
 
 from __future__ import annotations
 
-import contextlib
-import statistics
-import subprocess
+import shutil
 import sys
-import tempfile
 import time
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import psutil
 
-from bench.reading import RawFanOut
-from bench.result import Row, at_most, bound
+from bench.measure import ETCDTUI, IMPORT_ETCD3, Row, etcdctl, interleave, medians
 from bench.terminal import Terminal
-from tests.support.etcd import EtcdCluster, Proc, running
+from tests.support.etcd import EtcdCluster, running
+from tests.support.tools import missing
 
-BARE = """
-from textual.app import App, ComposeResult
+WATCH = "`watch -n 1 etcdctl endpoint status`"
+BARE_APP = """
+from textual.app import App
 from textual.widgets import Static
 class Bare(App):
-    def compose(self) -> ComposeResult:
+    def compose(self):
         yield Static("BENCH-READY")
 Bare().run()
 """
-LIBRARIES = "import textual.app, textual.widgets, yaml, psutil, argparse, etcdtui.etcd.rpc.client; input()"
-"""What a console is made of; it loads gRPC's library once a member is in trouble, or its keys are read."""
+BARE_POLLING = f"""{IMPORT_ETCD3}
+import time
+while True:
+    for call in [client.maintenancestub.Status.future(etcdrpc.StatusRequest(), 20) for client in clients]:
+        call.result()
+    print("BENCH-READY", flush=True)
+    time.sleep(1 - time.monotonic() % 1)
+"""
 
 
-@contextlib.contextmanager
-def _console(
-    urls: list[str], home: Path, *flags: str, env: dict[str, str] | None = None
-) -> Iterator[Terminal]:
-    environ = {
-        "XDG_CONFIG_HOME": str(home),
-        "XDG_STATE_HOME": str(home),
-        "XDG_DATA_HOME": str(home),
-        **(env or {}),
-    }
-    argv = [sys.executable, "-m", "etcdtui", "launch", "--endpoints", ",".join(urls), *flags]
-    terminal = Terminal(argv, env=environ)
-    try:
-        yield terminal
-    finally:
-        terminal.close()
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    if not shutil.which("watch"):
+        missing("watch", "apt-get install procps")
+    with running(root / "cluster", 3, heartbeat_ms=100, election_ms=1000) as cluster:
+        launch = [*ETCDTUI, "launch", "--endpoints", ",".join(cluster.urls)]
+        figures = interleave(
+            lambda: _first_frame(launch, "Quit|quit"),
+            lambda: _first_frame([sys.executable, "-c", BARE_APP], "BENCH-READY"),
+            3 if quick else 9,
+            warm_up=True,
+        )
+        yield Row("first frame", "a bare Textual app", "ms", 1.25, *figures)
+        watch_argv = ["watch", "-n", "1", *etcdctl(*cluster.urls), "endpoint", "status"]
+        with closing(Terminal(launch)) as console, closing(Terminal(watch_argv)) as watch:
+            console.wait_for("3 of 3 voters healthy")
+            # Meanwhile the console finishes its start: the charts appear after a few seconds.
+            yield _fleet(root, cluster.urls, 10 if quick else 100, 3 if quick else 10)
+            yield _memory(console, cluster.urls)
+            yield from _idle(console, watch, 3 if quick else 15)
+            yield _crash(cluster, console, watch)
 
 
-def first_frame(urls: list[str], home: Path, rounds: int = 9) -> Row:
-    """From starting the program to its first full screen, against a bare Textual app."""
-    ours, bare = [], []
-    for _ in range(rounds + 1):
-        terminal = Terminal([sys.executable, "-c", BARE])
-        bare.append(terminal.wait_for("BENCH-READY") - terminal.began)
-        terminal.close()
-        with _console(urls, home) as console:
-            ours.append(console.wait_for("Quit|quit") - console.began)
-    # The first round only warms the caches.
-    return at_most(
-        "first frame, against a bare Textual app",
-        statistics.median(ours[1:]) * 1000, statistics.median(bare[1:]) * 1000, "ms", 1.25,
-    )  # fmt: skip
+def _first_frame(argv: list[str], pattern: str) -> float:
+    with closing(Terminal(argv)) as terminal:
+        return (terminal.wait_for(pattern) - terminal.began) * 1000
 
 
-def bytes_written(cluster: EtcdCluster, home: Path) -> list[Row]:
-    """What a quiet cluster costs the terminal, and what one changed cell costs."""
-    with _console(cluster.urls, home, "--refresh", "0.5") as console:
-        console.wait_for("leader")
-        console.quiet(3)
-        since = time.monotonic()
-        time.sleep(10)
-        unchanged = len(console.written(since, time.monotonic()))
-        costs = []
-        for number in range(10):
-            since = time.monotonic()
-            cluster.etcdctl("put", "bench", f"{number}")
-            time.sleep(1.5)
-            # A put moves the raft index and the applied index of every member: ten cells of five rows.
-            costs.append(len(console.written(since, time.monotonic())) / (2 * len(cluster.procs)))
-    return [
-        bound("bytes to the terminal in 20 unchanged ticks", unchanged, "bytes", 0),
-        bound("bytes to the terminal per changed cell", statistics.median(costs), "bytes", 200),
-    ]
+def _cpu_percent(terminals: tuple[Terminal, Terminal], duration: float) -> list[float]:
+    """Return the share of a core that each process and its children use during the same period."""
+    processes = [psutil.Process(terminal.process.pid) for terminal in terminals]
+    before = [sum(process.cpu_times()[:4]) for process in processes]
+    time.sleep(duration)
+    after = [sum(process.cpu_times()[:4]) for process in processes]
+    return [(end - start) / duration * 100 for start, end in zip(before, after, strict=True)]
 
 
-def idle_cost(urls: list[str], home: Path, seconds: float = 30) -> list[Row]:
-    """CPU and memory of a console that watches five quiet members every second."""
-    with _console(urls, home) as console:
-        console.wait_for("leader")
-        console.quiet(2)
-        process = psutil.Process(console.process.pid)
-        before = process.cpu_times()
-        time.sleep(seconds)
-        after = process.cpu_times()
-        cpu = (after.user + after.system - before.user - before.system) / seconds * 100
-        memory = process.memory_info().rss
-    libraries = subprocess.Popen([sys.executable, "-c", LIBRARIES], stdin=subprocess.PIPE)
-    try:
-        alone = psutil.Process(libraries.pid)
-        size = -1
-        while alone.memory_info().rss != size:
-            size = alone.memory_info().rss
-            time.sleep(0.5)
-    finally:
-        libraries.communicate(b"\n", timeout=10)
-    return [
-        bound("idle CPU, 5 members every second", cpu, "% core", 2),
-        at_most("memory, against the libraries, gRPC's included", memory / 1e6, size / 1e6, "MB", 1.3),
-    ]
-
-
-def _new_leader(cluster: EtcdCluster, dead: Proc, timeout: float = 15) -> tuple[float, int]:
-    """When the survivors first name a new leader, asked all the time over bare gRPC, and its term."""
-    raw = RawFanOut([p.client_url for p in cluster.procs if p is not dead])
-    try:
-        deadline = time.monotonic() + timeout
-        while time.monotonic() < deadline:
-            answers = raw.statuses()
-            for answer in answers:
-                if answer.leader == answer.header.member_id:
-                    return time.monotonic(), answer.raftTerm
-            time.sleep(0.003)
-        raise TimeoutError("no new leader")
-    finally:
-        raw.close()
-
-
-def crash(root: Path, home: Path, rounds: int = 5) -> list[Row]:
-    """From SIGKILL of the leader to its row saying down, and from the election to the new leader's line."""
-    downs, elections = [], []
+def _fleet(root: Path, urls: list[str], count: int, duration: float) -> Row:
+    """Poll one real cluster under many names."""
+    config = root / "fleet.yaml"
+    profiles = (f"  c{number}: {{kind: endpoints, endpoints: {urls}}}\n" for number in range(count))
+    config.write_text("profiles:\n" + "".join(profiles))
     with (
-        running(root, 5, heartbeat_ms=100, election_ms=1000) as cluster,
-        _console(cluster.urls, home) as console,
+        closing(Terminal([*ETCDTUI, "launch", "c*", "--config", str(config)])) as console,
+        closing(Terminal([sys.executable, "-c", BARE_POLLING, *urls * count])) as bare,
     ):
-        console.wait_for("leader")
-        console.quiet(2)
-        for _ in range(rounds):
-            leader = cluster.leader()
-            killed = time.monotonic()
-            leader.kill()
-            elected, term = _new_leader(cluster, leader)
-            downs.append(console.wait_for("down", since=killed) - killed)
-            # The timeline's line of the new term can only be drawn once the election is known.
-            elections.append(console.wait_for(f"leads in term {term}", since=killed) - elected)
-            leader.start()
-            cluster.wait_healthy()
-            console.quiet(2)
-    return [
-        bound("SIGKILL of the leader to its row on the screen, worst of 5", max(downs) * 1000, "ms", 150),
-        bound("election to the new leader on the screen, worst of 5", max(elections) * 1000, "ms", 150),
-    ]
+        console.wait_for(f"{count} healthy", 90)
+        bare.wait_for("BENCH-READY")
+        time.sleep(2)
+        figures = _cpu_percent((console, bare), duration)
+    work = f"CPU with {count} clusters of 3 members"
+    return Row(work, "a loop of Status requests with etcd3", "% of a core", 2, 1, *figures)
 
 
-def run(root: Path) -> Iterator[Row]:
-    """Every row of this module."""
-    home = Path(tempfile.mkdtemp(dir=root))
-    with running(root / "five", 5) as cluster:
-        yield first_frame(cluster.urls, home)
-        yield from bytes_written(cluster, home)
-        yield from idle_cost(cluster.urls, home)
-    yield from crash(root / "crash", home)
+def _memory(console: Terminal, urls: list[str]) -> Row:
+    script = f"{IMPORT_ETCD3}\nfor client in clients: client.status()\n{BARE_APP}"
+    with closing(Terminal([sys.executable, "-c", script, *urls])) as bare:
+        bare.wait_for("BENCH-READY")
+        time.sleep(2)
+        figures = [psutil.Process(side.process.pid).memory_info().rss / 1e6 for side in (console, bare)]
+    return Row("memory", "a bare Textual app with etcd3 connections", "MB", 1.3, 1, *figures)
+
+
+def _idle(console: Terminal, watch: Terminal, duration: float) -> Iterator[Row]:
+    began = time.monotonic()
+    yield Row(
+        "CPU with an idle cluster", WATCH, "% of a core", 1, 1, *_cpu_percent((console, watch), duration)
+    )
+    written = (len(side.written(began, began + duration)) / duration for side in (console, watch))
+    yield Row("terminal output with an idle cluster", WATCH, "bytes/s", 1, 1, *written)
+
+
+def _crash(cluster: EtcdCluster, console: Terminal, watch: Terminal) -> Row:
+    """Kill the leader. Both clocks start before the signal is sent."""
+    leader = cluster.leader()
+    began = time.monotonic()
+    leader.kill()
+    ours = console.wait_for("down", since=began) - began
+    peer = watch.wait_for("Failed|Error|error", since=began) - began
+    return Row("a killed leader is shown as down", WATCH, "ms", 0.1, *medians([ours * 1000], [peer * 1000]))

@@ -1,50 +1,109 @@
-"""A snapshot that is saved and verified, against `etcdctl snapshot save`, which does not read it again.
+"""Saving a snapshot, and reading one prefix of a large one.
 
-Ours has the checksum compared and etcd's own tool read the file, as always. Both write to the disk.
+Both sides are whole commands, and both verify the checksum before they read. The file is in the page cache.
 """
 
 from __future__ import annotations
 
-import os
+import shutil
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
-from bench.result import Row, at_most
-from tests.support.etcd import running
+from bench.measure import ETCDTUI, LARGE_QUOTA, Row, command, etcdctl, interleave, seconds
+from etcdtui.etcd.rpc import dial
+from etcdtui.providers.endpoints import target
+from tests.support.etcd import EtcdCluster, free_ports, running
 from tests.support.keys import QUICK, fill
 from tests.support.tools import etcd as binary
 
-SIZE = int(os.environ.get("BENCH_SAVED", "1000"))
-"""Megabytes."""
-_VALUE = 4000
-_ROUNDS = 3
+PREFIX, SECRETS = "/registry/secrets/", 1000
+POD = b"x" * 4000
+PODS_PER_TRANSACTION = 250
+WITH_PEAK_MEMORY = """
+import re, sys
+from etcdtui.cli import main
+code = main()
+# ru_maxrss would start at the value of the parent process.
+print(re.search(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[1])
+sys.exit(code)
+"""
 
 
-def _seconds(root: Path, *argv: object) -> float:
-    """Seconds of a command."""
-    env = {**os.environ, **{f"XDG_{name}_HOME": str(root) for name in ("CONFIG", "STATE", "DATA")}}
-    began = time.perf_counter()
-    subprocess.run([str(word) for word in argv], check=True, capture_output=True, timeout=600, env=env)
-    return time.perf_counter() - began
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    size = 100_000_000 if quick else 2_000_000_000
+    small, large = root / "small.db", root / "large.db"
+    with running(root / "cluster", 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
+        url = cluster.urls[0]
+        fill(cluster, ((f"{PREFIX}ns/s-{number}".encode(), b"x" * 200) for number in range(SECRETS)))
+        pods = _grow(cluster, 0, size // 4)
+
+        def save(*argv: str) -> float:
+            small.unlink(missing_ok=True)
+            return seconds(command, *argv, small)
+
+        figures = interleave(
+            lambda: save(*ETCDTUI, "snapshot", "save", "--endpoints", url, "--file"),
+            lambda: save(*etcdctl(url), "snapshot", "save"),
+            1 if quick else 2,
+        )
+        yield Row(
+            f"save and verify a snapshot of {_size(small)}", "`etcdctl snapshot save`", "s", 1.2, *figures
+        )
+        _grow(cluster, pods, size)
+        command(*etcdctl(url), "snapshot", "save", large)
+    shutil.rmtree(root / "cluster")
+
+    peaks: list[float] = []
+    figures = interleave(
+        lambda: seconds(lambda: peaks.append(_read(large))), lambda: _read_with_etcd(large), 1
+    )
+    peer = "`etcdutl snapshot restore`, etcd, `etcdctl get`"
+    yield Row(f"read one prefix of a snapshot of {_size(large)}", peer, "s", 0.1, *figures)
+    yield Row(
+        "peak memory of that command", f"itself, with {_size(small)}", "MB", 1.2, 1, *peaks, _read(small)
+    )
 
 
-def run(root: Path) -> Iterator[Row]:
-    """Fill a member and save it some times, in turn with etcdctl; the quickest of each counts."""
-    with running(root / "cluster", 1, extra=[*QUICK, "--quota-backend-bytes=8000000000"]) as cluster:
-        for first in range(0, SIZE * 1_000_000 // _VALUE, 250):
-            some = range(first, first + 250)
-            fill(cluster, ((b"/registry/pods/ns/p-%07d" % number, b"x" * _VALUE) for number in some))
-        url, ours, peer = cluster.urls[0], [], []
-        save = (sys.executable, "-m", "etcdtui", "snapshot", "save", "--endpoints", url, "--file")
-        for _ in range(_ROUNDS):
-            peer.append(
-                _seconds(
-                    root, binary(tool="etcdctl"), "--endpoints", url, "snapshot", "save", root / "peer.db"
-                )
-            )
-            ours.append(_seconds(root, *save, root / "ours.db"))
-        what = f"a snapshot of {SIZE / 1000:g} GB, verified, against `etcdctl snapshot save`"
-        yield at_most(what, min(ours), min(peer), "s", 1.2)
+def _size(file: Path) -> str:
+    return f"{file.stat().st_size / 1e9:.2g} GB"
+
+
+def _grow(cluster: EtcdCluster, pods: int, size: int) -> int:
+    """Add pods until the database has a size in bytes; return their total number."""
+    with closing(dial(target(cluster.urls[0]))) as api:
+        while api.status(30).db_size < size:
+            numbers = range(pods, pods := pods + PODS_PER_TRANSACTION)
+            fill(cluster, ((b"/registry/pods/ns/p-%07d" % number, POD) for number in numbers))
+    return pods
+
+
+def _read(file: Path) -> float:
+    """Write the keys of the prefix to files; return the peak memory in MB, without child processes."""
+    files = file.with_suffix(".files")
+    output = command(
+        sys.executable, "-c", WITH_PEAK_MEMORY, "undelete", PREFIX, "--from", file, "--to-files", files
+    )
+    assert output.startswith(f"{SECRETS} keys"), output
+    return int(output.split()[-1]) * 1024 / 1e6
+
+
+def _read_with_etcd(file: Path) -> float:
+    """Return the seconds it takes to restore a snapshot, start etcd on it and get the prefix."""
+    client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
+    data = file.with_suffix(".etcd")
+    took = seconds(command, binary(tool="etcdutl"), "snapshot", "restore", file, "--data-dir", data)
+    argv = [binary(), f"--data-dir={data}", f"--listen-client-urls={client}", LARGE_QUOTA,
+            f"--advertise-client-urls={client}", f"--listen-peer-urls={peer}"]  # fmt: skip
+
+    def get() -> None:
+        timeouts = ("--dial-timeout=200s", "--command-timeout=200s")
+        assert command(*etcdctl(client), *timeouts, "get", PREFIX, "--prefix").count(PREFIX) == SECRETS
+
+    with subprocess.Popen(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as etcd:
+        try:
+            return took + seconds(get)
+        finally:
+            etcd.kill()

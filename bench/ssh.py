@@ -1,185 +1,133 @@
-"""etcd through a jump host: ours against ``ssh -J ... etcdctl``, against bare gRPC, and the first grid.
+"""Creating a cluster over SSH, and reading its status. Three sshd processes on loopback act as the hosts.
 
-Two sshds of this machine stand for the jump host and for every host; the way has no delay of its own, which
-is the hardest case for what ours adds to it.
+The peer works on all hosts in parallel, as etcdtui does. Both copy the same tarball to every host. etcdtui
+also checks ports, data directories, clocks and disks first.
 """
 
 from __future__ import annotations
 
-import statistics
-import subprocess
-import sys
+import contextlib
+import os
+import shlex
+import signal
+import tarfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from bench.result import Row, at_most, faster
-from bench.stopping import of_cluster
-from bench.terminal import Terminal
-from etcdtui.config.remote import SshProfile
-from etcdtui.providers.factory import open_provider
-from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.runtime.session import Session
-from tests.support.etcd import EtcdCluster, running
-from tests.support.sshd import Sshd, keygen, sshds
+import yaml
+
+from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
+from tests.support.etcd import free_ports
+from tests.support.sshd import USER, keygen, sshds
 from tests.support.tools import etcd as binary
+from tests.support.tools import release
 
-ROUNDS = 200
-HOSTS = (3, 10)
-DEADLINE = 120.0
-MINUTE = 60.0
+HOSTS = range(3)
+HEALTH_TIMEOUT = 60
 
 
-def run(root: Path) -> Iterator[Row]:
-    """Reading, a member's end, the first grid for each number of hosts, and a quiet minute."""
-    with sshds(root, 2) as servers, running(root, 1) as cluster:
-        key = keygen(root / "id")
-        for server in servers:
-            server.authorize(key)
-        known = root / "known_hosts"
-        known.write_text("".join(server.known_hosts_line for server in servers))
-        way = Way(root, servers[0], servers[1], key, known)
-        (root / "etcd.pid").write_text(f"{cluster.procs[0].pid}\n")
-        yield from _status(way, cluster)
-        yield from of_cluster("a member through SSH", cluster, watch=lambda: way.watched(cluster)).rows()
-        (root / "etcd.pid").write_text(f"{cluster.procs[0].pid}\n")
-        for count in HOSTS:
-            yield _first_grid(way, cluster, count)
-    with sshds(root, 2) as servers, running(root / "three", 3) as cluster:
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    with sshds(root, len(HOSTS), home=root) as servers, _stopping_members(root):
+        tarball = root / f"etcd-v{release()}-linux-amd64.tar.gz"
+        with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
+            for tool in ("etcd", "etcdctl"):
+                tar.add(binary(tool=tool), f"etcd-v{release()}-linux-amd64/{tool}")
+        key, known, config = keygen(root / "id"), root / "known_hosts", root / "ssh_config"
         for server in servers:
             server.authorize(key)
         known.write_text("".join(server.known_hosts_line for server in servers))
-        yield _quiet_minute(Way(root, servers[0], servers[1], key, known), cluster, root)
-
-
-class Way:
-    """A jump host, a host behind it under any number of names, and how ssh and ours are told."""
-
-    def __init__(self, root: Path, jump: Sshd, host: Sshd, key: Path, known: Path) -> None:
-        self.pid_file = str(root / "etcd.pid")
-        self.config = root / "ssh_config"
-        names = " ".join(f"h{i}" for i in range(max(HOSTS)))
-        self.config.write_text(
-            f"Host *\n IdentityFile {key}\n IdentitiesOnly yes\n UserKnownHostsFile {known}\n"
-            " HostName 127.0.0.1\n"
-            f"Host jump\n Port {jump.port}\nHost {names}\n Port {host.port}\n ProxyJump jump\n"
+        config.write_text(
+            f"Host *\n HostName 127.0.0.1\n IdentityFile {key}\n UserKnownHostsFile {known}\n User {USER}\n"
+            + "".join(f"Host h{n}\n Port {server.port}\n" for n, server in enumerate(servers))
         )
-
-    @contextmanager
-    def provider(self, count: int) -> Iterator[SshProvider]:
-        hosts = tuple(f"h{i}" for i in range(count))
-        # This machine may run other etcds.
-        profile = SshProfile(
-            name="bench", hosts=hosts, ssh_config=self.config, sudo=False, pid_file=self.pid_file
+        profile, urls = _write_profile(root / "ours", config, tarball)
+        figures = interleave(
+            lambda: seconds(command, *ETCDTUI, "bootstrap", *profile, "--yes"),
+            lambda: _bootstrap_with_ssh(root / "script", config, tarball),
+            1,
         )
-        opened = open_provider(profile)
-        assert isinstance(opened, SshProvider)
-        try:
-            yield opened
-        finally:
-            opened.close()
+        yield Row("bootstrap 3 members over SSH", "`scp` and `ssh`, in parallel", "s", 2, *figures)
 
-    @contextmanager
-    def watched(self, cluster: EtcdCluster) -> Iterator[SshProvider]:
-        """The provider on the member as it runs now."""
-        Path(self.pid_file).write_text(f"{cluster.procs[0].pid}\n")
-        with self.provider(1) as provider:
-            provider.connect(20)
-            yield provider
+        def status(n: int) -> None:
+            command("ssh", "-F", config, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
 
-    def ssh(self, host: str, *argv: str) -> None:
-        done = subprocess.run(
-            ["ssh", "-F", str(self.config), host, *argv],
-            stdin=subprocess.DEVNULL, capture_output=True, timeout=30, check=False,
+        figures = interleave(
+            lambda: seconds(command, *ETCDTUI, "status", *profile),
+            lambda: seconds(_on_all_hosts, status),
+            1 if quick else 5,
+        )
+        yield Row("`etcdtui status` of 3 SSH hosts", "`ssh HOST etcdctl`, in parallel", "s", 1, *figures)
+
+
+def _on_all_hosts(call: Callable[[int], None]) -> None:
+    with ThreadPoolExecutor(len(HOSTS)) as pool:
+        list(pool.map(call, HOSTS))
+
+
+def _write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object, ...], list[str]]:
+    """Return the arguments that select the new cluster, and its client URLs."""
+    ports = free_ports(2 * len(HOSTS))
+    members = [
+        {"host": f"h{n}", "name": f"m{n}", "address": "127.0.0.1", "client_port": ports[2 * n],
+         "peer_port": ports[2 * n + 1]}
+        for n in HOSTS
+    ]  # fmt: skip
+    bootstrap = {
+        "members": members, "run": "process", "release": {"version": release(), "tarball": str(tarball)},
+        "data_dir": f"{root}/data/{{name}}", "config_dir": f"{root}/etc", "install_dir": f"{root}/opt",
+    }  # fmt: skip
+    hosts = [member["host"] for member in members]
+    profile = {
+        "kind": "ssh",
+        "hosts": hosts,
+        "ssh_config": str(config),
+        "sudo": False,
+        "bootstrap": bootstrap,
+    }
+    root.mkdir()
+    (root / "config.yaml").write_text(yaml.safe_dump({"profiles": {"new": profile}}))
+    return ("new", "--config", root / "config.yaml"), [f"http://127.0.0.1:{port}" for port in ports[::2]]
+
+
+def _bootstrap_with_ssh(root: Path, config: Path, tarball: Path) -> float:
+    """Return the seconds it takes to copy, unpack and start etcd, until all members are healthy."""
+    urls, peers = ([f"http://127.0.0.1:{port}" for port in free_ports(len(HOSTS))] for _ in range(2))
+    initial = ",".join(f"m{n}={peer}" for n, peer in enumerate(peers))
+    (root / "data").mkdir(parents=True)
+
+    def install(n: int) -> None:
+        data = f"{root}/data/m{n}"
+        etcd = shlex.join([
+            "./etcd", "--name", f"m{n}", "--data-dir", data, "--initial-cluster", initial,
+            "--listen-client-urls", urls[n], "--advertise-client-urls", urls[n],
+            "--listen-peer-urls", peers[n], "--initial-advertise-peer-urls", peers[n],
+        ])  # fmt: skip
+        command("scp", "-q", "-F", config, tarball, f"h{n}:{root}/h{n}.tar.gz")
+        command(
+            "ssh", "-F", config, f"h{n}",
+            f"set -e; mkdir {root}/h{n}; cd {root}/h{n}; tar -xzf ../h{n}.tar.gz --strip-components=1; "
+            f"nohup {etcd} >{data}.log 2>&1 </dev/null & echo $! >{data}.pid",
         )  # fmt: skip
-        if done.returncode:
-            raise RuntimeError(done.stderr.decode())
+
+    with _stopping_members(root):
+        began = time.monotonic()
+        _on_all_hosts(install)
+        while time.monotonic() - began < HEALTH_TIMEOUT:
+            with contextlib.suppress(RuntimeError):
+                command(*etcdctl(*urls), "endpoint", "health")
+                return time.monotonic() - began
+    raise TimeoutError("the members of the script did not become healthy")
 
 
-def _median(call: Callable[[], object], rounds: int) -> float:
-    """Milliseconds."""
-    took = []
-    for _ in range(rounds):
-        began = time.perf_counter()
-        call()
-        took.append(time.perf_counter() - began)
-    return statistics.median(took) * 1000
-
-
-def _status(way: Way, cluster: EtcdCluster) -> list[Row]:
-    url = cluster.urls[0]
-    with way.provider(1) as provider:
-        provider.connect(20)
-        api = provider.dial(url)
-        api.status(5)
-        bare = api._inner  # type: ignore[attr-defined] # the gRPC endpoint itself, on the same tunnel
-        bare.status(5)
-        ours = _median(lambda: api.status(5), ROUNDS)
-        raw = _median(lambda: bare.status(5), ROUNDS)
-    ctl = str(binary(tool="etcdctl"))
-    theirs = _median(
-        lambda: way.ssh("h0", "env", "ETCDCTL_API=3", ctl, "--endpoints", url, "endpoint", "status"), 5
-    )
-    return [
-        faster("one status through a jump host, against ssh -J etcdctl", ours, theirs, "ms", 200),
-        at_most("one status through a jump host, against bare gRPC there", ours, raw, "ms", 1.3),
-    ]
-
-
-def _first_grid(way: Way, cluster: EtcdCluster, count: int) -> Row:
-    """From nothing to the first snapshot with an answer and every host looked at."""
-    url = cluster.urls[0]
-    ctl = str(binary(tool="etcdctl"))
-    began = time.perf_counter()
-    with way.provider(count) as provider:
-        session = Session(provider, profile="bench")
-        try:
-            provider.connect(30)
-            session.start()
-            while not session.fresh(5).answers:
-                if time.perf_counter() - began > DEADLINE:
-                    raise TimeoutError("no first grid")
-            ours = time.perf_counter() - began
-        finally:
-            session.close()
-
-    def loop() -> None:
-        for i in range(count):
-            way.ssh(f"h{i}", "env", "ETCDCTL_API=3", ctl, "--endpoints", url, "endpoint", "status")
-
-    return faster(
-        f"first grid of {count} hosts, against a loop of ssh", ours * 1000, _median(loop, 1), "ms", 1
-    )
-
-
-def _quiet_minute(way: Way, cluster: EtcdCluster, root: Path) -> Row:
-    """What a minute of a cluster at rest costs the line of an operator who sits behind the terminal."""
-    for number, proc in enumerate(cluster.procs):
-        (root / f"etcd-{number}.pid").write_text(f"{proc.pid}\n")
-    stated = ", ".join(f"h{n}: {{pid_file: {root}/etcd-{n}.pid}}" for n in range(3))
-    config = root / "config.yaml"
-    config.write_text(
-        f"profiles: {{bench: {{kind: ssh, hosts: [h0, h1, h2], ssh_config: {way.config}, sudo: false, "
-        f"host_settings: {{{stated}}}}}}}\n"
-    )
-    home = {f"XDG_{name}_HOME": str(root / "home") for name in ("CONFIG", "STATE", "DATA")}
-    argv = [sys.executable, "-m", "etcdtui", "launch", "bench", "--config", str(config)]
-    ours = _bytes_of_a_minute(Terminal(argv, env=home), "3 of 3 voters healthy")
-    ctl = [str(binary(tool="etcdctl")), "--endpoints", ",".join(cluster.urls), "endpoint", "status"]
-    watch = ["watch", "-n", "1", "env", "ETCDCTL_API=3", *ctl, "-w", "table"]
-    theirs = _bytes_of_a_minute(Terminal(["ssh", "-F", str(way.config), "-tt", "h0", *watch]), "RAFT")
-    # watch, too, writes only what has changed: its clock.
-    return at_most("terminal bytes of a quiet minute, against ssh -t watch etcdctl", ours, theirs, "bytes", 1)
-
-
-def _bytes_of_a_minute(terminal: Terminal, shown: str) -> int:
-    """Counted once it shows what is waited for, and has settled."""
+@contextlib.contextmanager
+def _stopping_members(root: Path) -> Iterator[None]:
+    """Kill the members whose pid files are below a directory, on exit."""
     try:
-        terminal.wait_for(shown, 60)
-        time.sleep(8)
-        since = time.monotonic()
-        time.sleep(MINUTE)
-        return len(terminal.written(since, since + MINUTE))
+        yield
     finally:
-        terminal.close()
+        for file in root.glob("**/data/*.pid"):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(file.read_text()), signal.SIGKILL)
+            file.unlink()

@@ -1,4 +1,4 @@
-"""A program on a pseudo-terminal whose output is stamped with the time it arrived."""
+"""Runs a command on a pseudo-terminal and records when its output arrives."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import subprocess
 import termios
 import threading
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 _ESCAPES = re.compile(
     rb"\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\)|P[^\x1b]*\x1b\\|[@-Z\\-_=>])"
@@ -21,14 +21,12 @@ _ESCAPES = re.compile(
 
 
 class Terminal:
-    """Starts a program on a pty of its own and reads everything it writes, in a thread."""
+    """A running command. A thread reads its output."""
 
-    def __init__(
-        self, argv: Sequence[str], columns: int = 120, lines: int = 36, env: Mapping[str, str] | None = None
-    ) -> None:
+    def __init__(self, argv: Sequence[str], columns: int = 120, lines: int = 36) -> None:
         self.master, slave = os.openpty()
         fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", lines, columns, 0, 0))
-        full = {**os.environ, "TERM": "xterm-256color", "COLORTERM": "truecolor", **(env or {})}
+        full = {**os.environ, "TERM": "xterm-256color", "COLORTERM": "truecolor"}
         full.pop("NO_COLOR", None)
         self.began = time.monotonic()
         self.process = subprocess.Popen(
@@ -60,7 +58,7 @@ class Terminal:
                 return
 
     def wait_for(self, pattern: str, timeout: float = 30.0, since: float = 0.0) -> float:
-        """Until the text written after `since` matches; the time of the chunk that completed the match."""
+        """Wait until the text written after `since` matches; return when the match arrived."""
         wanted = re.compile(pattern.encode())
         deadline = time.monotonic() + timeout
         with self._cv:
@@ -74,32 +72,16 @@ class Terminal:
                 left = deadline - time.monotonic()
                 if left <= 0 or self._ended:
                     tail = _ESCAPES.sub(b"", seen)[-1500:].decode(errors="replace")
-                    raise TimeoutError(f"{pattern!r} was not shown; the terminal's end: {tail}")
+                    raise TimeoutError(f"{pattern!r} was not shown; last output: {tail}")
                 self._cv.wait(left)
 
-    def quiet(self, seconds: float, timeout: float = 30.0) -> None:
-        """Until nothing was written for so long."""
-        deadline = time.monotonic() + timeout
-        while time.monotonic() < deadline:
-            with self._cv:
-                last = self.chunks[-1][0] if self.chunks else self.began
-            rest = last + seconds - time.monotonic()
-            if rest <= 0:
-                return
-            time.sleep(rest)
-        raise TimeoutError(f"the terminal was never quiet for {seconds} s")
-
     def written(self, since: float, until: float) -> bytes:
-        """What was written in a span of monotonic time."""
+        """Return the output between two monotonic times."""
         with self._cv:
             return b"".join(data for at, data in self.chunks if since <= at < until)
 
-    def send(self, keys: str) -> None:
-        """Type."""
-        os.write(self.master, keys.encode())
-
     def close(self) -> None:
-        """End the program by its pid, with SIGTERM and in the end SIGKILL."""
+        """Stop the command with SIGTERM, or with SIGKILL if it does not exit."""
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
             try:
@@ -107,7 +89,7 @@ class Terminal:
             except subprocess.TimeoutExpired:
                 self.process.kill()
                 self.process.wait(10)
-        # It reads of a number that belongs to somebody else soon after.
+        # The reader must stop first, because the file descriptor may be reused after it is closed.
         self._reader.join(5)
         with contextlib.suppress(OSError):
             os.close(self.master)

@@ -1,104 +1,65 @@
-"""Deleted keys brought back, and a large snapshot read, against what etcd's own tools need for it."""
+"""Undelete of a prefix. Every measurement gets a new member with the same history.
+
+The peer is given the revision to read, and writes without checking for conflicts. etcdtui has to find the
+deletion in the history.
+"""
 
 from __future__ import annotations
 
-import os
-import subprocess
+import json
 import sys
-import time
+import tempfile
 from collections.abc import Iterator
+from contextlib import closing
+from functools import partial
 from pathlib import Path
 
-from bench.result import Row, faster, longer
+from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
-from tests.support.etcd import EtcdCluster, free_ports, running
+from tests.support.etcd import running
 from tests.support.keys import QUICK, fill
-from tests.support.tools import etcd as binary
 
-SNAPSHOT = int(os.environ.get("BENCH_SNAPSHOT", "2000"))
-"""Megabytes."""
-_DELETED = 10_000
-_SAMPLE = 50
-"""Keys that etcdctl writes: a process for each."""
-_VALUE = 4000
-_LIST = """
-import re, sys, time
-from pathlib import Path
-from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-began = time.perf_counter()
-file = SnapshotFile(Path(sys.argv[1]))
-assert sum(1 for _ in file.keys(b"/registry/secrets/")) == int(sys.argv[2])
-ended = time.perf_counter()
-# The usual figure, ru_maxrss, is that of the parent where it has more.
-print(ended - began, int(re.search(r"VmHWM:\\s+(\\d+)", Path("/proc/self/status").read_text())[1]) / 1024)
+VALUE = b"x" * 200
+SCRIPT = """
+import base64, json, subprocess, sys
+revision, *etcdctl = sys.argv[1:]
+old = subprocess.check_output([*etcdctl, "get", "/config/", "--prefix", "--rev", revision, "-w", "json"])
+quote = lambda text: json.dumps(base64.b64decode(text).decode())
+puts = [f"put {quote(kv['key'])} {quote(kv['value'])}\\n" for kv in json.loads(old)["kvs"]]
+for first in range(0, len(puts), 128):
+    batch = "\\n" + "".join(puts[first : first + 128]) + "\\n\\n"
+    subprocess.run([*etcdctl, "txn"], input=batch, text=True, check=True)
 """
 
 
-def _run(*argv: object) -> float:
-    """Seconds of a command."""
-    began = time.perf_counter()
-    subprocess.run([str(word) for word in argv], check=True, capture_output=True, timeout=600)
-    return time.perf_counter() - began
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    count, rounds = (1000, 1) if quick else (10_000, 2)
+    for others in (0, count // 10):
+        sides = (partial(_restore, root, count, others, with_etcdtui=is_ours) for is_ours in (True, False))
+        work = f"undelete {count:,} keys" + (f" after {others:,} other deletions" if others else "")
+        yield Row(work, "a script with `etcdctl txn`, 128 keys each", "s", 1, *interleave(*sides, rounds))
 
 
-def _undelete(cluster: EtcdCluster) -> Iterator[Row]:
-    url, api = cluster.urls[0], dial(target(cluster.urls[0]))
-    keys = [b"/config/%05d" % number for number in range(_DELETED)]
-    fill(cluster, ((key, b"x" * 200) for key in keys))
-    api.delete(b"/config/", 30, end=b"/config0")
-    ours = _run(sys.executable, "-m", "etcdtui", "undelete", "/config/", "--endpoints", url, "--yes")
-    assert api.read_range(b"/config/", b"/config0", 30, count_only=True).count == _DELETED
-    api.close()
-    ctl = (binary(tool="etcdctl"), "--endpoints", url, "put")
-    peer = sum(_run(*ctl, key.decode(), "x" * 200) for key in keys[:_SAMPLE]) * _DELETED / _SAMPLE
-    yield faster(f"undelete of {_DELETED:,} keys, against `etcdctl put` of each", ours, peer, "s", 10)
-
-
-def _listed(file: Path, count: int) -> tuple[float, float]:
-    """Seconds and megabytes for all keys of a prefix."""
-    argv = [sys.executable, "-c", _LIST, str(file), str(count)]
-    done = subprocess.run(argv, check=True, capture_output=True, text=True, timeout=600)
-    seconds, megabytes = map(float, done.stdout.split())
-    return seconds, megabytes
-
-
-def _listed_by_etcd(file: Path, restored: Path) -> float:
-    """Seconds to restore a snapshot, start etcd on it and list the prefix."""
-    client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
-    began = time.perf_counter()
-    _run(binary(tool="etcdutl"), "snapshot", "restore", file, "--data-dir", restored)
-    argv = [str(binary()), f"--data-dir={restored}", f"--listen-client-urls={client}",
-            f"--advertise-client-urls={client}", f"--listen-peer-urls={peer}",
-            "--quota-backend-bytes=8000000000"]  # fmt: skip
-    with subprocess.Popen(argv, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as etcd:
-        try:
-            _run(binary(tool="etcdctl"), "--endpoints", client, "--dial-timeout=60s", "--command-timeout=60s",
-                 "get", "/registry/secrets/", "--prefix", "--keys-only")  # fmt: skip
-            return time.perf_counter() - began
-        finally:
-            etcd.kill()
-
-
-def run(root: Path) -> Iterator[Row]:
-    """Delete keys and bring them back; then fill the member, and read its snapshots."""
-    with running(root / "cluster", 1, extra=[*QUICK, "--quota-backend-bytes=8000000000"]) as cluster:
-        yield from _undelete(cluster)
-        files, written, secrets = [root / "small.db", root / "large.db"], 0, 1000
-        fill(cluster, ((b"/registry/secrets/ns/s-%04d" % number, b"x" * 200) for number in range(secrets)))
-        api = dial(target(cluster.urls[0]))
-        for file, size in zip(files, (SNAPSHOT // 10, SNAPSHOT), strict=True):
-            count = size * 1_000_000 // _VALUE
-            # Transactions of 5000 operations take 1.5 MB at most.
-            for first in range(written, count, 250):
-                some = range(first, min(first + 250, count))
-                fill(cluster, ((b"/registry/pods/ns/p-%07d" % number, b"x" * _VALUE) for number in some))
-            written = count
-            with file.open("wb") as stream:
-                stream.writelines(api.snapshot(600))
-        api.close()
-    (_, little), (ours, much) = (_listed(file, secrets) for file in files)
-    peer = _listed_by_etcd(files[1], root / "restored")
-    what = f"a prefix in a snapshot of {SNAPSHOT / 1000:g} GB, against etcdutl restore, etcd and etcdctl get"
-    yield faster(what, ours, peer, "s", 1)
-    yield longer(f"memory for that, against {SNAPSHOT / 10:g} MB", much, little, "MB", 20)
+def _restore(root: Path, count: int, others: int, *, with_etcdtui: bool) -> float:
+    """Delete a prefix, then other keys one by one; return the seconds it takes to restore the prefix."""
+    with (
+        running(
+            Path(tempfile.mkdtemp(dir=root)), 1, extra=QUICK, heartbeat_ms=10, election_ms=100
+        ) as cluster,
+        closing(dial(target(url := cluster.urls[0]))) as api,
+    ):
+        keys = [b"/config/%05d" % number for number in range(count)]
+        other_keys = [b"/other/%05d" % number for number in range(others)]
+        fill(cluster, ((key, VALUE) for key in keys + other_keys))
+        revision = json.loads(cluster.etcdctl("get", "/", "-w", "json"))["header"]["revision"]
+        api.delete(b"/config/", 30, end=b"/config0")
+        for key in other_keys:
+            api.delete(key, 30)
+        if with_etcdtui:
+            took = seconds(command, *ETCDTUI, "undelete", "/config/", "--endpoints", url, "--yes")
+        else:
+            took = seconds(command, sys.executable, "-c", SCRIPT, revision, *etcdctl(url))
+        restored = api.read_range(b"/config/", b"/config0", 30).keys
+        assert [(kv.key, kv.value) for kv in restored] == [(key, VALUE) for key in keys]
+        return took

@@ -1,4 +1,4 @@
-"""Tests that benchmark results are saved even if other benchmarks fail or are skipped."""
+"""Tests how benchmark results are collected and saved. No real benchmark runs here."""
 
 from __future__ import annotations
 
@@ -11,34 +11,62 @@ import pytest
 
 from bench import __main__ as bench
 from bench import result
-from bench.result import Row, bound
+from bench.measure import Row, interleave
 
 
-def well(root: Path) -> Iterator[Row]:
-    yield bound(f"a row of {root.name}", 1, "ms", 2)
+def fast(_root: Path, _quick: bool) -> Iterator[Row]:
+    yield Row("fast work", "a script", "s", 1, 1, 1, 2)
 
 
-def broken(root: Path) -> Iterator[Row]:
-    yield from well(root)
+def slow(_root: Path, _quick: bool) -> Iterator[Row]:
+    yield Row("slow work", "a script", "s", 1.2, 1, 3, 2)
+
+
+def broken(_root: Path, _quick: bool) -> Iterator[Row]:
     raise TimeoutError("no snapshot")
 
 
-def test_results_are_saved_and_unavailable_benchmarks_are_skipped(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    """Uses the real ssh benchmark, with sshd hidden."""
+@pytest.fixture
+def page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return a results page of an earlier run. The real ssh benchmark is included, with sshd hidden."""
     monkeypatch.setattr(result, "RESULTS", tmp_path / "results.json")
     monkeypatch.setattr(result, "PAGE", tmp_path / "measurements.md")
-    parts = {"first": well, "ssh": bench.PARTS["ssh"], "second": broken, "third": well}
+    parts = {"broken": ("A", broken), "ssh": bench.PARTS["ssh"], "fast": ("A", fast), "slow": ("B", slow)}
     monkeypatch.setattr(bench, "PARTS", parts)
-    monkeypatch.setattr(shutil, "which", lambda *_args, **_more: None)
+    monkeypatch.setattr(shutil, "which", lambda *_args, **_kwargs: None)
+    result.PAGE.write_text(f"intro\n{result.BEGIN}\nearlier run\n{result.END}\nlimits\n")
+    return result.PAGE
+
+
+def test_full_run_replaces_the_results_and_lists_missing_parts(page: Path) -> None:
     assert bench.main([]) == 1
-    lines = capsys.readouterr().out.splitlines()
-    assert [line.split("  ")[0] for line in lines[1:]] == [
-        "a row of first", "ssh: skipped: sshd is missing: apt-get install openssh-server", "a row of second",
-        "second: failed: TimeoutError: no snapshot", "a row of third",
-    ]  # fmt: skip
-    kept = [row["name"] for row in json.loads((tmp_path / "results.json").read_text())]
-    assert kept == ["a row of first", "a row of second", "a row of third"]
-    assert bench.main(["first", "ssh"]) == 0
-    assert bench.main(["nothing"]) == 2
+    text = page.read_text()
+    assert text.startswith("intro\n")
+    assert text.endswith("\nlimits\n")
+    assert "earlier run" not in text
+    assert "Load average: " in text
+    assert "`ssh` is missing: sshd is missing" in text
+    assert "`broken` is missing: it failed with TimeoutError" in text
+    assert "| slow work | a script | 3 s | 2 s | 1.5 | ≤ 1.2 | **no** | 1 |" in text
+    assert list(json.loads(result.RESULTS.read_text())["topics"]) == ["A", "B"]
+
+
+@pytest.mark.parametrize(
+    ("argv", "code"), [("fast ssh", 0), ("slow", 1), ("broken", 1), ("--quick", 1), ("unknown", 2)]
+)
+def test_partial_run_saves_nothing(page: Path, argv: str, code: int) -> None:
+    before = page.read_text()
+    assert bench.main(argv.split()) == code
+    assert page.read_text() == before
+    assert not result.RESULTS.exists()
+
+
+def test_growing_load_affects_both_sides_alike() -> None:
+    durations = iter(range(1, 5))
+    assert interleave(durations.__next__, durations.__next__, 2) == (2, 2.5, 2.5)
+
+
+def test_page_shows_the_saved_run() -> None:
+    text = result.PAGE.read_text()
+    for rows in json.loads(result.RESULTS.read_text())["topics"].values():
+        assert all(result.table_line(Row(**row)) in text for row in rows)

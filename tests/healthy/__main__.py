@@ -12,7 +12,6 @@ from functools import partial
 from itertools import product
 from pathlib import Path
 
-from bench.ssh import Way
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
@@ -65,20 +64,25 @@ def ssh(root: Path, size: int, version: str) -> Iterator[Staged]:
             server.authorize(key)
         known = root / "known"
         known.write_text("".join(server.known_hosts_line for server in servers))
-        way = Way(root, servers[0], servers[1], key, known)
+        ssh_config = root / "ssh_config"
+        ssh_config.write_text(
+            f"Host *\n IdentityFile {key}\n IdentitiesOnly yes\n UserKnownHostsFile {known}\n"
+            f" HostName 127.0.0.1\nHost jump\n Port {servers[0].port}\n"
+            f"Host h?\n Port {servers[1].port}\n ProxyJump jump\n"
+        )
         config = root / "config.yaml"
-        config.write_text(_profile(way, cluster, root))
+        config.write_text(_profile(ssh_config, cluster, root))
         yield cluster.urls, None, ("far", "--config", str(config))
 
 
-def _profile(way: Way, cluster: EtcdCluster, root: Path) -> str:
+def _profile(ssh_config: Path, cluster: EtcdCluster, root: Path) -> str:
     settings = []
     for number, proc in enumerate(cluster.procs):
         (root / f"{number}.pid").write_text(f"{proc.pid}\n")
         settings.append(f"h{number}: {{pid_file: {root}/{number}.pid, log_file: {proc.log}}}")
     hosts = ", ".join(f"h{number}" for number in range(len(cluster.procs)))
     return (
-        f"profiles: {{far: {{kind: ssh, hosts: [{hosts}], ssh_config: {way.config}, sudo: false, "
+        f"profiles: {{far: {{kind: ssh, hosts: [{hosts}], ssh_config: {ssh_config}, sudo: false, "
         f"host_settings: {{{', '.join(settings)}}}}}}}\n"
     )
 

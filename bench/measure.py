@@ -1,0 +1,107 @@
+"""What all benchmarks share: the result row, timers, and the interleaving of both sides."""
+
+from __future__ import annotations
+
+import resource
+import statistics
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from etcdtui.etcd.rpc import generated
+from tests.support.tools import etcd as binary
+
+ETCDTUI = (sys.executable, "-m", "etcdtui")
+COMMAND_TIMEOUT = 300
+LARGE_QUOTA = "--quota-backend-bytes=8000000000"
+IMPORT_ETCD3 = f"""
+import importlib.util, sys
+spec = importlib.util.spec_from_file_location("generated", {generated.__file__!r})
+loader = importlib.util.module_from_spec(spec)
+spec.loader.exec_module(loader)
+loader.install()
+import etcd3
+from etcd3 import etcdrpc
+clients = [etcd3.client(*url.removeprefix("http://").split(":")) for url in sys.argv[1:]]
+"""
+"""The start of a peer script that uses the bare library. Its arguments are client URLs.
+
+With a current protobuf, etcd3 imports only in the slow pure-Python mode. That would favor etcdtui, so the
+peer gets etcdtui's loader for the message classes, and nothing else of etcdtui.
+"""
+
+
+@dataclass(frozen=True)
+class Row:
+    """One measurement of both sides. Lower figures are better."""
+
+    work: str
+    peer_name: str
+    unit: str
+    goal: float
+    """The highest acceptable `ratio`."""
+    rounds: int
+    ours: float
+    peer: float
+
+    @property
+    def ratio(self) -> float:
+        return self.ours / self.peer
+
+    @property
+    def is_met(self) -> bool:
+        return self.ratio <= self.goal
+
+
+def interleave(
+    ours: Callable[[], float], peer: Callable[[], float], rounds: int, *, warm_up: bool = False
+) -> tuple[int, float, float]:
+    """Measure both sides in turn; return the last three fields of a `Row`.
+
+    The side that goes first alternates, so that a change in load affects both alike.
+    """
+    samples: tuple[list[float], list[float]] = ([], [])
+    if warm_up:
+        ours(), peer()
+    for number in range(rounds):
+        for side in (1, 0) if number % 2 else (0, 1):
+            samples[side].append((ours, peer)[side]())
+    return medians(*samples)
+
+
+def medians(ours: list[float], peer: list[float]) -> tuple[int, float, float]:
+    """Return the last three fields of a `Row`."""
+    return len(ours), statistics.median(ours), statistics.median(peer)
+
+
+def command(*argv: object, stdin: str = "", exit_codes: tuple[int, ...] = (0,)) -> str:
+    """Run a command and return its output. A failed command must not count as a fast one, so it raises."""
+    words = [str(word) for word in argv]
+    done = subprocess.run(
+        words, input=stdin, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+    )
+    if done.returncode not in exit_codes:
+        raise RuntimeError(f"{' '.join(words)[:200]}: exit code {done.returncode}: {done.stderr[-1000:]}")
+    return done.stdout
+
+
+def etcdctl(*urls: str) -> tuple[str, ...]:
+    """Return the start of an etcdctl command line."""
+    return str(binary(tool="etcdctl")), f"--endpoints={','.join(urls)}"
+
+
+def seconds(call: Callable[..., object], *args: object, **kwargs: object) -> float:
+    """Return the elapsed time of a call."""
+    began = time.perf_counter()
+    call(*args, **kwargs)
+    return time.perf_counter() - began
+
+
+def cpu_ms(*argv: object) -> float:
+    """Return the user and system CPU time of a command."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    command(*argv)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return (after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime) * 1000
