@@ -150,6 +150,8 @@ class ClusterHistory:
         # A temporary database, which moves to disk when it grows.
         self._values = sqlite3.connect("", check_same_thread=False, isolation_level=None)
         self._values.execute("CREATE TABLE last (key BLOB PRIMARY KEY, a BLOB, b INT, c INT, d INT, e INT)")
+        # One transaction that is never committed is faster than one for each key.
+        self._values.execute("BEGIN")
         self.first = self._cluster.first_revision(prefix)
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:

@@ -197,11 +197,12 @@ class ChosenKeys:
 
 
 def _encode(requires: Sequence[Requirement]) -> str:
-    return json.dumps([(key.decode("latin-1"), uid) for key, uid in requires])
+    return json.dumps([(key.decode("latin-1"), uid) for key, uid in requires]) if requires else "[]"
 
 
 def _decode(text: str) -> tuple[Requirement, ...]:
-    return tuple(Requirement(key.encode("latin-1"), uid) for key, uid in json.loads(text))
+    pairs = () if text == "[]" else json.loads(text)
+    return tuple(Requirement(key.encode("latin-1"), uid) for key, uid in pairs)
 
 
 def _directory() -> Path:
