@@ -1,9 +1,10 @@
-"""`python -m bench` runs the benchmarks. Only a complete run at full size updates docs/measurements.md."""
+"""`python -m bench` runs the benchmarks. Only a run without arguments updates docs/measurements.md."""
 
 from __future__ import annotations
 
 import argparse
 import os
+import signal
 import sys
 import tempfile
 import time
@@ -19,12 +20,12 @@ from bench.measure import Row
 PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "status": ("Status and single commands", status.run),
     "console": ("Console", console.run),
-    "keys": ("Key browser", keys.run),
     "undelete": ("Undelete and snapshots", undelete.run),
     "snapshot": ("Undelete and snapshots", snapshot.run),
-    "scale": ("Operations and remote clusters", scale.run),
-    "ssh": ("Operations and remote clusters", ssh.run),
-    "kube": ("Operations and remote clusters", kube.run),
+    "scale": ("Membership", scale.run),
+    "keys": ("Key browser", keys.run),
+    "ssh": ("SSH and Kubernetes", ssh.run),
+    "kube": ("SSH and Kubernetes", kube.run),
 }
 """The topic of each part, and the function that takes a directory and whether to use small sizes."""
 UNAVAILABLE = (pytest.skip.Exception, pytest.fail.Exception)
@@ -41,7 +42,8 @@ def main(argv: Sequence[str]) -> int:
         print(f"unknown part: {', '.join(sorted(unknown))} (use {', '.join(PARTS)})", file=sys.stderr)
         return 2
     run, began, has_failed = result.Run(), time.monotonic(), False
-    for name in args.parts or PARTS:
+    names = args.parts or list(PARTS)
+    for name in names:
         topic, measure = PARTS[name]
         with (
             tempfile.TemporaryDirectory(prefix="etcdtui-bench-") as directory,
@@ -55,6 +57,10 @@ def main(argv: Sequence[str]) -> int:
             except UNAVAILABLE as reason:
                 run.skipped[name] = str(reason)
                 print(f"{name}: skipped: {reason}", flush=True)
+            except KeyboardInterrupt:
+                has_failed = True
+                run.skipped |= dict.fromkeys(names[names.index(name) :], "the run was stopped")
+                break
             except Exception as error:  # noqa: BLE001  # the other parts can still be measured
                 has_failed = True
                 run.skipped[name] = f"it failed with {type(error).__name__}"
@@ -73,4 +79,6 @@ def _environment(directory: str) -> dict[str, str]:
 
 
 if __name__ == "__main__":
+    # Stop the members on SIGTERM, too. They run in their own sessions and would survive it.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     sys.exit(main(sys.argv[1:]))

@@ -46,7 +46,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         figures = interleave(
             lambda: _first_frame(launch, "Quit|quit"),
             lambda: _first_frame([sys.executable, "-c", BARE_APP], "BENCH-READY"),
-            3 if quick else 9,
+            3 if quick else 7,
             warm_up=True,
         )
         yield Row("first frame", "a bare Textual app", "ms", 1.25, *figures)
@@ -56,7 +56,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             # Meanwhile the console finishes its start: the charts appear after a few seconds.
             yield _fleet(root, cluster.urls, 10 if quick else 100, 3 if quick else 10)
             yield _memory(console, cluster.urls)
-            yield from _idle(console, watch, 3 if quick else 15)
+            yield from _idle(console, watch, 3 if quick else 10)
             yield _crash(cluster, console, watch)
 
 

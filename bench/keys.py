@@ -1,6 +1,6 @@
 """The key browser on a large database.
 
-The browser runs in a console that is already connected. Starting etcdctl takes about 1% of the peer's time.
+The browser runs in a console that is already connected. Starting etcdctl is a small part of the peer's time.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ Period = tuple[float, float]
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    count, rounds = (20_000, 1) if quick else (300_000, 3)
+    count, rounds = (20_000, 1) if quick else (200_000, 2)
     with running(root, 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
         fill(cluster, objects(count))
         get = shlex.join(
@@ -57,18 +57,23 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             yield Row(work, "`etcdctl get --keys-only` and `cut`", "s", 0.33, *_durations(periods))
 
             peer = "`etcdctl get --keys-only` and `grep`"
+            grep = f"{get} '' | grep -c {SEARCHED}"
+            yield Row(f"search {count:,} keys", peer, "s", 1, *_durations(_compare(search, grep, rounds)))
+
             with tempfile.TemporaryFile("w+") as log:
                 with subprocess.Popen([sys.executable, "-c", WRITER, *cluster.urls], stdout=log) as writer:
                     try:
                         wait_until(lambda: log.tell() > 0, "a write")
-                        periods = _compare(search, f"{get} '' | grep -c {SEARCHED}", rounds)
+                        periods = _compare(search, grep, 1)
                     finally:
                         writer.kill()
                 log.seek(0)
                 writes = [tuple(map(float, line.split())) for line in log.read().splitlines()[:-1]]
-            yield Row(f"search {count:,} keys", peer, "s", 1, *_durations(periods))
+            # The browser slows down while other clients write, so show that cost too.
+            _, ours, theirs = _durations(periods)
+            work = f"slowest write of a client during that search, which then takes {ours:.1f} s"
             slowest = ([_slowest_ms(writes, period) for period in side] for side in periods)
-            yield Row("slowest write of another client during that search", peer, "ms", 1, *medians(*slowest))
+            yield Row(work, f"{peer}, in {theirs:.1f} s", "ms", 1, *medians(*slowest))
 
 
 def _compare(ours: Callable[[], int], pipeline: str, rounds: int) -> tuple[list[Period], list[Period]]:

@@ -58,7 +58,7 @@ def _render(run: Run) -> str:
         f"- Run: {run.date}, {run.seconds / 60:.1f} minutes.\n- Machine: {run.machine}.\n"
         f"- Load average: {run.loads[0]:.1f} before the run. During the run, including its own load, "
         f"the median was {statistics.median(run.loads):.1f} and the maximum {max(run.loads):.1f}."
-        + "".join(f"\n- The part `{name}` is missing: {reason}." for name, reason in run.skipped.items())
+        + "".join(f"\n- The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items())
     ]
     for topic, rows in run.topics.items():
         blocks += [f"## {topic}", "\n".join([_HEADER, *map(table_line, rows)])]

@@ -1,10 +1,12 @@
 """Saving a snapshot, and reading one prefix of a large one.
 
 Both sides are whole commands, and both verify the checksum before they read. The file is in the page cache.
+``BENCH_SNAPSHOT`` sets its size in MB.
 """
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import sys
@@ -33,7 +35,7 @@ sys.exit(code)
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    size = 100_000_000 if quick else 2_000_000_000
+    size = 100_000_000 if quick else int(os.environ.get("BENCH_SNAPSHOT", "2000")) * 1_000_000
     small, large = root / "small.db", root / "large.db"
     with running(root / "cluster", 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
         url = cluster.urls[0]

@@ -45,8 +45,8 @@ def test_full_run_replaces_the_results_and_lists_missing_parts(page: Path) -> No
     assert text.endswith("\nlimits\n")
     assert "earlier run" not in text
     assert "Load average: " in text
-    assert "`ssh` is missing: sshd is missing" in text
-    assert "`broken` is missing: it failed with TimeoutError" in text
+    assert "`ssh` is incomplete: sshd is missing" in text
+    assert "`broken` is incomplete: it failed with TimeoutError" in text
     assert "| slow work | a script | 3 s | 2 s | 1.5 | ≤ 1.2 | **no** | 1 |" in text
     assert list(json.loads(result.RESULTS.read_text())["topics"]) == ["A", "B"]
 
