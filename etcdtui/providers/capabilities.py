@@ -103,7 +103,7 @@ class ForcingNew(Protocol):
         Raises NodeError if the data or a required binary is missing, or if writes could be lost.
         """
 
-    def describe_copy(self, node: str, archive_id: str, found: SoleMember) -> str:
+    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
         """Describe `copy_archived`, given the result of `check_force_new`."""
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:

@@ -130,7 +130,7 @@ def test_key_that_is_written_during_the_review_is_left_alone(
     monkeypatch.setattr("etcdtui.cli.actions.confirm", confirm)
     assert store.run("undelete", "/app/", "--at", str(store.revision)) == 0
     text = capsys.readouterr().out
-    assert "300 keys written back; 1 key written by somebody else since, and left alone: /app/3" in text
+    assert "300 keys written back; 1 key written by another client meanwhile, and left alone: /app/3" in text
     assert store.all()[b"/app/3"].value == b"somebody else's"
 
 

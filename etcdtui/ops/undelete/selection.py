@@ -111,7 +111,7 @@ class Selector:
             if (0 if now is None else now.mod_revision) == revision:
                 yield Difference(key, self._then.get(key), now)
             else:
-                self._leave_out(key, "written or deleted by somebody else since they were listed")
+                self._leave_out(key, "written or deleted by another client since they were listed")
 
     def _consider(self, kv: KeyValue, difference: Difference) -> None:
         result, now = self._result, difference.now

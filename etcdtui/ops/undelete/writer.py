@@ -18,7 +18,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Requirement
 from etcdtui.ops.undelete.objects import service_addresses
 
-CONFLICT = "written by somebody else since, and left alone"
+CONFLICT = "written by another client meanwhile, and left alone"
 UNMET = "left out, because a claim, owner or namespace that they need is missing or was recreated"
 LEASE_EXPIRED = "left out, because their lease has expired since the review"
 ADDRESS_TAKEN = "left out, because another Service has taken their ClusterIP or node port"

@@ -148,10 +148,10 @@ class NodeCapabilities:
 
         return recovery.check(self._own(node), archive_id)
 
-    def describe_copy(self, node: str, archive_id: str, found: SoleMember) -> str:
+    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
         from etcdtui.providers.ssh.host import recovery
 
-        return recovery.describe_copy(self._own(node), archive_id, found)
+        return recovery.describe_copy(self._own(node), archive_id, sole)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
         """Copy archived data into a stopped node's empty data directory, as the data of

@@ -146,10 +146,10 @@ def _distance(word: str, command: Command) -> int | None:
     return None
 
 
-def search(found: Sequence[Command], typed: str) -> list[Command]:
+def search(commands: Sequence[Command], typed: str) -> list[Command]:
     """Return the commands that match all typed words, best match first."""
     ranked = []
-    for place, command in enumerate(found):
+    for place, command in enumerate(commands):
         distances = [_distance(word, command) for word in typed.lower().split()]
         if None not in distances:
             ranked.append((sum(d for d in distances if d is not None), place, command))
@@ -174,7 +174,7 @@ class CommandScreen(Panel[Command]):
     """Searches for a command by name and returns it. If a member was also typed, `row` holds its row key.
 
     Args:
-        found: all commands.
+        commands: all commands.
         rows: row keys by member name.
     """
 
@@ -183,11 +183,11 @@ class CommandScreen(Panel[Command]):
         Binding("shift+tab", "line(-1)", show=False),
     ]
 
-    def __init__(self, found: Sequence[Command], rows: Mapping[str, str]) -> None:
+    def __init__(self, commands: Sequence[Command], rows: Mapping[str, str]) -> None:
         super().__init__("Run", "↑↓: select · Enter: run · with a member's name: kill n2 · Esc: close")
         # Use a fixed height so that the panel does not resize while the user types.
         self.add_class("-tall")
-        self._found = tuple(found)
+        self._found = tuple(commands)
         self._rows = rows
         self._shown: list[Command] = []
         self.row = ""

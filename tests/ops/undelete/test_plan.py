@@ -96,13 +96,15 @@ def test_key_that_was_written_since_is_left_alone(
 ) -> None:
     store = Transactions(a=(b"new", 50), b=(b"old", 60))
     result = write_back(store, monkeypatch)
-    assert result == "2 keys written back; 1 key written by somebody else since, and left alone: a"
+    assert result == "2 keys written back; 1 key written by another client meanwhile, and left alone: a"
     assert store.keys[b"a"] == (b"new", 50)
 
 
 def test_plan_that_writes_nothing_is_stale(chosen: ChosenKeys, monkeypatch: pytest.MonkeyPatch) -> None:
     store = Transactions(a=(b"new", 50), b=(b"new", 60), c=(b"new", 70))
-    with pytest.raises(PlanStale, match="3 keys written by somebody else since, and left alone: a, b, c"):
+    with pytest.raises(
+        PlanStale, match="3 keys written by another client meanwhile, and left alone: a, b, c"
+    ):
         write_back(store, monkeypatch)
 
 
