@@ -14,7 +14,6 @@ from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.facts import Role
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.certs.actions import RENEW
 from etcdtui.ops.certs.files import files_of, handshake
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf, tls_urls
 from etcdtui.ops.certs.supplied import supplied_files
@@ -71,7 +70,7 @@ def plan_renewal(request: Request) -> Plan:
         ),
     )
     title = f"renew {plural(len(sources), 'certificate')}"
-    return make_plan(request, RENEW.id, title, tuple(steps), consequences, ())
+    return make_plan(request, "certs-renew", title, tuple(steps), consequences, ())
 
 
 def read_inventory(request: Request) -> Inventory:

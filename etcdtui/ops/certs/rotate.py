@@ -11,7 +11,6 @@ from cryptography import x509
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.certs.actions import ROTATE_CA
 from etcdtui.ops.certs.files import Rotation, bundle_file
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.certs.renew import (
@@ -192,5 +191,5 @@ class _Planner:
         consequences = (*notes, *([f"afterwards, {after}"] if after else []))
         title = f"rotate the CA, round {self.round} of 3: {title}"
         return make_plan(
-            self.request, ROTATE_CA.id, title, tuple(steps), consequences, (), dangerous=self.round == 3
+            self.request, "certs-rotate-ca", title, tuple(steps), consequences, (), dangerous=self.round == 3
         )
