@@ -68,11 +68,15 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
         from etcdtui.runtime.writes import find_most_written
 
         findings.append(find_most_written(session, args.writes))
+    if args.clients:
+        from etcdtui.runtime.diagnosis import find_slow_clients
+
+        findings += find_slow_clients(session)
     problems, skipped = ranked(findings), unchecked(findings)
     exit_code = exit_codes.WARNINGS if problems else 0
     if any(finding.severity is Severity.CRITICAL for finding in problems):
         exit_code = exit_codes.NO_QUORUM if is_out_of_service(snapshot) else exit_codes.FAILED
-    passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes")]
+    passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes", "clients")]
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
     summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
     return _Diagnosis(
@@ -109,6 +113,8 @@ def _lines(finding: Finding, fix: str) -> list[str]:
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
     lines = [_headline(finding)]
+    if finding.check == "clients":
+        lines += [f"  {sanitize(line)}" for line in finding.details]
     if rule := _rule(finding):
         lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
     if fix:

@@ -155,6 +155,9 @@ def _diagnose(commands: Subparsers) -> None:
         "--watch", type=span, default=2.0, metavar="TIME", help="how long to watch the members (default: 2s)"
     )
     command.add_argument(
+        "--clients", action="store_true", help="list slow requests in the logs by client and key range"
+    )
+    command.add_argument(
         "--writes",
         type=span,
         default=0.0,

@@ -15,7 +15,7 @@ from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import combine, startup
-from etcdtui.model.findings.base import critical, not_checked, warning
+from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import quorum_status
@@ -23,8 +23,10 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.runtime import slow_clients
 from etcdtui.runtime.alerts import failed_deliveries
-from etcdtui.runtime.log_findings import LINES, log_findings
+from etcdtui.runtime.floods import find_flood
+from etcdtui.runtime.log_findings import LINES, last_hour, log_findings
 from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
 
@@ -36,6 +38,7 @@ DIAGNOSIS_TIMEOUT = 5.0
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
 _LAST_LINES = 20
+_MAX_CLIENTS = 10
 _DAY = 86_400.0
 
 
@@ -93,6 +96,27 @@ def compare_data(session: OpenCluster) -> Finding:
     except EtcdtuiError as error:
         return warning("data", f"not checked: {error}", cause="The data could not be compared.")
     return compare_hashes(session.snapshot(), revision, hashes)
+
+
+def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
+    """List the clients and key ranges of the slow requests that the members logged in the last hour."""
+    snapshot, source, lines, members = session.snapshot(), session.logs, list[str](), 0
+    nodes = [row.node.name for row in snapshot.rows if row.node is not None]
+    if source is None or not nodes:
+        yield not_checked("clients", "this needs the members' logs: connect with --ssh or --context")
+        return
+    for node in nodes:
+        try:
+            lines += (line for _, line in last_hour(source.log_tail(node, LINES), snapshot.wall_time))
+            members += 1
+        except (EtcdtuiError, OSError) as error:
+            yield not_checked("clients", f"{node}: {error}")
+    if members:
+        groups = slow_clients.top_groups(lines, _MAX_CLIENTS)
+        names = slow_clients.resolve(session, snapshot, {group.address for group in groups})
+        text = f"{'top' if groups else 'no'} slow requests of the last hour, in {LINES} lines of each log"
+        details = (*(group.describe(names) for group in groups), slow_clients.LIMITS)
+        yield replace(ok("clients", text), details=details)
 
 
 def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
@@ -225,5 +249,6 @@ SOURCES = (
     Source("lost data", _data),
     Source("stuck member", _hanging),
     Source("membership", _member_lists, per_row=False),
+    Source("flood", find_flood, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),
 )

@@ -15,6 +15,7 @@ from etcdtui.model.findings import startup
 from etcdtui.model.health import Finding
 from etcdtui.model.log_line import read_line
 from etcdtui.model.text import plural, sanitize
+from etcdtui.runtime import slow_clients
 
 HOUR = 3600.0
 LINES = 2000
@@ -101,18 +102,30 @@ def complaints(
         lines: oldest first. A line without a timestamp has the time of the previous line.
     """
     matches: dict[_Symptom, list[str]] = {}
-    logged_at = now
-    for line in lines:
-        if timestamp := _TIMESTAMP.search(line[:200]):
-            logged_at = _unix_time(timestamp[1])
-        if now - logged_at < HOUR and _ANY_SYMPTOM.search(line):
+    recent = list(last_hour(lines, now))
+    for logged_at, line in recent:
+        if _ANY_SYMPTOM.search(line):
             symptom = next(symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line))
             if not _is_obsolete(symptom, line, logged_at, now, facts):
                 matches.setdefault(symptom, []).append(line)
     for symptom, matched in matches.items():
         if len(matched) >= symptom.threshold:
             count = f"{plural(len(matched), 'time')} in the last hour{_detail(symptom, matched)}"
-            yield Finding(symptom.check, symptom.severity, f"{sanitize(name, 60)} {symptom.text} {count}")
+            text = f"{sanitize(name, 60)} {symptom.text} {count}"
+            if symptom.check == "slow requests":
+                groups = slow_clients.top_groups((line for _, line in recent), 2)
+                text += "".join(f"; {group.describe()}" for group in groups) + "; see diagnose --clients"
+            yield Finding(symptom.check, symptom.severity, text)
+
+
+def last_hour(lines: Iterable[str], now: float) -> Iterator[tuple[float, str]]:
+    """Yield the lines of the hour before `now`, each with its Unix time."""
+    logged_at = now
+    for line in lines:
+        if timestamp := _TIMESTAMP.search(line[:200]):
+            logged_at = _unix_time(timestamp[1])
+        if now - logged_at < HOUR:
+            yield logged_at, line
 
 
 def _is_obsolete(
@@ -136,7 +149,7 @@ def _detail(symptom: _Symptom, lines: list[str]) -> str:
         return f", for connections from {sanitize(', '.join(hosts), 120)}" if hosts else ""
     largest = max((int(size) for line in lines for size in _RESPONSE_SIZE.findall(line)), default=0)
     if symptom.check == "slow requests" and largest > 1 << 20:
-        return f"; the largest response had {largest >> 20} MB: look for a client that lists all keys"
+        return f"; the largest response had {largest >> 20} MB"
     return ""
 
 
