@@ -165,6 +165,10 @@ class PlanStale(EtcdtuiError):
     exit_code = exit_codes.REFUSED
 
 
+class StepCancelled(EtcdtuiError):
+    """The operator cancelled a long step, which stopped at a safe point."""
+
+
 class OutcomeUnknown(EtcdtuiError):
     """A change was sent, but its result was not received; check the cluster before repeating it."""
 

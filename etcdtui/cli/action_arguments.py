@@ -65,6 +65,8 @@ def _add_option(group: Any, field: Field) -> None:
             group.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=text)
     elif field.kind is Kind.BOOL:
         group.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
+    elif field.is_filter:
+        group.add_argument(flag, dest=dest, action="append", metavar=_metavar(field), help=_help(field))
     else:
         group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
 
@@ -120,6 +122,12 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
     """Return the values for the fields of an action. Raises UsageError."""
     action = next(a for a in ACTIONS if a.id == args.action)
     given = {field.name: getattr(args, _dest(field), None) for field in action.fields}
+    for field in action.fields:
+        if field.is_filter and (words := given[field.name]):
+            # An unset shell variable must not turn a filter off.
+            if not all(word.strip() for word in words):
+                raise UsageError(f"{_flag(field)}: the value is empty")
+            given[field.name] = ",".join(words)
     secret = [field for field in action.fields if field.kind is Kind.SECRET and field.name != AGAIN]
     for field in secret:
         needed = field.required or bool(given.get(field.beside))

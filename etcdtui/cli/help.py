@@ -10,7 +10,7 @@ SUBJECTS: Mapping[str, str] = {
     "watch": "status members health diagnose wait report record space",
     "nodes": "start stop restart kill start-all stop-all rolling-restart upgrade downgrade",
     "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls",
-    "maintenance": "free-space compact defrag defrag-member disarm-alarm",
+    "maintenance": "free-space compact defrag defrag-member disarm-alarm purge",
     "backup and recovery": "snapshot restore recover-quorum salvage undelete diff",
     "interrupted and saved changes": "plans resume undo forget run audit",
     "new clusters": "bootstrap render destroy auth-enable auth-disable",
@@ -69,6 +69,8 @@ defrag prod
 defrag-member n2 prod
 free-space prod
 disarm-alarm prod
+purge /registry/events/ prod --older-than 1h
+purge /registry/secrets/ prod --in-namespace ci --label app=runner --dry-run
 restore snapshot.db prod --dry-run
 restore snapshot.db prod --override prod
 recover-quorum prod --node n2 --override prod

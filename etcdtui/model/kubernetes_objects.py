@@ -76,6 +76,18 @@ class Identity(NamedTuple):
     """Whether its deletion has begun (``deletionTimestamp``)."""
 
 
+class Metadata(NamedTuple):
+    """The metadata by which a purge selects and checks objects."""
+
+    uid: str
+    created: float
+    """In Unix seconds; 0 if it is missing."""
+    labels: Mapping[str, str]
+    managers: tuple[str, ...]
+    owner_uids: tuple[str, ...]
+    has_finalizers: bool
+
+
 def is_binary_object(value: bytes) -> bool:
     """Return whether a value has a header that only the API server writes."""
     return value.startswith((ENVELOPE, ENCRYPTED))
@@ -131,6 +143,52 @@ def _identity(metadata: bytes) -> Identity:
             parts = {part: text for part, kind, text in wire.fields(data) if kind == wire.BYTES}
             owners.append(Owner(*(parts.get(part, b"").decode() for part in (5, 1, 3, 4))))
     return Identity(uid, tuple(owners), is_deleted)
+
+
+def read_metadata(value: bytes) -> Metadata | None:
+    """Return the metadata of the object in a value without decoding the rest; None if it cannot be read."""
+    try:
+        if value.startswith(ENVELOPE):
+            number, _, message = next(wire.fields(_parts(value[len(ENVELOPE) :])[2]))
+            return _metadata(message) if number == 1 else None
+        if not _is_document(value):
+            return None
+        metadata = _document(value)["metadata"]
+        created = metadata.get("creationTimestamp")
+        return Metadata(
+            str(metadata.get("uid", "")),
+            datetime.fromisoformat(created).timestamp() if created else 0,
+            dict(metadata.get("labels") or {}),
+            tuple(str(entry.get("manager", "")) for entry in metadata.get("managedFields") or ()),
+            tuple(str(owner.get("uid", "")) for owner in metadata.get("ownerReferences") or ()),
+            bool(metadata.get("finalizers")),
+        )
+    except (ValueError, TypeError, AttributeError, KeyError, StopIteration):
+        return None
+
+
+def _parts(message: bytes) -> dict[int, Any]:
+    return {number: data for number, _, data in wire.fields(message)}
+
+
+def _metadata(message: bytes) -> Metadata:
+    """Read ``ObjectMeta``. Raises the errors that `read_metadata` catches."""
+    uid, created, labels, managers, owners, has_finalizers = "", 0, {}, [], [], False
+    for number, _, data in wire.fields(message):
+        if number == 5:
+            uid = data.decode()
+        elif number == 8:
+            created = wire.signed(_parts(data).get(1, 0))
+        elif number == 11:
+            label = _parts(data)
+            labels[label[1].decode()] = label.get(2, b"").decode()
+        elif number == 13:
+            owners.append(_parts(data).get(4, b"").decode())
+        elif number == 14:
+            has_finalizers = True
+        elif number == 17:
+            managers.append(next((text for part, _, text in wire.fields(data) if part == 1), b"").decode())
+    return Metadata(uid, created, labels, tuple(managers), tuple(owners), has_finalizers)
 
 
 _BOOKKEEPING = ("selfLink", "resourceVersion", "generation", "managedFields")

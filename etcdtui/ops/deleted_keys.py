@@ -198,6 +198,11 @@ class DeletedKeysFile:
                     return
                 yield KeyValue(*row)
 
+    def count(self) -> int:
+        """Return the number of keys."""
+        with self._reading():
+            return int(self._database.execute("SELECT count(*) FROM keys").fetchone()[0])
+
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
         """Return a key as it was saved; None if it is not in the file, or was written after `revision`."""
         with self._reading():

@@ -7,6 +7,7 @@ from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
+from etcdtui.ops.purge import actions as purge_actions
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
@@ -41,6 +42,7 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DEFRAG_MEMBER,
     maintenance_actions.FREE_SPACE,
     maintenance_actions.DISARM_ALARM,
+    purge_actions.PURGE,
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,
     salvage.SALVAGE,

@@ -87,7 +87,7 @@ class Changes:
         values = engine_action.values(action, options or {})
         try:
             request = self._request(row, values, uuid.uuid4().hex[:12])
-            plan = action.plan(replace(request, reader=self._session.reader))
+            plan = action.plan(replace(request, reader=self._session.reader, scan=self._session.scan))
         except (UsageError, GuardRefused) as error:
             self._check_other_console(error)
             raise

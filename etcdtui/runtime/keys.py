@@ -28,7 +28,7 @@ from etcdtui.runtime.key_cursor import COUNTED, UNKNOWN, Cursor, is_before
 from etcdtui.runtime.key_names import Sizes
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
+    from etcdtui.runtime.open_cluster import OpenCluster
 
 T = TypeVar("T")
 TIMEOUT = 10.0
@@ -95,7 +95,7 @@ class Space(NamedTuple):
 class KeyReader:
     """Reads keys at a fixed revision, which is set by the first response."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: OpenCluster) -> None:
         self._session = session
         self._last = ""
         """The endpoint that responded last."""
@@ -309,6 +309,21 @@ class KeyReader:
     def pages(self, prefix: bytes) -> Iterator[KeyPage]:
         """Yield all keys and values of a prefix in small pages."""
         return (page for page, _ in self._pages(prefix, keys_only=False))
+
+    def scan(self, start: bytes, end: bytes) -> Iterator[KeyValue]:
+        """Yield the keys of a range. If the revision is compacted meanwhile, continue at the latest one."""
+        while True:
+            cursor, limit = self._cursor_at(start, end, UNKNOWN), _SAMPLE
+            try:
+                while page := cursor.next(limit):
+                    yield from page.keys
+                    start, limit = page.keys[-1].key + b"\0", _next_limit(page, limit)
+                    cursor.pass_keys(page, len(page.keys))
+                return
+            except EtcdError as error:
+                if not was_compacted(error):
+                    raise
+                self.revision = 0
 
     def _pages(
         self, prefix: bytes, *, keys_only: bool, beside: Executor | None = None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
@@ -19,6 +19,7 @@ from etcdtui.model.text import sanitize
 if TYPE_CHECKING:
     from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
     from etcdtui.etcd.api import EtcdReader, EtcdWriter
+    from etcdtui.etcd.values import KeyValue
     from etcdtui.model.charts import Values
     from etcdtui.model.facts import ClusterFacts
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
@@ -461,6 +462,14 @@ class Session:
     def reader(self, url: str) -> EtcdReader:
         """Return read access to an endpoint."""
         return self._poller.api(url)
+
+    def scan(self, start: bytes, end: bytes, revision: int) -> Iterator[KeyValue]:
+        """Yield the keys of a range; see `Context.scan`."""
+        from etcdtui.runtime.keys import KeyReader
+
+        reader = KeyReader(self)
+        reader.revision = revision
+        return reader.scan(start, end)
 
     def writer(self, member_id: int) -> EtcdWriter:
         """Return write access to a member. Raises Unreachable or UsageError."""

@@ -101,6 +101,9 @@ class AppActions(Console):
         elif not isinstance(self.screen, LeavePanel):
             self.push_screen(LeavePanel(providers), decided)
 
+    def begin(self, action: Action, options: dict[str, str]) -> None:
+        self.flow.begin(action, None, options)
+
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         self.flow.change(title, make, ended)
 

@@ -13,6 +13,7 @@ from etcdtui.ui.input import InputApp
 from etcdtui.ui.screens.main import MainScreen
 
 if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.runtime.session import Session
 
@@ -56,6 +57,10 @@ class Console(InputApp[int]):
 
         Returns None if the key does not act on a member.
         """
+        raise NotImplementedError
+
+    def begin(self, action: Action, options: dict[str, str]) -> None:
+        """Start an action on the cluster, with initial values for its form."""
         raise NotImplementedError
 
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:

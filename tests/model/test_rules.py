@@ -15,7 +15,7 @@ from etcdtui.model.health import Finding
 from tests.ui.scripted import healthy
 
 ROOT = Path(__file__).parents[2]
-OWN = {"performance", "rights", "restore"}
+OWN = {"clients", "performance", "rights", "restore"}
 """Checks without a rule, because they only report success or permissions."""
 
 

@@ -14,6 +14,7 @@ from etcdtui.errors import UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 
@@ -41,6 +42,8 @@ class Request:
     reader: Callable[[str], EtcdReader] | None = None
     """Returns a client for an endpoint, used for review details that are expensive to read. None skips them.
     """
+    scan: Scan | None = None
+    """Reads key ranges without overloading etcd. Set whenever `reader` is."""
 
 
 class Kind(StrEnum):
@@ -75,6 +78,8 @@ class Field:
     """Name of another field that must be set for this field to apply."""
     in_form: bool = True
     """False for an option that only the command line and the remedy of a finding set."""
+    is_filter: bool = False
+    """Whether omitting it selects more. The flag then refuses an empty value, and a text may be repeated."""
     offered: Callable[[Provider], bool] | None = None
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
 

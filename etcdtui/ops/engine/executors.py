@@ -15,8 +15,9 @@ from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
 from typing import Protocol, Self
 
-from etcdtui.errors import GuardRefused, NotOffered, PlanStale, UsageError
+from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
+from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterSnapshot, Member
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import AuditLog
@@ -25,6 +26,9 @@ from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.providers.base import Killable, Provider, StartStop
 from etcdtui.providers.orchestrated import orchestrated
+
+Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
+"""See `Context.scan`."""
 
 
 class Context(Protocol):
@@ -53,6 +57,9 @@ class Context(Protocol):
 
     def reader(self, url: str) -> EtcdReader:
         """Return the read-only API of an endpoint, by its URL."""
+
+    def scan(self, start: bytes, end: bytes, revision: int) -> Iterator[KeyValue]:
+        """Yield the keys of a range at a revision, or at a later one once that revision is compacted."""
 
     def writer(self, member_id: int) -> EtcdWriter:
         """Return the API of one member; raises `etcdtui.errors.EtcdError` when it has no endpoint."""
@@ -148,6 +155,23 @@ def only_reads(steps: Iterable[Step]) -> bool:
 
 _listener: ContextVar[Callable[[str], None] | None] = ContextVar("listener", default=None)
 _registrar: ContextVar[Callable[[Sequence[str], int], None] | None] = ContextVar("registrar", default=None)
+_cancel: ContextVar[threading.Event | None] = ContextVar("cancel", default=None)
+
+
+@contextmanager
+def cancellable_by(cancel: threading.Event) -> Iterator[None]:
+    """Within the block, `raise_if_cancelled` checks this event."""
+    token = _cancel.set(cancel)
+    try:
+        yield
+    finally:
+        _cancel.reset(token)
+
+
+def raise_if_cancelled(progress: str) -> None:
+    """Raise StepCancelled if the operator has cancelled the plan. For long steps that are safe to repeat."""
+    if (cancel := _cancel.get()) is not None and cancel.is_set():
+        raise StepCancelled(progress)
 
 
 @contextmanager

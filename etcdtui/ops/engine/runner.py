@@ -19,6 +19,7 @@ from etcdtui.errors import (
     GuardRefused,
     OutcomeUnknown,
     PlanStale,
+    StepCancelled,
 )
 from etcdtui.etcd.errors import may_have_happened
 from etcdtui.model.cluster import ClusterSnapshot, RunState, State
@@ -40,6 +41,7 @@ from etcdtui.ops.engine.executors import (
     Changed,
     Context,
     Executor,
+    cancellable_by,
     execute,
     only_reads,
     reporting_to,
@@ -283,13 +285,19 @@ class _Run:
         """Execute a step and its verification, and return the outcome and a message."""
         self._report(StepPhase.RUN, step.call)
         try:
-            with patiently(), reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register):
+            with (
+                patiently(),
+                cancellable_by(self.cancel),
+                reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register),
+            ):
                 result = execute(step, self.context, self.executors)
             summary = sanitize(result)
             if isinstance(result, Changed):
                 step = self.plan.steps[self.index]
                 updated = replace(step, args={**step.args, **result.args})
                 self._update((*self.plan.steps[: self.index], updated, *self.plan.steps[self.index + 1 :]))
+        except StepCancelled as error:
+            return Outcome.CANCELLED, f"{step.title}: cancelled with {error}"
         except EtcdtuiError as error:
             if isinstance(error, PlanStale) and not self.index:
                 # Nothing was changed, so there is nothing to resume.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from textual.binding import Binding
 
@@ -13,10 +13,15 @@ from etcdtui.etcd.values import KeyEvent, KeyEvents
 from etcdtui.model.keys import Writes
 from etcdtui.model.kubernetes_objects import last_write
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.keys import to_text
+from etcdtui.ops.purge.actions import PURGE
 from etcdtui.runtime.keys import KeyReader, Space, count_writes
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Span
+
+if TYPE_CHECKING:
+    from etcdtui.ui.console import Console
 
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""
@@ -69,22 +74,33 @@ class ReportScreen(Sheet[None]):
 class SpaceScreen(ReportScreen):
     """Shows which sub-prefixes of a prefix use the most space or contain the most keys."""
 
-    BINDINGS = [Binding("o", "order", show=False)]  # noqa: RUF012
+    BINDINGS = [Binding("o", "order", show=False), Binding("D", "purge", show=False)]  # noqa: RUF012
 
-    def __init__(self, reader: KeyReader, prefix: bytes) -> None:
+    def __init__(self, reader: KeyReader, prefix: bytes, *, can_purge: bool = False) -> None:
         super().__init__(reader, prefix)
+        self._can_purge = can_purge
         self._by_keys = False
         self._latest: Space | None = None
 
     def on_mount(self) -> None:
         """Start reading all values."""
-        self.hint("o: by keys or by bytes", "/: filter", "Esc: stop and close")
+        self.hint(
+            "o: by keys or by bytes", *["D: purge"] * self._can_purge, "/: filter", "Esc: stop and close"
+        )
         self._feed = Feed(self, lambda _: self._reader.space(self._key), self._arrived, self._ended)
         self._draw()
 
     def _arrived(self, results: list[Space]) -> None:
         self._latest = results[-1]
         self._draw()
+
+    def action_purge(self) -> None:
+        """Open the form of `purge` with the first prefix of the list."""
+        if not self._can_purge or (space := self._latest) is None:
+            return
+        rows = space.by_keys if self._by_keys else space.by_bytes
+        prefix = rows[0][0] if rows else self._key
+        cast("Console", self.app).begin(PURGE, {"prefix": sanitize(to_text(prefix))})
 
     def action_order(self) -> None:
         """Toggle between sorting by size and by key count."""

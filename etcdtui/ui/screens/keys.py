@@ -469,7 +469,8 @@ class KeysScreen(ListSheet[None]):
         """Show the space used below the selected prefix, or below the current prefix."""
         from etcdtui.ui.screens.key_reports import SpaceScreen
 
-        self.app.push_screen(SpaceScreen(self._reader.renew(), self._selected_prefix))
+        can_purge = not self._session.read_only
+        self.app.push_screen(SpaceScreen(self._reader.renew(), self._selected_prefix, can_purge=can_purge))
 
     def action_undelete(self) -> None:
         """Open the undelete screen for the selected prefix, or for the current prefix."""

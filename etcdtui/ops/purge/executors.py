@@ -1,0 +1,192 @@
+"""Saves the keys of a purge to a file, and deletes the keys of that file in batches."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import closing
+from itertools import groupby
+from pathlib import Path
+
+from etcdtui.errors import EtcdError, NotOffered, PlanStale, StoreError
+from etcdtui.etcd.api import EtcdWriter, Verbatim
+from etcdtui.etcd.values import KeyValue
+from etcdtui.ops import deleted_keys
+from etcdtui.ops.engine.executors import (
+    CALL_TIMEOUT,
+    Context,
+    executor,
+    raise_if_cancelled,
+    report_progress,
+)
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.maintenance.executors import voter
+from etcdtui.ops.purge.selection import RISKS, Selection, Tally
+
+SAVE, DELETE = "purge.save", "purge.delete"
+BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
+"""By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
+_PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 4.0
+"""The pause after a batch as a multiple of its duration, without and with other writers."""
+_MAX_PAUSE = 5.0
+_BUSY_DURATION = 2.0
+"""Seconds for which another client counts as writing after its last write."""
+_MAX_RANGE_KEYS = 2000
+_MOD = 2
+"""``Compare.MOD`` of etcd's API."""
+
+
+def count_keys(count: int) -> str:
+    """Return a number of keys as text."""
+    return f"{count:,} key{'' if count == 1 else 's'}"
+
+
+def describe_risks(risks: Mapping[str, Tally]) -> list[str]:
+    """Return a sentence for each risk of a selection."""
+    return [f"{RISKS[name]}: {t.keys:,}, such as {', '.join(t.samples)}" for name, t in risks.items()]
+
+
+def _report(verb: str, done: int, total: int) -> None:
+    raise_if_cancelled(f"{done:,} of {count_keys(total)} {verb}")
+    filled = 10 * done // max(done, total, 1)
+    report_progress(f"[{'#' * filled:-<10}] {done:,} of {count_keys(total)} {verb}")
+
+
+@executor(SAVE)
+def _save(args: Args, context: Context) -> str:
+    """Select the reviewed keys again and save them.
+
+    Args: ``file``, ``options``, and the review's ``revision``, number of ``keys`` and ``risks``.
+    """
+    selection = Selection(voter(context), context.scan, args["options"], args["revision"])
+
+    def keys() -> Iterator[KeyValue]:
+        for number, kv in enumerate(selection.read()):
+            if not number % BATCH_KEYS:
+                _report("saved", number, args["keys"])
+            yield kv
+        reviewed = args["risks"]
+        if new := {name: t for name, t in selection.risks.items() if t.keys > reviewed.get(name, 0)}:
+            raise PlanStale(f"new since the review: {'; '.join(describe_risks(new))}", "run purge again")
+        if not selection.total.keys:
+            raise PlanStale("all keys were changed or deleted since the review", "stop their writer first")
+
+    path, cluster_id = Path(args["file"]), f"{context.snapshot().cluster_id or 0:x}"
+    origin = deleted_keys.Origin(
+        cluster_id, args["revision"], time.time(), f"purge {args['options']['prefix']}"
+    )
+    try:
+        count = deleted_keys.save(path, origin, keys())
+    except OSError as error:
+        hint = "nothing was deleted; free space there, or set XDG_STATE_HOME"
+        raise PlanStale(f"cannot save the keys in {path.parent}: {error.strerror}", hint) from None
+    deleted_keys.prune(path)
+    changed = f"; {args['keys'] - count:,} changed since the review" if count < args["keys"] else ""
+    return f"{count_keys(count)} saved to {path}{changed}"
+
+
+@executor(DELETE)
+def _delete(args: Args, context: Context) -> str:
+    """Delete the keys of a file, except those that have changed. Safe to repeat. Args: ``file``."""
+    path = Path(args["file"])
+    if not path.is_file():
+        raise StoreError(f"{path}: the saved keys are gone, so nothing more is deleted", "run purge again")
+    deleter, done = _Deleter(voter(context)), 0
+    with closing(deleted_keys.DeletedKeysFile(path)) as file:
+        total = file.count()
+        for batch in _batches(file.keys(b"")):
+            _report("deleted", done, total)
+            deleter.delete_paced(batch)
+            done += len(batch)
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.snapshot().alarms or ())
+    changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
+    return (
+        f"{count_keys(total - deleter.changed)} deleted{changed}. To shrink the database, run free-space"
+        f"{'' if has_alarm else ' --before-alarm'}. To restore the keys, run undelete --from {path}"
+    )
+
+
+def _batches(keys: Iterator[KeyValue]) -> Iterator[list[KeyValue]]:
+    batch, size = list[KeyValue](), 0
+    for kv in keys:
+        batch.append(kv)
+        size += len(kv.key) + len(kv.value)
+        if len(batch) == BATCH_KEYS or size >= _BATCH_BYTES:
+            yield batch
+            batch, size = [], 0
+    if batch:
+        yield batch
+
+
+class _Deleter:
+    """Deletes keys that still have their saved mod revision."""
+
+    def __init__(self, api: EtcdWriter) -> None:
+        if not isinstance(api, Verbatim):
+            raise NotOffered("this endpoint does not support transactions")
+        self._api, self._requests = api, api
+        self._revision, self._busy_until = 0, 0.0
+        self.changed = 0
+        """The number of keys that were kept."""
+
+    def delete_paced(self, batch: Sequence[KeyValue]) -> None:
+        """Delete a batch, then pause. The slower etcd responds, the longer the pause."""
+        began = time.monotonic()
+        self._delete(batch)
+        now = time.monotonic()
+        factor = _BUSY_PAUSE_FACTOR if now < self._busy_until else _PAUSE_FACTOR
+        time.sleep(min((now - began) * factor, _MAX_PAUSE))
+
+    def _delete(self, batch: Sequence[KeyValue]) -> None:
+        try:
+            while batch:
+                batch = self._transaction(batch)
+        except EtcdError as error:
+            is_full = "database space exceeded" in error.details
+            can_split = len(batch) > 1 and (
+                "too many operations" in error.details or "too large" in error.details
+            )
+            if not is_full and not can_split:
+                raise
+            if not is_full or not self._delete_ranges(batch):
+                self._delete(batch[: len(batch) // 2])
+                self._delete(batch[len(batch) // 2 :])
+
+    def _transaction(self, batch: Sequence[KeyValue]) -> list[KeyValue]:
+        """Delete all keys or none. Return the unchanged keys that are left."""
+        response = self._requests.change(
+            "Txn",
+            CALL_TIMEOUT,
+            compare=[{"key": kv.key, "target": _MOD, "mod_revision": kv.mod_revision} for kv in batch],
+            success=[{"request_delete_range": {"key": kv.key}} for kv in batch],
+            failure=[{"request_range": {"key": kv.key, "keys_only": True}} for kv in batch],
+        )
+        if 0 < self._revision < response.header.revision - response.succeeded:
+            self._busy_until = time.monotonic() + _BUSY_DURATION
+        self._revision = response.header.revision
+        if response.succeeded:
+            return []
+        current = {kv.key: kv.mod_revision for part in response.responses for kv in part.response_range.kvs}
+        return self._unchanged(batch, current)
+
+    def _unchanged(self, batch: Sequence[KeyValue], current: Mapping[bytes, int]) -> list[KeyValue]:
+        self.changed += sum(current.get(kv.key, kv.mod_revision) != kv.mod_revision for kv in batch)
+        return [kv for kv in batch if current.get(kv.key) == kv.mod_revision]
+
+    def _delete_ranges(self, batch: Sequence[KeyValue]) -> bool:
+        """Delete runs of adjacent keys without a transaction. False if the keys are too far apart.
+
+        Above its quota, etcd before 3.6 rejects even a transaction that only deletes. It also rejects every
+        write, so no key can change between the read and the deletion.
+        """
+        start, end = batch[0].key, batch[-1].key + b"\0"
+        page = self._api.read_range(start, end, CALL_TIMEOUT, limit=_MAX_RANGE_KEYS, keys_only=True)
+        if page.more:
+            return False
+        current = {kv.key: kv.mod_revision for kv in page.keys}
+        unchanged = {kv.key for kv in self._unchanged(batch, current)}
+        for is_selected, run in groupby(current, unchanged.__contains__):
+            if is_selected:
+                keys = list(run)
+                self._api.delete(keys[0], CALL_TIMEOUT, end=keys[-1] + b"\0")
+        return True

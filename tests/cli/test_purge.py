@@ -1,0 +1,211 @@
+"""`purge` on a real etcd. The objects are built here; tests/labs/kube/test_purge.py uses real ones."""
+
+import contextlib
+import json
+import os
+import shlex
+import subprocess
+import sys
+
+import pytest
+
+from etcdtui.errors import EtcdError
+from etcdtui.etcd.rpc import dial
+from etcdtui.ops.engine import executors as engine
+from etcdtui.ops.purge import executors
+from etcdtui.providers.endpoints import target
+from tests.cli.command import one_line
+from tests.support.etcd import CURRENT, running
+
+ENCRYPTED = b"k8s:enc:aescbc:v1:key1:\x01\x02"
+
+
+def secret(name, **metadata):
+    metadata = {"uid": f"uid-{name}", "creationTimestamp": "2020-01-01T00:00:00Z", **metadata}
+    return json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}).encode()
+
+
+def put_all(api, values):
+    puts = [{"request_put": {"key": key.encode(), "value": value}} for key, value in values.items()]
+    for start in range(0, len(puts), 10):
+        api.change("Txn", 20, success=puts[start : start + 10])
+
+
+def stored(api):
+    return {kv.key.decode(): kv.value for kv in api.read_range(b"\0", b"\0", 20).keys}
+
+
+def flood(api, count=250):
+    put_all(api, {f"/jobs/{number:05}": b"%d" % number for number in range(count)})
+    return stored(api)
+
+
+def saved_files(cli):
+    return list(cli.audit.parent.glob("deleted/*"))
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    # The low limit makes purge split its batches.
+    with running(tmp_path_factory.mktemp("etcd"), 1, extra=("--max-txn-ops=64",)) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def api(cluster):
+    with contextlib.closing(dial(target(cluster.urls[0]))) as api:
+        api.delete(b"\0", 20, end=b"\0")
+        api.put(b"/registry/namespaces/default", secret("default"), 20)
+        yield api
+
+
+@pytest.fixture
+def run(cluster, cli):
+    cli.config(f"profiles: {{prod: {{kind: endpoints, endpoints: ['{cluster.urls[0]}']}}}}\n")
+    return lambda line: cli(*shlex.split(line))
+
+
+def before_step(monkeypatch, verb, action):
+    original = engine.EXECUTORS[verb]
+    monkeypatch.setitem(engine.EXECUTORS, verb, lambda *args: (action(), original(*args))[1])
+
+
+@pytest.mark.parametrize(
+    ("flags", "deleted"),
+    [
+        ("--in-namespace ci --label app=runner --label tier!=db", "a"),
+        ("--older-than 1h --except ci", "d"),
+        ("--writer operator --only '*/b' --only d", "b"),
+        ("--label '!app'", "c"),
+    ],
+)
+def test_filters_select_and_undelete_restores(api, run, cli, flags, deleted):
+    runner = {"labels": {"app": "runner"}}
+    objects = {
+        "ci/a": secret("a", **runner),
+        "ci/b": secret("b", labels={"app": "runner", "tier": "db"}, managedFields=[{"manager": "operator"}]),
+        "ci-2/c": secret("c", creationTimestamp="2999-01-01T00:00:00Z"),
+        "ci-2/d": secret("d", **runner),
+    }
+    put_all(api, {f"/registry/secrets/{name}": value for name, value in objects.items()})
+    put_all(api, {f"/registry/namespaces/{name}": secret(name) for name in ("ci", "ci-2")})
+    before = stored(api)
+    assert "deletes 1 key" in run(f"purge /registry/secrets/ prod {flags} --dry-run").stdout
+    assert stored(api) == before and not saved_files(cli)
+    assert run(f"purge /registry/secrets/ prod {flags} --yes").returncode == 0
+    assert [key[-1] for key in before.keys() - stored(api).keys()] == [deleted]
+    api.compact(api.status(20).revision, 20)
+    assert run(f"undelete /registry/ prod --from {saved_files(cli)[0]} --yes").returncode == 0
+    assert stored(api) == before
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("/registry/secrets/ --label '!app'", "its value is encrypted"),
+        ("/registry/secrets/ --older-than 0", "its value is encrypted"),
+        ("/jobs/ --writer x", "--writer cannot be evaluated for /jobs/1"),
+        ("/jobs/ --in-namespace ci", "--in-namespace cannot be evaluated"),
+        ("/jobs/ --only ''", "--only: the value is empty"),
+        ("/jobs/ --older-than ''", "--older-than: the value is empty"),
+        ("/jobs/ --only ,", "empty item"),
+        ("/jobs/ --label 'a in (b)'", "cannot parse"),
+        ("''", "Prefix required"),
+    ],
+)
+def test_unusable_filter_is_refused_even_with_override(api, run, arguments, message):
+    put_all(api, {"/registry/secrets/ci/a": ENCRYPTED, "/jobs/1": b"x"})
+    before, (prefix, _, flags) = stored(api), arguments.partition(" ")
+    result = run(f"purge {prefix} prod {flags} --yes --override prod")
+    assert result.returncode in (2, 3) and message in one_line(result)
+    assert stored(api) == before
+
+
+@pytest.mark.parametrize(
+    ("root", "key", "value", "other", "message"),
+    [
+        ("/registry/", "minions/a", secret("a"), None, "through the API server"),
+        ("/custom/k8s/", "persistentvolumes/a", secret("a"), None, "through the API server"),
+        ("/registry/", "secrets/ci/a", secret("a", finalizers=["x"]), None, "finalizers, which"),
+        ("/registry/", "secrets/ci/a", ENCRYPTED, None, "cannot be checked for finalizers"),
+        ("/registry/", "secrets/ci/a", secret("a"), secret("b", ownerReferences=[{"uid": "uid-a"}]), "owned"),
+        ("/registry/", "secrets/ci/a", secret("a"), ENCRYPTED, "cannot be checked for an owner"),
+    ],
+    ids=["node", "custom root", "finalizer", "encrypted", "dependent", "encrypted neighbor"],
+)
+def test_risky_purge_needs_the_cluster_name(api, run, root, key, value, other, message):
+    put_all(api, {root + key: value, f"{root}namespaces/default": secret("default")})
+    put_all(api, {f"{root}configmaps/ci/b": other or secret("b")})
+    before, line = stored(api), f"purge {root}{key.split('/')[0]}/ prod --yes"
+    result = run(line)
+    assert result.returncode == 3 and message in result.stderr
+    assert stored(api) == before
+    assert run(f"{line} --override prod").returncode == 0
+    assert before.keys() - stored(api).keys() == {root + key}
+
+
+def test_dependent_created_after_the_review_stops_the_purge(api, run, monkeypatch):
+    put_all(api, {"/registry/secrets/ci/a": secret("a")})
+    dependent = {"/registry/statefulsets/ci/b": secret("b", ownerReferences=[{"uid": "uid-a"}])}
+    before_step(monkeypatch, executors.SAVE, lambda: put_all(api, dependent))
+    assert "new since the review" in run("purge /registry/secrets/ prod --yes").stderr
+    assert "/registry/secrets/ci/a" in stored(api)
+
+
+def test_keys_written_after_the_review_are_kept(api, run, monkeypatch):
+    flood(api)
+    early, late = {"/jobs/00001": b"new", "/jobs/00001a": b"new"}, {"/jobs/00120": b"new", "/jobs/1": b"new"}
+
+    def write_and_compact():
+        put_all(api, early)
+        api.compact(api.status(20).revision, 20)
+
+    before_step(monkeypatch, executors.SAVE, write_and_compact)
+    before_step(monkeypatch, executors.DELETE, lambda: put_all(api, late))
+    assert "248 keys deleted, 1 kept" in run("purge /jobs/ prod --yes").stdout
+    assert {key: value for key, value in stored(api).items() if key.startswith("/jobs/")} == early | late
+
+
+def test_nothing_is_deleted_if_the_keys_cannot_be_saved(api, run, cli):
+    before = flood(api, 3)
+    cli.audit.parent.mkdir(parents=True, mode=0o700)
+    (cli.audit.parent / "deleted").touch()
+    assert "cannot save the keys" in run("purge /jobs/ prod --yes").stderr
+    assert stored(api) == before
+
+
+@pytest.mark.parametrize("signal", [pytest.param("SIGKILL", marks=pytest.mark.slow), "SIGINT"])
+def test_interrupted_purge_resumes_and_can_be_restored(api, run, cli, signal):
+    before = flood(api)
+    script = f"""
+import signal, sys
+from etcdtui.cli import main
+from etcdtui.ops.purge.executors import _Deleter
+delete = _Deleter.delete_paced
+_Deleter.delete_paced = lambda *args: (delete(*args), signal.raise_signal(signal.{signal}))
+sys.exit(main())
+"""
+    line = [sys.executable, "-c", script, "purge", "/jobs/", "prod", "--yes"]
+    assert subprocess.run(line, env=cli.environ(), capture_output=True, check=False).returncode
+    assert sum(key.startswith("/jobs/") for key in stored(api)) == 150
+    api.put(b"/jobs/00000", b"recreated", 20)
+    result = run("resume prod --yes")
+    assert "249 keys deleted, 1 kept" in result.stdout, result.stderr
+    assert run(f"undelete /jobs/ prod --from {saved_files(cli)[0]} --yes").returncode == 0
+    assert stored(api) == before | {"/jobs/00000": b"recreated"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", ["3.4", CURRENT])
+def test_purge_works_under_nospace(tmp_path, cli, version):
+    with (
+        running(tmp_path / "etcd", 1, version, extra=("--quota-backend-bytes=1000000",)) as cluster,
+        contextlib.closing(dial(target(cluster.urls[0]))) as api,
+    ):
+        with pytest.raises(EtcdError, match="space"):
+            for number in range(100_000):
+                put_all(api, {f"/jobs/{number:05}-{part}": os.urandom(500) for part in range(10)})
+        kept = {key: value for key, value in stored(api).items() if key.endswith("-7")}
+        result = cli("purge", "/jobs/", "--except", "*-7", "--endpoints", cluster.urls[0], "--yes")
+        assert "run free-space. " in result.stdout, result.stderr
+        assert stored(api) == kept
