@@ -17,13 +17,13 @@ from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.action import Field, Kind, Scope, values
+from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.user_files import first_line, read_user_file
 
 AGAIN = "again"
 """Name of a field in which a secret is repeated."""
-OWN_COMMAND = frozenset({"snapshot-save"})
+OWN_COMMAND = frozenset({"snapshot-save", "certs-renew", "certs-rotate-ca"})
 """Actions that have a command of another name: ``snapshot save``."""
 
 ON_SEVERAL = frozenset({"defrag"})
@@ -33,28 +33,32 @@ ON_SEVERAL = frozenset({"defrag"})
 def add_actions(commands: Subparsers) -> None:
     """Add a command for every action: ``stop`` for ``stop-node``, else its ID."""
     for action in ACTIONS:
-        if action.id in OWN_COMMAND:
-            continue
-        command = add_command(commands, action.id.removesuffix("-node"), _lower_first(action.help))
-        command.set_defaults(action=action.id)
-        if action.scope is Scope.NODE:
-            command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
-        for field in action.fields:
-            if field.required and field.kind is not Kind.SECRET:
-                command.add_argument(_dest(field), metavar=_metavar(field), help=_help(field))
-        group = command.add_argument_group("options of this operation")
-        for field in action.fields:
-            if field.kind is Kind.SECRET or not field.required:
-                _add_option(group, field)
-        if action.id == "salvage":
-            text = "only write a snapshot; NODE is then a data directory or database file on this machine"
-            group.add_argument("--to", metavar="FILE", help=text)
-            group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
-        add_target(command)
-        if action.id in ON_SEVERAL:
-            add_several(command)
-        add_decision(command)
-        command.add_argument("--save", metavar="FILE", help="save the plan for `etcdtui run` and exit")
+        if action.id not in OWN_COMMAND:
+            add_action(commands, action, action.id.removesuffix("-node"))
+
+
+def add_action(commands: Subparsers, action: Action, name: str) -> None:
+    """Add the command of one action."""
+    command = add_command(commands, name, _lower_first(action.help))
+    command.set_defaults(action=action.id)
+    if action.scope is Scope.NODE:
+        command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
+    for field in action.fields:
+        if field.required and field.kind is not Kind.SECRET:
+            command.add_argument(_dest(field), metavar=_metavar(field), help=_help(field))
+    group = command.add_argument_group("options of this operation")
+    for field in action.fields:
+        if field.kind is Kind.SECRET or not field.required:
+            _add_option(group, field)
+    if action.id == "salvage":
+        text = "only write a snapshot; NODE is then a data directory or database file on this machine"
+        group.add_argument("--to", metavar="FILE", help=text)
+        group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
+    add_target(command)
+    if action.id in ON_SEVERAL:
+        add_several(command)
+    add_decision(command)
+    command.add_argument("--save", metavar="FILE", help="save the plan for `etcdtui run` and exit")
 
 
 def _add_option(group: Any, field: Field) -> None:
@@ -81,7 +85,7 @@ def remedy_line(finding: Finding, snapshot: ClusterSnapshot, target: Sequence[st
     if action is None:
         return ""
     remedy = finding.remedies[0]
-    words = action.id.split("-") if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
+    words = action.id.split("-", 1) if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
     if action.scope is Scope.NODE and (row := snapshot.row_by_key(remedy.row)) is not None:
         # A member's name is untrusted: it may be ambiguous, unprintable, or look like a flag.
         usable = snapshot.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)

@@ -10,7 +10,7 @@ SUBJECTS: Mapping[str, str] = {
     "watch": "status members health diagnose wait report record space",
     "nodes": "start stop restart kill start-all stop-all rolling-restart upgrade downgrade",
     "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls",
-    "maintenance": "free-space compact defrag defrag-member disarm-alarm purge",
+    "maintenance": "free-space compact defrag defrag-member disarm-alarm certs purge",
     "backup and recovery": "snapshot restore recover-quorum salvage undelete diff",
     "interrupted and saved changes": "plans resume undo forget run audit",
     "new clusters": "bootstrap render destroy auth-enable auth-disable",
@@ -69,6 +69,12 @@ defrag prod
 defrag-member n2 prod
 free-space prod
 disarm-alarm prod
+certs prod
+certs list --all -o json
+certs renew prod --ca-key ca-key.pem
+certs renew prod --from new-certs/
+certs rotate-ca prod
+certs rotate-ca prod --clients-have-bundle
 purge /registry/events/ prod --older-than 1h
 purge /registry/secrets/ prod --in-namespace ci --label app=runner --dry-run
 restore snapshot.db prod --dry-run

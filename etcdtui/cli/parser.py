@@ -173,6 +173,21 @@ def _actions(commands: Subparsers) -> None:
     add_actions(commands)
 
 
+def _certs(commands: Subparsers) -> None:
+    from etcdtui.cli.action_arguments import add_action
+    from etcdtui.ops.certs.actions import RENEW, ROTATE_CA
+
+    certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
+    certs.default_verb = "list"
+    verbs = certs.add_subparsers(dest="verb", metavar="list|renew|rotate-ca", required=True)
+    listed = add_command(verbs, "list", "list all certificates and their problems (the default)")
+    add_target(listed)
+    add_several(listed)
+    add_output(listed, "table", "json")
+    add_action(verbs, RENEW, "renew")
+    add_action(verbs, ROTATE_CA, "rotate-ca")
+
+
 def _plans(commands: Subparsers) -> None:
     plans = add_command(commands, "plans", "list interrupted operations")
     add_target(plans)
@@ -355,6 +370,7 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("record",), _record),
     (("report",), _report),
     ((), _actions),
+    (("certs",), _certs),
     (("plans", "resume", "undo", "forget", "run"), _plans),
     (("snapshot",), _snapshots),
     (("undelete", "diff"), _undelete),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from etcdtui.ops import auth, bootstrap, keys, nodes, start_all, undelete
 from etcdtui.ops.backups import actions as backup_actions
+from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
@@ -42,6 +43,8 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DEFRAG_MEMBER,
     maintenance_actions.FREE_SPACE,
     maintenance_actions.DISARM_ALARM,
+    certs_actions.RENEW,
+    certs_actions.ROTATE_CA,
     purge_actions.PURGE,
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -12,10 +13,13 @@ from etcdtui.config.remote import SshProfile
 from etcdtui.errors import ProviderError
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
+from tests.chaos.operations import PEER_TLS
 from tests.chaos.stage import Stage
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import OLDER, LabCluster
 from tests.labs.hosts.lab import Lab
+from tests.labs.hosts.tls_cluster import TlsCluster
+from tests.ops.certs.support import Authority
 from tests.providers.local.support import wait_until
 
 HOSTS = ("n1", "n2", "n3", "n4")
@@ -69,6 +73,12 @@ class HostStage(Stage):
         for host in provider.hosts().values():
             with contextlib.suppress(ProviderError):
                 host.probe(full=True)
+        if isinstance(self.cluster, TlsCluster):
+            # Open connections hide a certificate that would keep a member from rejoining.
+            listed = json.loads(self.cli("certs", NAME, "-o", "json").stdout)
+            problems = [text for entry in listed for text in entry["problems"] if "expires in" not in text]
+            if problems:
+                return f"a certificate {problems[0]}"
         return super().unsound(allowed, one_node=one_node, dead=dead)
 
     def power(self, node: str, on: bool) -> bool:
@@ -96,7 +106,10 @@ class HostStaging:
         for machine in lab.machines.values():
             machine.power(True)
         lab.wait_ssh()
-        cluster = LabCluster(lab, self._kinds or self._random.choice(KINDS), options=options)
+        kinds = self._kinds or self._random.choice(KINDS)
+        cluster = LabCluster(lab, kinds, options=options)
+        if PEER_TLS in options:
+            cluster = TlsCluster(lab, kinds, Authority(), clients=False)
         cluster.up(before=OLDER if version == "3.4" else "")
         if "static" in cluster.kinds.values():
             cluster.give_kubelet(lab.spare)

@@ -100,6 +100,29 @@ def _another_port(stage: Stage) -> list[str]:
     return ["update-peer-urls", node, stage.another_peer_url(node)]
 
 
+ROTATION = (
+    ["certs", "rotate-ca"],
+    ["certs", "rotate-ca", "--clients-have-bundle"],
+    ["certs", "rotate-ca", "--clients-have-certs"],
+)
+PEER_TLS = "--peer-client-cert-auth=true"
+"""With this option, the hosts lab gives the members peer certificates that expire soon."""
+
+
+def _rotation(number: int) -> Operation:
+    """Return one round of a CA rotation. The earlier rounds run undisturbed."""
+
+    def prepare(stage: Stage) -> None:
+        for argv in ROTATION[: number - 1]:
+            code, output = stage.run(*argv, stage.profile, "--yes")
+            assert code == 0, output
+        # The trial finds its steps in the audit log.
+        stage.cli.audit.unlink(missing_ok=True)
+
+    name = f"certificates: CA round {number}"
+    return Operation(name, lambda _s: ROTATION[number - 1], prepare, options=(PEER_TLS,), local=False)
+
+
 QUOTA = "--quota-backend-bytes=16000000"
 
 OPERATIONS: tuple[Operation, ...] = (
@@ -119,6 +142,8 @@ OPERATIONS: tuple[Operation, ...] = (
         "replace a dead member", lambda s: ["replace-member", s.notes["victim"]], _kill_and_wipe, undone=-1
     ),
     Operation("update peer URLs", _another_port),
+    Operation("certificates: renew", lambda _s: ["certs", "renew"], options=(PEER_TLS,), local=False),
+    *map(_rotation, (1, 2, 3)),
     Operation("compact", lambda _s: ["compact", "--keep", "10"], _fill),
     Operation("defragment", lambda _s: ["defrag", "--min-free-percent", "0", "--min-free-bytes", "0"], _fill),
     Operation("end a NOSPACE", lambda _s: ["free-space"], _fill_up, online=False, options=(QUOTA,)),

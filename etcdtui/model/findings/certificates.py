@@ -8,7 +8,7 @@ from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import DAY, CertificateFact, Role, SharedProblem, shared_problems
 from etcdtui.model.findings.base import not_checked, ok, problem
-from etcdtui.model.health import Finding
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 
 CHECK = "certificates"
@@ -36,10 +36,22 @@ def _finding(snapshot: ClusterSnapshot, shared: SharedProblem) -> Finding:
         Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
         CHECK,
         shared.message,
+        *_remedies(shared, snapshot.wall_time),
         row=rows[0] if rows else "",
         manual=_instruction(first),
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
     )
+
+
+def _remedies(shared: SharedProblem, now: float) -> tuple[Remedy, ...]:
+    """Return the action that fixes an expiry. It keeps names and usages, so it fixes nothing else."""
+    first = shared.facts[0]
+    certificate = first.certificate
+    if certificate is None or certificate.is_auto_tls or now < certificate.not_before:
+        return ()
+    if any(shared.message.endswith(other.text) for other in first.problems):
+        return ()
+    return (Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"),)
 
 
 def _instruction(fact: CertificateFact) -> str:

@@ -1,0 +1,211 @@
+"""`etcdtui certs` on real etcd processes that were started by hand, behind a real sshd on this machine."""
+
+import contextlib
+import json
+import os
+import signal
+import subprocess
+
+import pytest
+
+from etcdtui.ops.certs import files, renew
+from tests.cli.command import Cli
+from tests.ops.certs.support import DAY, Authority, run
+from tests.providers.local.support import wait_until
+from tests.support.etcd import free_ports
+from tests.support.sshd import USER, keygen, sshds
+from tests.support.tools import etcd
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(200)]
+NAMES = ("127.0.0.1", "localhost")
+
+
+class Cluster:
+    """Members with TLS on both ports. Each has its own directory, and only n1 has the CA key."""
+
+    def __init__(self, root, size, ca):
+        self.root, self.ca = root, ca
+        self.ports = {f"n{number + 1}": free_ports(2) for number in range(size)}
+        self.cli = Cli(root / "cli", {"HOME": str(root)}, apart=False)
+        self.lay()
+
+    def lay(self, seconds=10 * DAY):
+        """Give the members and the operator new certificates."""
+        for name in (*self.ports, "operator"):
+            (self.root / name).mkdir(exist_ok=True)
+            (self.root / name / "ca.pem").write_text(self.ca.cert)
+            for role in ("client",) if name == "operator" else ("server", "peer"):
+                names = () if role == "client" else NAMES
+                write_pair(self.root / name / role, self.ca.issue(f"{name}-{role}", names, seconds))
+        (self.root / "n1/ca-key.pem").write_text(self.ca.key)
+        write_pair(self.root / "n1/backup-job", self.ca.issue("backup"))
+
+    def start(self, name):
+        client, peer = (f"https://127.0.0.1:{port}" for port in self.ports[name])
+        initial = ",".join(f"{other}=https://127.0.0.1:{ports[1]}" for other, ports in self.ports.items())
+        own = self.root / name
+        flags = [
+            f"--name={name}", f"--data-dir={own}.etcd", f"--initial-cluster={initial}", "--unsafe-no-fsync",
+            f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
+            f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}",
+        ]  # fmt: skip
+        for prefix, role in (("", "server"), ("peer-", "peer")):
+            flags += [f"--{prefix}cert-file={own}/{role}.pem", f"--{prefix}key-file={own}/{role}-key.pem"]
+            flags += [f"--{prefix}trusted-ca-file={own}/ca.pem", f"--{prefix}client-cert-auth"]
+        script = f'"$@" >> {own}.log 2>&1 < /dev/null & echo $! > {own}.pid'
+        subprocess.run(["sh", "-c", script, "sh", etcd(), *flags], check=True, cwd=self.root)
+
+    def pids(self):
+        return [int(file.read_text()) for file in sorted(self.root.glob("*.pid"))]
+
+    def etcdctl(self, *args, files="operator"):
+        """Return whether etcdctl succeeds with the files in a directory."""
+        own, urls = (
+            self.root / files,
+            ",".join(f"https://127.0.0.1:{ports[0]}" for ports in self.ports.values()),
+        )
+        flags = [f"--cacert={own}/ca.pem", f"--cert={own}/client.pem", f"--key={own}/client-key.pem"]
+        argv = [etcd().with_name("etcdctl"), f"--endpoints={urls}", "--command-timeout=3s", *flags, *args]
+        return subprocess.run(argv, capture_output=True, check=False).returncode == 0
+
+    def files(self):
+        return {file: file.read_text() for file in self.root.glob("[no]*/*.pem")}
+
+    def certs(self, *args, code=0):
+        return run(self.cli, "certs", *args, "p", code=code)
+
+
+def write_pair(stem, pair):
+    stem.parent.mkdir(exist_ok=True, parents=True)
+    stem.with_suffix(".pem").write_text(pair[0])
+    stem.with_name(f"{stem.name}-key.pem").write_text(pair[1])
+
+
+@contextlib.contextmanager
+def running(root, size, ca):
+    cluster, key = Cluster(root, size, ca), keygen(root / "key")
+    with sshds(root, 1, "MaxStartups 50") as (server,):
+        server.authorize(key)
+        (root / "known_hosts").write_text(server.known_hosts_line)
+        login = f"HostName 127.0.0.1\n Port {server.port}\n User {USER}\n IdentityFile {key}\n"
+        (root / "ssh_config").write_text(f"Host n*\n {login}")
+        files = {"ca": "ca.pem", "cert": "client.pem", "key": "client-key.pem"}
+        profile = {
+            "kind": "ssh", "hosts": list(cluster.ports), "sudo": False, "ssh_config": f"{root}/ssh_config",
+            "known_hosts": f"{root}/known_hosts",
+            "tls": {name: f"{root}/operator/{file}" for name, file in files.items()},
+            "host_settings": {name: {"pid_file": f"{root}/{name}.pid"} for name in cluster.ports},
+        }  # fmt: skip
+        cluster.cli.config(json.dumps({"profiles": {"p": profile}}))
+        try:
+            for name in cluster.ports:
+                cluster.start(name)
+            wait_until(lambda: cluster.etcdctl("put", "kept", "yes"), "a write", 60)
+            yield cluster
+        finally:
+            for pid in cluster.pids():
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("certs"), 2, Authority(kind="rsa")) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def cluster(shared):
+    shared.lay()
+    return shared
+
+
+def supply(cluster, directory):
+    for name in cluster.ports:
+        for role in ("server", "peer"):
+            write_pair(directory / f"{name}-{role}", cluster.ca.issue(f"{name}-{role}", NAMES, 90 * DAY))
+
+
+def test_renewal_replaces_all_certificates_without_a_restart(cluster):
+    (cluster.root / "n2/peer-key.pem").chmod(0o440)
+    before, pids = cluster.files(), cluster.pids()
+    old = json.loads(cluster.certs("-o", "json", code=1).rpartition("]")[0] + "]")
+    assert "certs renew p" in run(cluster.cli, "diagnose", "p", "--watch", "0.1s", code=6)
+    assert "not renewed: n1:" + str(cluster.root / "n1/backup-job.pem") in cluster.certs("renew", "--dry-run")
+    assert cluster.certs("renew", "--yes").count("a new handshake gets the new certificate") >= 2
+
+    new = json.loads(cluster.certs("-o", "json"))
+    kept = ("member", "role", "file", "subject", "issuer", "names", "usages")
+    assert [[entry[key] for key in kept] for entry in new] == [[entry[key] for key in kept] for entry in old]
+    changed = {file for file, text in cluster.files().items() if text != before[file]}
+    assert changed == {file for file in before if not file.name.startswith(("ca", "backup"))}
+    for file in changed:
+        assert before[file] in [copy.read_text() for copy in file.parent.glob(f"{file.name}.before-*")]
+    assert (cluster.root / "n2/peer-key.pem").stat().st_mode & 0o777 == 0o440
+    copies = [file for file in cluster.root.rglob("*.pem*") if cluster.ca.key in file.read_text()]
+    assert copies == [cluster.root / "n1/ca-key.pem"]
+    assert cluster.pids() == pids and cluster.etcdctl("endpoint", "health")
+
+
+def test_renewal_works_after_expiry_with_a_given_key(cluster, tmp_path):
+    (cluster.root / "n1/ca-key.pem").rename(tmp_path / "ca.key")
+    (tmp_path / "wrong.key").write_text(Authority().key)
+    assert "found no key of CN=etcd-ca" in cluster.certs("renew", "--yes", code=3)
+    assert "wrong.key is not the key of" in cluster.certs(
+        "renew", "--yes", f"--ca-key={tmp_path}/wrong.key", code=3
+    )
+    cluster.lay(-DAY)
+    (cluster.root / "n1/ca-key.pem").unlink()
+    cluster.certs("renew", "--yes", f"--ca-key={tmp_path}/ca.key")
+    assert cluster.etcdctl("endpoint", "health")
+    assert "the nodes are locked until the plan ends" in cluster.cli.audit.read_text()
+
+
+def test_supplied_files_are_checked_before_the_first_step(cluster, tmp_path):
+    before, issue = cluster.files(), cluster.ca.issue
+    for pair, message in (
+        ((issue("n2", NAMES)[0], issue("n2", NAMES)[1]), "matches none of the unencrypted keys"),
+        (issue("n2", ["localhost"]), "is not valid for 127.0.0.1"),
+        (issue("n2", ["127.0.0.1"]), "lacks localhost"),
+        (issue("n2", NAMES, usages=["server"]), "lacks the extended key usage clientAuth"),
+        (issue("n2", NAMES, -DAY), "is only valid from"),
+        (Authority("other").issue("n2", NAMES), "is issued by CN=other, which is not in n1:"),
+    ):
+        supply(cluster, tmp_path)
+        write_pair(tmp_path / "n2-peer", pair)
+        output = cluster.certs("renew", "--yes", f"--from={tmp_path}", code=3)
+        assert message in output and "n2-peer.pem" in output
+    assert cluster.files() == before
+    supply(cluster, tmp_path)
+    cluster.certs("renew", "--yes", f"--from={tmp_path}")
+    for file in tmp_path.glob("*.pem"):
+        assert cluster.root.joinpath(*file.name.split("-", 1)).read_text() == file.read_text()
+
+
+def test_member_that_does_not_serve_its_new_certificate_is_rolled_back(cluster, monkeypatch):
+    before, real = cluster.files(), files.handshake
+    stuck = f":{cluster.ports['n2'][1]}"
+    monkeypatch.setattr(renew, "HANDSHAKE_WAIT", 0.0)
+    monkeypatch.setattr(
+        files, "handshake", lambda provider, url: b"" if stuck in url else real(provider, url)
+    )
+    assert "rolled back" in cluster.certs("renew", "--yes", code=1)
+    assert {file.parent.name for file, text in cluster.files().items() if text != before[file]} == {"n1"}
+    run(cluster.cli, "undo", "p", "--yes")
+    assert cluster.files() == before
+
+
+def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
+    with running(tmp_path, 1, Authority()) as cluster:
+        write_pair(tmp_path / "app/client", cluster.ca.issue("app"))
+        assert "would leave 0 of 1 voters" in cluster.certs("rotate-ca", "--yes", code=3)
+        cluster.certs("rotate-ca", "--yes", "--override=p")
+        assert "--clients-have-bundle" in cluster.certs("rotate-ca", "--yes", "--clients-have-certs", code=3)
+        (tmp_path / "app/ca.pem").write_text((cluster.cli.root / "data/etcdtui/pki/p/bundle.pem").read_text())
+        cluster.certs("rotate-ca", "--yes", "--clients-have-bundle")
+        assert "--clients-have-certs" in cluster.certs("rotate-ca", "--yes", "--clients-have-bundle", code=3)
+        assert cluster.etcdctl("get", "kept", files="app")
+        assert "is replaced" in cluster.certs("rotate-ca", "--yes", "--clients-have-certs", "--override=p")
+        assert cluster.etcdctl("get", "kept") and not cluster.etcdctl("get", "kept", files="app")
+        assert not any(cluster.ca.cert in text for text in cluster.files().values())
+        assert f"signed with n1:{tmp_path}/n1/ca-key.pem" in cluster.certs("renew", "--dry-run")
