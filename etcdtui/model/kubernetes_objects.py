@@ -46,9 +46,9 @@ class KubernetesObject:
     name: str
     namespace: str
     owners: tuple[str, ...]
-    """Such as ``ReplicaSet web-1``."""
+    """The owners as kind and name, for example ``ReplicaSet web-1``."""
     writes: tuple[Write, ...]
-    """The latest first."""
+    """The recorded writes, latest first."""
     body: Mapping[str, Any]
     """The whole object as `kubectl get -o yaml` shows it, without ``managedFields``."""
 

@@ -55,7 +55,7 @@ class Source(NamedTuple):
 def complete(
     session: OpenCluster, snapshot: ClusterSnapshot, report: HealthReport, *, with_hashes: bool = False
 ) -> tuple[Finding, ...]:
-    """Return the findings of a health report together with those of all sources."""
+    """Return the findings of a health report plus the findings of all sources."""
     findings = startup.without_repetitions([*report.findings, *gather(session, snapshot)])
     corrupt = any(alarm.kind == "CORRUPT" for alarm in snapshot.alarms or ())
     if with_hashes or corrupt:
@@ -178,7 +178,7 @@ def _hanging(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) 
         reader = session.reader(row.endpoint)
         metrics = reader.metrics(_CONNECT_TIMEOUT).metrics
     except EtcdtuiError:
-        # It is down, which is reported already.
+        # The member is down, which is already reported.
         return
     if b"\netcd_disk_defrag_inflight 1" in metrics:
         text, cause = f"{name} is being defragmented", "A member answers no requests during defragmentation."

@@ -163,7 +163,7 @@ class KeyReader:
         return bool(self._endpoints())
 
     def stale_warning(self) -> str:
-        """Return why the data of the member that responded last may be stale; empty if it is current."""
+        """Return the reason that the last response may be stale; empty if it is current."""
         snapshot = self._session.snapshot()
         row = next((row for row in snapshot.rows if self._last and row.endpoint == self._last), None)
         if row is None or row.state is State.NOT_PERMITTED:

@@ -1,4 +1,4 @@
-"""One open cluster: snapshots, events, health checks and actions; thread-safe."""
+"""A thread-safe session with one cluster: its state, events, health checks and actions."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ if TYPE_CHECKING:
     from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 
 TIMELINE = 2000
-"""Events kept."""
+"""The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
-"""Seconds before a cluster without any answer is reported as down: it may be starting."""
+"""Seconds before a cluster that has never responded is reported as down. It may still be starting."""
 PENDING_WAIT = 15.0
-"""Seconds to wait for members of which nothing is known yet: an overloaded host is slow to examine."""
+"""Seconds to wait for members whose state is pending, because inspecting an overloaded host is slow."""
 ELECTION = 5.0
-"""Seconds that voters may disagree about the leader before the timeline says so."""
+"""Seconds that voters may disagree about the leader before the timeline reports it."""
 
 
 class Session:
@@ -56,13 +56,13 @@ class Session:
     Args:
         provider: closed by the session.
         profile: the profile's name, for the audit log.
-        read_only: whether the changing calls are left out.
-        refresh: seconds between readings.
-        timeout: deadline of every reading in seconds.
-        audit: where steps are written down; the user's audit log by default.
-        change_lock: keeps other consoles from changing the cluster while a plan runs; None for none.
-        store: where plans are kept while they run; the user's state directory by default.
-        prometheus: the address of one that watches the cluster; empty for none.
+        read_only: whether to refuse all changes.
+        refresh: seconds between polls.
+        timeout: timeout of each status request in seconds.
+        audit: the log that records plan steps; the user's audit log by default.
+        change_lock: stops other consoles from changing the cluster while a plan runs; None for no lock.
+        store: stores running plans; the user's state directory by default.
+        prometheus: the URL of a Prometheus server that monitors the cluster, or empty.
     """
 
     def __init__(
@@ -79,13 +79,13 @@ class Session:
         prometheus: str = "",
     ) -> None:
         self.whole_provider = provider
-        """With all of its calls, also in a read-only session: for what this console has started."""
+        """The unrestricted provider, even in a read-only session. Controls clusters this console started."""
         self.provider = _read_only(provider) if read_only else provider
-        """Without write access in a read-only session."""
+        """The provider, without write access in a read-only session."""
         self.profile = profile
         self.read_only = read_only
         self.changes_forbidden = read_only
-        """Whether the operator forbids changes. A command such as `diagnose` is read-only on its own."""
+        """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""
         self._remedies: RemedyWatcher | None = None
         self.far = hasattr(provider, "connect")
         """Whether the provider has to connect first (`etcdtui.providers.base.Connectable`)."""
@@ -94,12 +94,12 @@ class Session:
         self._store = store
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
-        """What the profile says of snapshots and findings; see `attend`."""
+        """The profile's settings for scheduled snapshots and alerts; see `attend`."""
         self._attending: list[Alerts | Backups | FactsWatcher] = []
         self._facts_watcher: FactsWatcher | None = None
         self._opened_at = time.time()
         self.history: History | None = None
-        """What the cluster looked like before; None unless `keep_history` was called."""
+        """The stored history of the cluster; None unless `keep_history` was called."""
         self._planned: PlannedWork | None = None
         self._reading: Poller | None = None
         self._changes: Changes | None = None
@@ -107,7 +107,7 @@ class Session:
         self._latest = ClusterSnapshot(name=provider.name, refresh=refresh)
         self._published = self._latest
         self._agreed = self._latest
-        """The snapshot whose leader and quorum were last compared for the timeline."""
+        """The state whose leader and quorum were last compared for the timeline."""
         self._disagree_since: float | None = None
         self._replacement = ReplacementDetector()
         self._started = False
@@ -123,7 +123,7 @@ class Session:
     def of(
         cls, provider: Provider, profile: Profile, settings: UiSettings, *, read_only: bool = False
     ) -> Session:
-        """Return the session of a profile; `read_only` leaves out changes whatever the settings say."""
+        """Create the session for a profile. `read_only` forbids changes regardless of the settings."""
         made = cls(
             provider,
             profile=profile.name,
@@ -139,7 +139,7 @@ class Session:
 
     @property
     def _poller(self) -> Poller:
-        # Made on first use, so that the console's first frame does not wait for its imports.
+        # Created on first use, so that the console's first frame does not wait for its imports.
         if self._reading is None:
             from etcdtui.runtime.poller import Poller
 
@@ -153,17 +153,17 @@ class Session:
                 self._reading = self._reading or made
         return self._reading
 
-    # -- start and end ---------------------------------------------------------------------
+    # -- start and stop --------------------------------------------------------------------
 
     def start(self) -> None:
-        """Start reading, unless that was done already; does not block."""
+        """Start polling, unless it has already started. Does not block."""
         if not self._started:
             self._started = True
             self._began = time.monotonic()
             self._poller.start()
 
     def close(self) -> None:
-        """Stop reading; close the connections and the provider."""
+        """Stop polling, and close the connections and the provider."""
         self._remember(self._latest)
         for each in self._attending:
             each.close()
@@ -175,7 +175,7 @@ class Session:
             self.history.close()
         self.provider.close()
 
-    # -- snapshots and events --------------------------------------------------------------
+    # -- state and events ------------------------------------------------------------------
 
     @property
     def logs(self) -> Logged | None:
@@ -195,13 +195,13 @@ class Session:
         return self._audit
 
     def snapshot(self) -> ClusterSnapshot:
-        """Return the latest snapshot; an empty one at first."""
+        """Return the latest cluster state. It is empty before the first poll."""
         return self._latest
 
     def fresh(self, timeout: float) -> ClusterSnapshot:
-        """Return a snapshot whose readings all started after this call; see `Poller.fresh`.
+        """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
-        It is the latest one from then on, for whoever plans with it.
+        It also becomes the latest state, so that later plans are based on it.
         """
         snapshot = self._poller.fresh(timeout)
         self._keep_latest(snapshot)
@@ -226,7 +226,7 @@ class Session:
         return self._planned
 
     def read_metrics(self, every: float) -> None:
-        """Read the metrics of the members too, every so many seconds."""
+        """Also scrape the members' metrics, at an interval of `every` seconds."""
         from etcdtui.runtime.metrics import MetricsReader
 
         if self._poller.metrics is None:
@@ -234,14 +234,14 @@ class Session:
         self._poller.metrics.every = every
 
     def keep_history(self) -> None:
-        """Keep snapshots, events and measures on disk for a day; what prevents it goes to the timeline."""
+        """Store states, events and metrics on disk for a day. Errors are reported in the timeline."""
         from etcdtui.runtime.history import History, history_file
 
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
 
         def record(snapshot: ClusterSnapshot) -> None:
-            # Before all endpoints have been read, a snapshot does not show the state of the cluster.
+            # The state is incomplete until all endpoints have been polled.
             if self._opened:
                 history.record(snapshot)
 
@@ -254,12 +254,12 @@ class Session:
         self.subscribe_events(history.note)
 
     def attend(self, tell: Callable[[str], None] | None = None) -> None:
-        """Do what the profile asks for while somebody watches: know its snapshots, and tell of findings.
+        """Start the background tasks: certificate and settings checks, backup monitoring and alerts.
 
-        It is begun once, however often this is called.
+        Later calls do nothing.
 
         Args:
-            tell: for a recorder, which also saves the snapshots: called with a line for each.
+            tell: if given, scheduled snapshots are also saved, and it is called with a line for each.
         """
         self.watch_plans()
         if self._attending:
@@ -290,13 +290,13 @@ class Session:
         return self._facts_watcher
 
     def know_backups(self, state: BackupState) -> None:
-        """Have the next snapshots of the cluster say when its data was last saved."""
+        """Include this backup state in the following cluster states."""
         self._poller.backups = state
 
     def charts(self, row: EndpointRow, until: float, seconds: float, count: int) -> Mapping[str, Values]:
-        """Return the numbers of a member over time: from Prometheus if there is one, else from the history.
+        """Return a member's metrics over time, from Prometheus if configured, or else from the history.
 
-        Raises ProviderError: Prometheus does not give them.
+        Raises ProviderError if the Prometheus query fails.
         """
         if self.prometheus:
             from etcdtui.providers.base import Described
@@ -312,7 +312,7 @@ class Session:
         self._poller.refresh_now()
 
     def connect_now(self) -> None:
-        """Connect at once to unreachable hosts, and repeat prompts that were declined; does not block."""
+        """Reconnect to unreachable hosts now, and repeat declined prompts. Does not block."""
         from etcdtui.providers.base import Reconnectable
 
         if isinstance(self.provider, Reconnectable):
@@ -330,7 +330,7 @@ class Session:
 
     @property
     def paused(self) -> bool:
-        """Return whether refreshing is paused; actions and health checks still read."""
+        """Whether polling is paused. Actions and health checks still poll."""
         return self._poller.paused
 
     @paused.setter
@@ -339,11 +339,11 @@ class Session:
         self._poller.changed()
 
     def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
-        """Call back with every snapshot, in another thread; return a function that ends it."""
+        """Call `callback` in another thread with each new state. Return a function that unsubscribes."""
         return self._join(self._watchers, callback)
 
     def subscribe_events(self, callback: Callable[[Event], None]) -> Callable[[], None]:
-        """Call back with every event, in another thread; return a function that ends it."""
+        """Call `callback` in another thread with each event. Return a function that unsubscribes."""
         return self._join(self._listeners, callback)
 
     def _join(self, group: list[Any], callback: Callable[[Any], None]) -> Callable[[], None]:
@@ -375,11 +375,11 @@ class Session:
         try:
             self._comment(old, snapshot)
         except EtcdtuiError as error:
-            # Such as plans that cannot be read: reading goes on, and the timeline says what is wrong.
+            # For example, a stored plan is unreadable. Report it in the timeline and keep polling.
             self.note(Severity.CRITICAL, str(error), "provider")
 
     def _comment(self, old: ClusterSnapshot, snapshot: ClusterSnapshot) -> None:
-        """Add what happened since the previous snapshot to the timeline."""
+        """Add the events since the previous state to the timeline."""
         if len(snapshot.answers) < len(old.answers):
             self._remember(snapshot)
         self._publish_new_events()
@@ -398,7 +398,7 @@ class Session:
             self._tell_interrupted()
 
     def _last_agreed(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
-        """Return what to compare the leader and the quorum with: the snapshot itself during an election."""
+        """Return the state to compare leader and quorum with. During an election it is `snapshot` itself."""
         if _is_planned_outage(snapshot):
             return snapshot
         if is_settled(snapshot):
@@ -435,11 +435,11 @@ class Session:
 
     @property
     def ready(self) -> bool:
-        """Return whether the cluster has responded or had enough time to."""
+        """Whether the cluster has responded, or `FIRST_ANSWER_WAIT` has passed."""
         return bool(self._latest.answers) or self._waited_long()
 
     def can_judge(self, snapshot: ClusterSnapshot) -> bool:
-        """Return whether what a snapshot lacks speaks of the cluster, and not of a slow start."""
+        """Return whether missing data can be blamed on the cluster. False while still connecting."""
         if _is_planned_outage(snapshot):
             return False
         if snapshot.is_pending:
@@ -490,9 +490,9 @@ class Session:
         """Check the health of all endpoints and of the cluster.
 
         Args:
-            snapshot: a current one; None to read it now.
-            timeout: seconds that an endpoint has to answer; etcdctl's by default, up to seven.
-            told: called with the result of each endpoint as it comes, from another thread.
+            snapshot: a current cluster state; None polls the cluster first.
+            timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
+            told: called from another thread with each endpoint's result as soon as it is available.
         """
         from etcdtui.runtime import health
 
@@ -518,7 +518,7 @@ class Session:
         deadline = time.monotonic() + patience
         snapshot = self._poller.fresh(patience, compare_all=True)
         snapshot = self._keep_latest(snapshot)
-        # Right after hosts were connected to, the addresses of their members are still guesses.
+        # Right after connecting to the hosts, the addresses of their members are still guesses.
         while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
             snapshot = self.fresh(patience)
@@ -567,7 +567,7 @@ class Session:
     def changes(self) -> Changes:
         """Return the actions of this session."""
         if self._changes is None:
-            # Imported late, so that a launch does not wait for what only changes need.
+            # Imported lazily, so that startup does not load the code that only changes need.
             from etcdtui.runtime.actions import Changes
 
             made = Changes(self, self._change_lock, self._store)
@@ -629,7 +629,7 @@ def _is_planned_outage(snapshot: ClusterSnapshot) -> bool:
 
 
 def _is_guessed(row: EndpointRow) -> bool:
-    """Return whether an endpoint may not exist: no member has it, and nobody answers there."""
+    """Return whether an endpoint may not exist: it belongs to no member and does not respond."""
     return bool(row.endpoint) and row.member is None and not row.reading.answered
 
 
@@ -637,6 +637,6 @@ def _read_only(provider: Provider) -> Provider:
     from etcdtui.providers.base import ReadOnlyProvider
     from etcdtui.providers.orchestrated import Orchestrated
 
-    # The volume of a pod that does not run is read in another pod.
+    # Reading a stopped pod's volume creates another pod, which is not read-only.
     in_place = () if isinstance(provider, Orchestrated) else ("inspect_data",)
     return cast("Provider", ReadOnlyProvider(provider, in_place))

@@ -136,7 +136,7 @@ class AppActions(Console):
         if worst is None or worst.remedy != action_id:
             return ""
         runs = selected is None or selected.node is None or selected.node.run_state is RunState.RUNNING
-        # Other actions are also valid for the selected member, and the operator may mean that one.
+        # Other actions are also valid for the selected member, and the operator may mean that member.
         return worst.row if runs and action_id in ("start-node", "replace-member") else ""
 
     def _remedy_options(

@@ -231,7 +231,7 @@ def cause_of(finding: Finding) -> str:
 
 
 def manual_of(finding: Finding) -> str:
-    """Return what to do manually about a problem without a remedy; empty if there is no advice."""
+    """Return the manual fix for a problem without a remedy; empty if there is no advice."""
     if finding.remedy or finding.follows:
         return ""
     return finding.manual or next(iter(finding.refusals), "")
