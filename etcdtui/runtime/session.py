@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.poller import Poller
     from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 
-TIMELINE = 2000
+MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
@@ -114,7 +114,7 @@ class Session:
         self._opened = False
         self._reported_interrupted = False
         self._began = time.monotonic()
-        self._events: deque[Event] = deque(maxlen=TIMELINE)
+        self._events: deque[Event] = deque(maxlen=MAX_EVENTS)
         self._watchers: list[Callable[[ClusterSnapshot], None]] = []
         self._listeners: list[Callable[[Event], None]] = []
         self._lock = threading.RLock()
@@ -124,7 +124,7 @@ class Session:
         cls, provider: Provider, profile: Profile, settings: UiSettings, *, read_only: bool = False
     ) -> Session:
         """Create the session for a profile. `read_only` forbids changes regardless of the settings."""
-        made = cls(
+        session = cls(
             provider,
             profile=profile.name,
             read_only=read_only or settings.read_only,
@@ -133,9 +133,9 @@ class Session:
             change_lock=profile.change_lock,
             prometheus=profile.prometheus,
         )
-        made.changes_forbidden = settings.read_only
-        made.snapshots, made.on_finding = profile.snapshots, profile.on_finding
-        return made
+        session.changes_forbidden = settings.read_only
+        session.snapshots, session.on_finding = profile.snapshots, profile.on_finding
+        return session
 
     @property
     def _poller(self) -> Poller:
@@ -144,13 +144,13 @@ class Session:
             from etcdtui.runtime.poller import Poller
 
             refresh, timeout = self._pace
-            made = Poller(self.provider, self._arrived, refresh=refresh, timeout=timeout)
+            poller = Poller(self.provider, self._arrived, refresh=refresh, timeout=timeout)
             if self.snapshots.every:
                 from etcdtui.runtime.backups import last_state
 
-                made.backups = last_state(self.profile, self.snapshots.every)
+                poller.backups = last_state(self.profile, self.snapshots.every)
             with self._lock:
-                self._reading = self._reading or made
+                self._reading = self._reading or poller
         return self._reading
 
     # -- start and stop --------------------------------------------------------------------
@@ -165,8 +165,8 @@ class Session:
     def close(self) -> None:
         """Stop polling, and close the connections and the provider."""
         self._remember(self._latest)
-        for each in self._attending:
-            each.close()
+        for task in self._attending:
+            task.close()
         if self._remedies is not None:
             self._remedies.close()
         if self._reading is not None:
@@ -302,8 +302,8 @@ class Session:
             from etcdtui.providers.base import Described
             from etcdtui.runtime.prometheus import Prometheus
 
-            found = self.provider.profile_keys() if isinstance(self.provider, Described) else {}
-            namespace = str(found.get("namespace", ""))
+            settings = self.provider.profile_keys() if isinstance(self.provider, Described) else {}
+            namespace = str(settings.get("namespace", ""))
             return Prometheus(self.prometheus, namespace).charts(self.snapshot(), row, until, seconds, count)
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}
 
@@ -427,8 +427,8 @@ class Session:
     def _tell_interrupted(self) -> None:
         if self.read_only:
             return
-        for each in self.changes.interrupted():
-            text = f"interrupted: {each.title}: {each.why}; resume or undo it"
+        for plan in self.changes.interrupted():
+            text = f"interrupted: {plan.title}: {plan.why}; resume or undo it"
             self.note(Severity.WARNING, text)
         for problem in self.changes.store.problems:
             self.note(Severity.WARNING, problem)
@@ -514,14 +514,14 @@ class Session:
         """
         from etcdtui.runtime.diagnosis import DIAGNOSIS_TIMEOUT, complete
 
-        patience = self._poller.patience
-        deadline = time.monotonic() + patience
-        snapshot = self._poller.fresh(patience, compare_all=True)
+        timeout = self._poller.patience
+        deadline = time.monotonic() + timeout
+        snapshot = self._poller.fresh(timeout, compare_all=True)
         snapshot = self._keep_latest(snapshot)
         # Right after connecting to the hosts, the addresses of their members are still guesses.
         while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
-            snapshot = self.fresh(patience)
+            snapshot = self.fresh(timeout)
         snapshot = replace(snapshot, facts=self._facts.read(snapshot, DIAGNOSIS_TIMEOUT))
         report = self.check_health(snapshot, told=told)
         findings = complete(self, snapshot, report, with_hashes=compare_data)
@@ -570,9 +570,9 @@ class Session:
             # Imported lazily, so that startup does not load the code that only changes need.
             from etcdtui.runtime.actions import Changes
 
-            made = Changes(self, self._change_lock, self._store)
+            service = Changes(self, self._change_lock, self._store)
             with self._lock:
-                self._changes = self._changes or made
+                self._changes = self._changes or service
         return self._changes
 
     def actions(self) -> tuple[Action, ...]:
