@@ -109,7 +109,7 @@ class Changes:
             return
         verdict = engine_lock.check_lock(self._lock, self._session)
         if not verdict.ok and not verdict.overridable:
-            raise GuardRefused(f"{error.message}; {verdict.reason}", "wait for its end") from error
+            raise GuardRefused(f"{error.message}; {verdict.reason}", "wait until it has finished") from error
 
     def replan(self, plan: Plan) -> Plan:
         """Plan the action of a saved plan again, with the same options. Blocks for a few seconds.

@@ -172,7 +172,7 @@ class AppActions(Console):
         def check() -> HealthReport:
             if not is_live:
                 return cached_report
-            return self.session.diagnose(lambda each: post(self, lambda: screen.show_endpoint(each)))
+            return self.session.diagnose(lambda health: post(self, lambda: screen.show_endpoint(health)))
 
         def start() -> None:
             run(self, check, screen.show_report, lambda e: screen.show_error(str(e)))
