@@ -16,6 +16,7 @@ from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.health import Finding
+from etcdtui.model.setting_values import flag_name, is_setting
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS
@@ -23,8 +24,10 @@ from etcdtui.user_files import first_line, read_user_file
 
 AGAIN = "again"
 """Name of a field in which a secret is repeated."""
-OWN_COMMAND = frozenset({"snapshot-save", "certs-renew", "certs-rotate-ca"})
+OWN_COMMAND = frozenset({"settings-set", "settings-unset", "snapshot-save", "certs-renew", "certs-rotate-ca"})
 """Actions that have a command of another name: ``snapshot save``."""
+WORD_LISTS = {"settings-set": "NAME=VALUE", "settings-unset": "NAME", "change-address": "NODE=ADDRESS"}
+"""Actions whose required field takes several words, with the name of one word."""
 
 ON_SEVERAL = frozenset({"defrag"})
 """Actions that can run on several clusters, as from a timer."""
@@ -45,7 +48,9 @@ def add_action(commands: Subparsers, action: Action, name: str) -> None:
         command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
     for field in action.fields:
         if field.required and field.kind is not Kind.SECRET:
-            command.add_argument(_dest(field), metavar=_metavar(field), help=_help(field))
+            word = WORD_LISTS.get(action.id)
+            metavar, count = (word, "+") if word else (_metavar(field), None)
+            command.add_argument(_dest(field), metavar=metavar, nargs=count, help=_help(field))
     group = command.add_argument_group("options of this operation")
     for field in action.fields:
         if field.kind is Kind.SECRET or not field.required:
@@ -132,6 +137,8 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
             if not all(word.strip() for word in words):
                 raise UsageError(f"{_flag(field)}: the value is empty")
             given[field.name] = ",".join(words)
+    if action.id in WORD_LISTS:
+        given[action.fields[0].name] = _without_profile(args, given[action.fields[0].name] or [])
     secret = [field for field in action.fields if field.kind is Kind.SECRET and field.name != AGAIN]
     for field in secret:
         needed = field.required or bool(given.get(field.beside))
@@ -140,6 +147,13 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
         # The prompt asks twice, and a file needs no repetition.
         given[AGAIN] = given[secret[0].name]
     return values(action, given)
+
+
+def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
+    """Join a list of words. argparse has added the optional PROFILE to it, so move that to `args`."""
+    if len(words) > 1 and "=" not in words[-1] and not is_setting(flag_name(words[-1])):
+        *words, args.profile = words
+    return " ".join(words)
 
 
 def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:

@@ -51,6 +51,7 @@ COMMANDS = {
     "salvage": "salvage:salvage",
     "undelete": "undelete:undelete",
     "diff": "undelete:diff",
+    "settings show": "settings:show",
     "space": "keys:space",
     "browse": "keys:browse",
     "config check": "offline:config_check",

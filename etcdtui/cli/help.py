@@ -9,8 +9,9 @@ SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
     "watch": "status members health diagnose wait report record space",
     "nodes": "start stop restart kill start-all stop-all rolling-restart upgrade downgrade",
-    "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls",
-    "maintenance": "free-space compact defrag defrag-member disarm-alarm certs purge",
+    "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls "
+    "change-address",
+    "maintenance": "settings free-space compact defrag defrag-member disarm-alarm certs purge",
     "backup and recovery": "snapshot restore recover-quorum salvage undelete diff",
     "interrupted and saved changes": "plans resume undo forget run audit",
     "new clusters": "bootstrap render destroy auth-enable auth-disable",
@@ -59,11 +60,16 @@ promote m5 prod
 remove-member n3 prod
 replace-member n3 prod
 update-peer-urls n3 https://10.0.0.3:2380 prod
+change-address n2=10.0.1.12 prod
 scale 5 prod
 rolling-restart prod
 upgrade 3.6.17 prod --dry-run
 upgrade 3.6.17 prod --release etcd-v3.6.17-linux-amd64.tar.gz
 downgrade 3.5.32 prod
+settings prod
+settings show prod -o json
+settings set quota-backend-bytes=8GiB auto-compaction-retention=1h prod
+settings unset snapshot-count prod
 compact prod --keep 1000
 defrag prod
 defrag-member n2 prod

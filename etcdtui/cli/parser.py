@@ -272,6 +272,20 @@ def _snapshots(commands: Subparsers) -> None:
     etcdctl_arguments.add_snapshots(verbs)
 
 
+def _settings(commands: Subparsers) -> None:
+    from etcdtui.cli.action_arguments import add_action
+    from etcdtui.ops.settings import SET, UNSET
+
+    settings = add_command(commands, "settings", "show or change etcd's settings on all members")
+    verbs = settings.add_subparsers(dest="verb", metavar="show|set|unset", required=True)
+    settings.default_verb = "show"
+    _read_command("show", "print the effective settings, their sources and their differences")(verbs)
+    verbs.choices["show"].set_defaults(command="settings show")
+    for name, action in (("set", SET), ("unset", UNSET)):
+        add_action(verbs, action, name)
+        verbs.choices[name].set_defaults(command=f"settings {name}")
+
+
 def _undelete(commands: Subparsers) -> None:
     from etcdtui.cli.undelete import add_commands
 
@@ -373,6 +387,7 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("certs",), _certs),
     (("plans", "resume", "undo", "forget", "run"), _plans),
     (("snapshot",), _snapshots),
+    (("settings",), _settings),
     (("undelete", "diff"), _undelete),
     (("space", "browse"), _keys),
     (("doctor",), _doctor),

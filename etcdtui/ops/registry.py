@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.ops import auth, bootstrap, keys, nodes, start_all, undelete
+from etcdtui.ops import addresses, auth, bootstrap, keys, nodes, settings, start_all, undelete
 from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
@@ -33,8 +33,11 @@ ACTIONS: tuple[Action, ...] = (
     remove.REMOVE_MEMBER,
     remove.REPLACE_MEMBER,
     peer_urls.UPDATE_PEER_URLS,
+    addresses.CHANGE_ADDRESS,
     scale.SCALE,
     rolling_actions.ROLLING_RESTART,
+    settings.SET,
+    settings.UNSET,
     rolling_actions.UPGRADE,
     rolling_actions.DOWNGRADE,
     backup_actions.SNAPSHOT_SAVE,

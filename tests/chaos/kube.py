@@ -29,6 +29,7 @@ OFFERED = (
     "restart a follower", "restart the leader", "stop a follower", "move the leader", "rolling restart",
     "upgrade 3.4 to 3.5", "add a member", "grow by two", "shrink by two", "remove a follower",
     "replace a dead member", "compact", "defragment", "restore a snapshot", "recover all from a lost quorum",
+    "change settings",
 )  # fmt: skip
 """The operations that a StatefulSet supports. Stop and remove always target its last pod."""
 

@@ -95,6 +95,12 @@ def _lose_quorum(stage: Stage) -> None:
             stage.kill_for_good(node.name)
 
 
+def _host_name(stage: Stage) -> list[str]:
+    """Move a follower from its IP address to its host name."""
+    node = stage.follower()
+    return ["change-address", f"{node}={node}"]
+
+
 def _another_port(stage: Stage) -> list[str]:
     node = stage.follower()
     return ["update-peer-urls", node, stage.another_peer_url(node)]
@@ -144,6 +150,8 @@ OPERATIONS: tuple[Operation, ...] = (
     Operation("update peer URLs", _another_port),
     Operation("certificates: renew", lambda _s: ["certs", "renew"], options=(PEER_TLS,), local=False),
     *map(_rotation, (1, 2, 3)),
+    Operation("change settings", lambda _s: ["settings", "set", "quota-backend-bytes=3GiB", "max-wals=6"]),
+    Operation("change an address", _host_name, local=False),
     Operation("compact", lambda _s: ["compact", "--keep", "10"], _fill),
     Operation("defragment", lambda _s: ["defrag", "--min-free-percent", "0", "--min-free-bytes", "0"], _fill),
     Operation("end a NOSPACE", lambda _s: ["free-space"], _fill_up, online=False, options=(QUOTA,)),

@@ -26,7 +26,12 @@ _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
 def settings(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     """Report settings that differ between members, or with which a member does not start."""
     facts = snapshot.facts or ClusterFacts()
-    problems = [*_fatal_settings(snapshot, facts), *_quotas(snapshot), *_timeouts(facts.settings)]
+    problems = [
+        *_addresses(snapshot, facts),
+        *_fatal_settings(snapshot, facts),
+        *_quotas(snapshot),
+        *_timeouts(facts.settings),
+    ]
     yield from problems
     yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
     if facts.settings and not problems:
@@ -40,6 +45,8 @@ def _fatal_settings(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[
             if _has_moved(row) and "member list" in text:
                 # The check "peer URLs" reports this.
                 continue
+            if facts.settings[row.name].moved and "does not have the address" in text:
+                continue
             if (
                 row.reading.answered
                 or row.node is None
@@ -52,6 +59,27 @@ def _fatal_settings(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[
     for text, members in latent.items():
         message = f"{', '.join(members)} would not rejoin after a restart: {text}"
         yield warning(CHECK, message, manual="correct that before the next restart or reboot")
+
+
+def _addresses(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[Finding]:
+    """Report hosts that no longer have the address that their etcd listens on."""
+    rows = [row for row in snapshot.rows if row.name in facts.settings and facts.settings[row.name].moved]
+    moves = {row.node.name: facts.settings[row.name].moved for row in rows if row.node is not None}
+    if not moves:
+        return
+    text = ", ".join(f"{name} from {old} to {new}" for name, (old, new) in moves.items())
+    addresses = " ".join(f"{name}={new}" for name, (_, new) in moves.items())
+    yield critical(
+        "peer URLs",
+        f"the host's address has changed: {sanitize(text, 400)}",
+        Remedy("change-address", options=(("addresses", addresses),)),
+        cause="etcd still uses the old address, so its peers cannot reach it and it cannot restart.",
+        manual=f"restore the old address, or run `etcdtui change-address {sanitize(addresses, 400)}`",
+    )
+
+
+def _set(assignments: str) -> Remedy:
+    return Remedy("settings-set", options=(("settings", assignments),))
 
 
 def _has_moved(row: EndpointRow) -> bool:
@@ -71,6 +99,7 @@ def _quotas(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield warning(
             CHECK,
             f"the members have different quotas: {_by_value(listed)}",
+            _set(f"quota-backend-bytes={max(by_quota)}"),
             cause="The member with the smallest quota raises NOSPACE for the whole cluster.",
             manual=f"set quota-backend-bytes={max(by_quota)} on all members, and restart them one at a time",
         )
@@ -84,6 +113,7 @@ def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
             yield warning(
                 CHECK,
                 f"the members have different values of {name}: {_by_value(by_value, ' ms')}",
+                _set(f"{name}={max(by_value, key=lambda value: len(by_value[value]))}"),
                 cause="Different timeouts cause needless elections.",
                 manual=f"set the same {name} on all members, and restart them one at a time",
                 details=(
@@ -119,6 +149,7 @@ def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     if facts is None or facts.kubernetes_compacts:
         return
     manual = f"set {_RETENTION}=1h and {_MODE}=periodic on all members, and restart them one at a time"
+    enable = _set(f"{_RETENTION}=1h {_MODE}=periodic")
     members = list(facts.settings.values())
     enabled = [own for own in members if own.get(_RETENTION, "0") not in ("", "0", "0s")]
     flaws = [_retention_flaw(own) for own in enabled]
@@ -127,7 +158,7 @@ def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     history = uncompacted_history(snapshot)
     if history is None:
         if any(own.get(_MODE) == "revision" for own in enabled):
-            yield warning(COMPACTION, f"auto-compaction never runs: {flaws[0]}", manual=manual)
+            yield warning(COMPACTION, f"auto-compaction never runs: {flaws[0]}", enable, manual=manual)
         return
     compacted, old = history
     is_known_off = bool(members) and all(own.is_complete for own in members)
@@ -139,6 +170,7 @@ def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     yield warning(
         COMPACTION,
         f"nothing compacts the store, which keeps {old:,} old revisions: {reason}",
+        enable,
         Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
         cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
         manual=manual,

@@ -1,0 +1,154 @@
+"""Changes settings and addresses of TLS clusters that etcdtui did not create, with a writer running."""
+
+import contextlib
+import copy
+import json
+from dataclasses import replace
+
+import pytest
+
+from tests.cli.command import Cli
+from tests.labs.hosts.machines import Nic
+from tests.labs.hosts.test_certs import cluster_of
+from tests.labs.hosts.tls_cluster import Application
+from tests.providers.local.support import wait_until
+
+pytestmark = pytest.mark.timeout(480)
+
+
+def command(tmp_path):
+    def run(*args, code=0):
+        result = Cli(tmp_path, timeout=400)(*args)
+        print(f"$ etcdtui {' '.join(args)}\n{result.stdout}{result.stderr}")
+        assert result.returncode == code
+        return result.stdout + result.stderr
+
+    return run
+
+
+def quotas(lab):
+    script = (
+        r"exec 3<>/dev/tcp/127.0.0.1/2379; printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3; "
+        "sed -n 's/^etcd_server_quota_backend_bytes //p' <&3"
+    )
+    return [float(machine.run("bash", "-c", script)) for machine in lab.nodes]
+
+
+@pytest.mark.parametrize(
+    ("layouts", "version"),
+    [
+        (("kubespray", "static", "file"), "3.5"),
+        pytest.param(("file", "process", "unit"), "3.4", marks=pytest.mark.long),
+        pytest.param(("process", "kubespray", "static"), "3.7", marks=pytest.mark.long),
+    ],
+)
+def test_settings_are_changed_in_the_source_that_counts(hosts, tmp_path, layouts, version):
+    run = command(tmp_path)
+    with cluster_of(hosts, tmp_path, layouts, version) as (cluster, _), Application(cluster):
+        changes = ("quota-backend-bytes=3GiB", "auto-compaction-retention=1h", "grpc-keepalive-timeout=30s")
+        assert "3221225472" in run("settings", "set", *changes, "p", "--dry-run")
+        run("settings", "set", *changes, "p", "--yes")
+        assert quotas(hosts) == [3 << 30] * 3
+        shown = json.loads(run("settings", "p", "-o", "json"))
+        assert {own["auto-compaction-retention"]["value"] for own in shown["members"].values()} == {"1h"}
+        assert "running" not in run("settings", "p")
+        if version != "3.5":
+            run("settings", "unset", "quota-backend-bytes", "p", "--yes")
+            assert quotas(hosts) == [2 << 30] * 3
+
+
+@pytest.mark.long
+def test_bad_input_is_refused_and_a_failed_member_is_rolled_back(hosts, tmp_path):
+    run, n2 = command(tmp_path), hosts["n2"]
+    with (
+        cluster_of(hosts, tmp_path, ("process", "file", "static"), "3.6") as (cluster, _),
+        Application(cluster),
+    ):
+        pids = [machine.run("pgrep", "-x", "etcd") for machine in hosts.nodes]
+        assert "did you mean snapshot-count" in run("settings", "set", "snapshot-cont=5", "p", "-y", code=2)
+        assert "does not have the address" in run("change-address", "n2=10.214.9.9", "p", "-y", code=1)
+        fill = (
+            "cp -a /etc/ssl/etcd /root/etcd; mount -t tmpfs -o size=256k none /etc/ssl/etcd; "
+            "cp -a /root/etcd/. /etc/ssl/etcd; rm -r /root/etcd; cat /dev/zero > /etc/ssl/etcd/full; true"
+        )
+        n2.run("sh", "-c", fill)
+        try:
+            text = run("settings", "set", "max-wals=6", "p", "-y", code=1)
+            assert "n2: /etc/ssl/etcd/etcd.yaml: the disk is full" in text
+        finally:
+            n2.run("umount", "/etc/ssl/etcd")
+        n2.run("systemctl", "stop", "ssh.socket", "ssh", check=False)
+        try:
+            assert "n2 is unreachable" in run("settings", "set", "max-wals=6", "p", "-y", code=3)
+        finally:
+            n2.run("systemctl", "start", "ssh")
+        assert pids == [machine.run("pgrep", "-x", "etcd") for machine in hosts.nodes]
+
+        for leader in ("n3", "n1"):
+            # The first follower fails: the process, then the unit with a configuration file.
+            run("move-leader", leader, "p", "-y")
+            assert "; rolled back: restored" in run(
+                "settings", "set", "auth-token=jwt,priv-key=missing", "p", "-y", code=1
+            )
+            assert "priv-key" not in run("settings", "p")
+            cluster.wait_healthy()
+            run("undo", "p", "-y")
+
+
+@contextlib.contextmanager
+def second_network(lab):
+    """Yield a lab whose etcd addresses are 10.214.0.x, and a function that moves hosts to 10.214.1.x."""
+    view = copy.copy(lab)
+    view.nodes = list(lab.nodes)
+
+    def assign(index, address):
+        machine = view.nodes[index]
+        machine.run("ip", "addr", "flush", "dev", "host0", "to", "10.214.0.0/16")
+        machine.run("ip", "addr", "add", f"{address}/16", "dev", "host0")
+        view.nodes[index] = replace(machine, nics=(Nic(machine.nics[0].bridge, f"{address}/16"),))
+
+    try:
+        lab.jump.run("ip", "addr", "replace", "10.214.0.2/16", "dev", "inner0")
+        for index in range(3):
+            assign(index, f"10.214.0.{11 + index}")
+        yield view, lambda *indexes: [assign(index, f"10.214.1.{11 + index}") for index in indexes]
+    finally:
+        for machine in (lab.jump, *lab.nodes):
+            machine.run("ip", "addr", "flush", "to", "10.214.0.0/16")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("layouts", "version", "moved"),
+    [
+        (("kubespray", "file", "static"), "3.6", (1,)),
+        (("kubespray", "kubespray", "kubespray"), "3.5", (0, 1, 2)),
+        (("unit", "static", "process"), "3.7", (0, 1, 2)),
+        (("file", "unit", "process"), "3.4", (2,)),
+    ],
+)
+def test_finding_names_the_new_addresses_and_its_remedy_keeps_all_keys(
+    hosts, tmp_path, layouts, version, moved
+):
+    run = command(tmp_path)
+    with (
+        second_network(hosts) as (lab, move),
+        cluster_of(lab, tmp_path, layouts, version) as (cluster, _),
+        Application(cluster) as application,
+    ):
+        application.etcdctl("put", "before", "kept")
+        wait_until(lambda: len(application.acknowledged) > 5, "some writes")
+        move(*moved)
+        words = [f"n{index + 1}=10.214.1.{11 + index}" for index in moved]
+        diagnosis = Cli(tmp_path)("diagnose", "p", "-o", "json").stdout
+        print(diagnosis[:2500])
+        run("change-address", *words, "p", "--dry-run")
+        run("change-address", *words, "p", "--yes")
+        assert "etcdtui change-address" in diagnosis and " ".join(words) in diagnosis
+        members = application.etcdctl("member", "list")
+        for index, machine in enumerate(lab.nodes):
+            assert f"https://{machine.address}:2380, https://{machine.address}:2379, false" in members
+            assert "kept" in application.etcdctl("get", "before", number=index)
+        run("health", "p")
+        shown = run("settings", "p", "-o", "json")
+        assert not [index for index in moved if f"10.214.0.{11 + index}" in shown]

@@ -1,0 +1,49 @@
+"""Tests `settings set` and scheduled defragmentation on real local clusters."""
+
+import contextlib
+
+import pytest
+
+from etcdtui.errors import AlreadyDone, Refused, UsageError
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.runtime.defrag_schedule import defragment_if_needed
+from tests.providers.local.support import wait_until
+from tests.support.consoles import cluster, console, do, done, prepare, ready
+
+pytestmark = pytest.mark.slow
+
+
+def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolled_back(tmp_path):
+    options = ("--quota-backend-bytes=2000000",)
+    with cluster(tmp_path, 1, options=options) as provider, console(provider, tmp_path) as session:
+        member = ready(session, 1).members[0].id
+        with contextlib.suppress(Refused):
+            for number in range(1000):
+                session.writer(member).put(b"%d" % number, b"x" * 100_000, 5)
+        wait_until(lambda: bool(session.fresh(5).alarms), "NOSPACE")
+        assert "settings set" in " ".join(prepare(session, "free-space").consequences)
+        with pytest.raises(UsageError, match="would block all writes"):
+            prepare(session, "settings-set", options={"settings": "quota-backend-bytes=1MB"})
+
+        changes = "quota-backend-bytes=1GiB auto-compaction-retention=1h"
+        done(do(session, "settings-set", override=provider.name, settings=changes))
+        assert not session.fresh(5).alarms
+        with pytest.raises(AlreadyDone):
+            prepare(session, "settings-set", options={"settings": changes})
+
+        result = do(
+            session, "settings-set", override=provider.name, settings="auth-token=jwt,priv-key=missing"
+        )
+        assert result.outcome is Outcome.FAILED and "rolled back: restored" in result.message, result.message
+        assert "auth-token" not in session.provider.running_settings("n1")
+        assert session.writer(member).get(b"0", 5) is not None
+        rule = {"min_free_percent": 0, "min_free_bytes": 0}
+        assert "only voter" in defragment_if_needed(session, **rule)
+
+
+def test_scheduled_defragmentation_follows_the_rule(tmp_path):
+    with cluster(tmp_path) as provider, console(provider, tmp_path) as session:
+        ready(session)
+        assert defragment_if_needed(session) == ""
+        line = defragment_if_needed(session, min_free_percent=0, min_free_bytes=0, pause=0.0)
+        assert line.startswith("defragment n") and "failed" not in line and "refused" not in line, line
