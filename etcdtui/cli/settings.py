@@ -11,7 +11,7 @@ from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.setting_values import DEFAULT_QUOTA, QUOTA, is_per_member, is_same
+from etcdtui.model.setting_values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_member, is_same
 from etcdtui.model.text import sanitize
 from etcdtui.ops.settings import read_settings, running_quota
 from etcdtui.providers.node_config import HasNodeConfig
@@ -67,7 +67,7 @@ def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]
     # A read-only provider has this method, but not the rest of `CanChangeSettings`.
     running = getattr(provider, "running_settings", lambda _: None)(row.node.name) or {}
     for name in {*own.values, *running} if running and own.is_complete else ():
-        if not is_per_member(name) and not is_same(name, own.get(name) or None, running.get(name) or None):
+        if name in TYPES and not is_same(name, own.get(name) or None, running.get(name) or None):
             settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
     configured = own.get(QUOTA, "0")
     if quota is not None and str(quota) != (str(DEFAULT_QUOTA) if configured == "0" else configured):
