@@ -427,7 +427,7 @@ def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
 @contextlib.contextmanager
 def _explaining_compaction(session: Session) -> Iterator[None]:
     """Replace the error about a compacted revision with an error that suggests using a snapshot."""
-    from etcdtui.ops.maintenance.snapshots import directory_for, list_snapshots
+    from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
     from etcdtui.runtime.keys import was_compacted
 
     try:

@@ -245,11 +245,12 @@ def test_unwritable_record_loses_no_alert(tmp_path):
 
 
 def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
-    release = tmp_path / "release"
+    hold = tmp_path / "hold"
+    hold.touch()
     try:
-        assert alerts._run_command(("sh", "-c", f"until [ -e {release} ]; do sleep 0.05; done &"), {}) == ""
+        assert alerts._run_command(("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), {}) == ""
     finally:
-        release.touch()
+        hold.unlink()
 
 
 def test_command_is_killed_after_its_timeout(monkeypatch):
