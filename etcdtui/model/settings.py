@@ -17,6 +17,7 @@ _INTEGERS = (
     "quota-backend-bytes", "snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes",
     "max-txn-ops", "max-snapshots", "max-wals",
 )  # fmt: skip
+_CHOICES = {"auto-compaction-mode": ("periodic", "revision"), "initial-cluster-state": ("new", "existing")}
 _INTEGER = re.compile(r"[+-]?(\d[\d_]*|0[xX][\da-fA-F]+)")
 GO_DURATION = re.compile(r"(\d*\.?\d+(ns|us|µs|ms|s|m|h))+")
 _UNRESOLVED = re.compile(r"[$`]")
@@ -63,15 +64,14 @@ def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSett
     others: dict[str, Setting] = {}
     for setting in given:
         (flags if setting.is_flag else others)[setting.name] = setting
-    # etcd ignores a variable that is empty.
-    others = {name: setting for name, setting in others.items() if setting.value}
     conflicts = tuple(
         f"{describe(flags[name])} is also set as a variable ({sanitize(others[name].where, 120)}), "
         "and etcd refuses to start with both"
         for name in flags
         if name in others and is_complete
     )
-    merged = others | flags
+    # An empty variable sets nothing, but it does conflict with its flag.
+    merged = {name: setting for name, setting in others.items() if setting.value} | flags
     values = {name: setting for name, setting in merged.items() if not _UNRESOLVED.search(setting.value)}
     return MemberSettings(values, is_complete and len(values) == len(merged), conflicts)
 
@@ -103,11 +103,14 @@ def startup_problems(settings: MemberSettings) -> Iterator[str]:
     for name in _INTEGERS:
         if name in values and not _INTEGER.fullmatch(values[name].value):
             yield f"{describe(values[name])} is not an integer"
-    retention, mode = values.get("auto-compaction-retention"), values.get("auto-compaction-mode")
+    retention = values.get("auto-compaction-retention")
     if retention and not (retention.value.isdecimal() or GO_DURATION.fullmatch(retention.value or "0s")):
         yield f"{describe(retention)} is neither a number nor a duration such as 72h"
-    if mode and mode.value not in ("", "periodic", "revision"):
-        yield f"{describe(mode)} must be periodic or revision"
+    for name, choices in _CHOICES.items():
+        if settings.get(name) not in ("", *choices):
+            yield f"{describe(values[name])} must be {' or '.join(choices)}"
+    if not all(re.fullmatch(r"(TLS_[A-Z0-9_]+)?", name) for name in settings.get("cipher-suites").split(",")):
+        yield f"{describe(values['cipher-suites'])} must be cipher names, without quotes or spaces"
     for name in ("listen-peer-urls", "listen-client-urls"):
         for scheme, host, _ in _split(settings.get(name)):
             if scheme.startswith("http") and host not in ("", "localhost") and _ip_address(host) is None:

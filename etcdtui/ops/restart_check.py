@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from dataclasses import replace
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterSnapshot
 from etcdtui.model.facts import CertificateFact, ClusterFacts, Role, shared_problems
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import is_version_specific
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig
 
 READ_TIMEOUT = 20.0
 MAX_REASONS = 3
+_RESTARTING_ACTIONS = ("restart-node", "rolling-restart", "upgrade", "downgrade")
+_RESTARTING_VERBS = ("node.stop", "node.restart", "node.renew")
 _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 
 
@@ -64,6 +68,16 @@ def check_restart(
     return tuple(f"warning: not checked: {check} of {text}" for check, text in lines) or (
         f"the {checked} allow a restart",
     )
+
+
+def check_resumed(plan: Plan, provider: Provider, snapshot: ClusterSnapshot) -> Plan:
+    """Repeat `check_restart` for the rest of an interrupted plan: the files may have changed since."""
+    if plan.undoes or plan.action not in _RESTARTING_ACTIONS:
+        return plan
+    nodes = {step.args["node"] for step in plan.steps if step.verb in _RESTARTING_VERBS}
+    changes_version = plan.action in ("upgrade", "downgrade")
+    lines = check_restart(provider, snapshot, nodes, changes_version=changes_version)
+    return replace(plan, consequences=(*plan.consequences, *lines))
 
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:

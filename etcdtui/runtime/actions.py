@@ -28,6 +28,7 @@ from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.recovery import rest as recovery_rest
 from etcdtui.ops.recovery import undo as recovery_undo
 from etcdtui.ops.registry import actions_for
+from etcdtui.ops.restart_check import check_resumed
 from etcdtui.runtime.open_cluster import OpenCluster
 
 _SEVERITY = {
@@ -271,6 +272,7 @@ class Changes:
                 return self._prepare_again(interrupted)
         rest = resume.finish_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, snapshot, self._session.provider)
+        rest = check_resumed(rest, self._session.provider, snapshot)
         return recovery_rest.guarded(rest, interrupted, self._session.provider)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
