@@ -158,7 +158,10 @@ def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> 
     if check.problem:
         serves = quorum_status(snapshot).has_quorum
         severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
-        yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(check.hint))
+        hint = check.hint
+        if len(snapshot.nodes) == 1 and check.held is not None and not check.held.empty:
+            remedy, hint = "salvage", "no other member has a copy: salvage the data, or restore a backup"
+        yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(hint))
 
 
 def _hanging(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:

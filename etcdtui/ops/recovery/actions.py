@@ -419,6 +419,7 @@ RECOVER_QUORUM = Action(
             kind=Kind.PATH,
             help="where the database is saved; in Kubernetes only",
             default=lambda request: str(snapshots.directory_for(request.snapshot.name)),
+            offered=lambda provider: isinstance(provider, Orchestrated),
         ),
     ),
     group="maintenance",
