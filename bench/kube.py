@@ -13,7 +13,7 @@ from bench.measure import Row, interleave, medians
 from bench.status import BarePoll, OurPoll
 from bench.terminal import Terminal
 from etcdtui.config.remote import KubeProfile
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
 from tests.labs.kube import settings
@@ -60,7 +60,7 @@ def _delete_pod(place: Place, kubectl: Path) -> tuple[float, float]:
     """Return the milliseconds until each side reports the deletion. Both clocks start before kubectl does."""
     noticed: queue.SimpleQueue[float] = queue.SimpleQueue()
 
-    def receive(state: ClusterSnapshot) -> None:
+    def receive(state: ClusterState) -> None:
         if (row := state.find(POD)) is not None and not row.reading.answered:
             noticed.put(time.monotonic())
 

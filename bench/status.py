@@ -14,7 +14,7 @@ from contextlib import closing
 from pathlib import Path
 
 from bench.measure import ETCDTUI, IMPORT_ETCD3, Row, command, cpu_ms, etcdctl, interleave, seconds
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import Poller
@@ -36,12 +36,12 @@ class OurPoll:
 
     def __init__(self, provider: Provider, members: int) -> None:
         self._published = threading.Condition()
-        self._last: ClusterSnapshot | None = None
+        self._last: ClusterState | None = None
         self._members = members
         self._poller = Poller(provider, self._receive, refresh=3600)
         self._poller.start()
 
-    def _receive(self, state: ClusterSnapshot) -> None:
+    def _receive(self, state: ClusterState) -> None:
         with self._published:
             self._last = state
             self._published.notify()

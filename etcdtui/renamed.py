@@ -30,7 +30,7 @@ _NAMES: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def todays_name(place: str, name: str, known: Collection[str] | None = None) -> str:
+def current_name_of(place: str, name: str, known: Collection[str] | None = None) -> str:
     """Return the current name for `name`, which is `name` itself if it was never renamed.
 
     Args:

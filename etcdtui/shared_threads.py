@@ -13,7 +13,7 @@ import time
 from collections import deque
 from collections.abc import Callable
 
-AT_ONCE = 4
+MAX_ACTIVE_THREADS = 4
 """Maximum number of active threads. More threads would only compete for the CPU."""
 BLOCKED_THRESHOLD = 0.1
 """Time in seconds after which a running task is assumed to be blocked."""
@@ -55,7 +55,7 @@ class SharedThreads:
         """Make sure that a thread picks up the queued tasks. Requires the lock."""
         if self._idle >= len(self._ready):
             self._work.notify()
-        elif len(self._began) + self._idle < AT_ONCE:
+        elif len(self._began) + self._idle < MAX_ACTIVE_THREADS:
             self._start_thread()
         else:
             # All threads are busy. Let the scheduler check soon whether they are blocked.
@@ -122,7 +122,7 @@ class SharedThreads:
         """
         now = time.monotonic()
         able = self._idle + sum(now - began < BLOCKED_THRESHOLD for began in self._began.values())
-        for _ in range(0 if late else min(len(self._ready) - self._idle, AT_ONCE - able)):
+        for _ in range(0 if late else min(len(self._ready) - self._idle, MAX_ACTIVE_THREADS - able)):
             self._start_thread()
 
 

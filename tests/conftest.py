@@ -15,11 +15,11 @@ import pytest
 import pytest_timeout  # type: ignore[import-untyped]
 from hypothesis import HealthCheck, settings
 
-from tests.support.etcd import for_demos
+from tests.support.etcd import demo_port_range
 from tests.support.kube import kube, place
 from tests.support.left_out import pytest_terminal_summary
 from tests.support.object_storage import NOWHERE
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.sparse import reserve_nothing
 from tests.support.tools import CURRENT, FAULTY, binaries, missing
 
@@ -49,7 +49,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_timeout_set_timer(item: pytest.Item, settings: Any) -> object:
     """Scale a test's timeout with the machine's load."""
-    longer = settings._replace(timeout=round(patience(settings.timeout)))
+    longer = settings._replace(timeout=round(scaled_timeout(settings.timeout)))
     return pytest_timeout.pytest_timeout_set_timer(item, longer)
 
 
@@ -103,7 +103,7 @@ def pytest_configure(config: pytest.Config) -> None:
     if not any(version.startswith(f"{CURRENT}.") for version in binaries()):
         there = ", ".join(binaries())
         raise pytest.UsageError(f"ETCD={CURRENT}: the releases here are {there}; make tools says why")
-    os.environ["ETCDTUI_PORTS"] = for_demos()
+    os.environ["ETCDTUI_PORTS"] = demo_port_range()
     # The console uses colors only if its terminal supports them.
     os.environ["TERM"] = "xterm-256color"
     os.environ.pop("NO_COLOR", None)

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.patience import LATEST, WORK, Lateness
+from tests.support.patience import LATEST, WORK, CpuSlowdown
 
 CROWDED = """
 import os, subprocess, sys, time
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 os.getloadavg = lambda: (0, 0, 0)
 os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
@@ -32,7 +32,7 @@ def test_cpu_contention_is_detected_despite_a_low_load_average() -> None:
 
 def test_scale_factor_uses_only_recent_cpu_time(tmp_path: Path) -> None:
     counters = tmp_path / "schedstat"
-    lateness = Lateness(counters)
+    lateness = CpuSlowdown(counters)
 
     def after(ran: float, waited: float) -> float:
         counters.write_text(f"{int(ran * WORK)} {int(waited * WORK)} 7\n")

@@ -5,16 +5,16 @@ from __future__ import annotations
 import threading
 import time
 
-from etcdtui.shared_threads import AT_ONCE, SharedThreads
-from tests.support.patience import patience
+from etcdtui.shared_threads import MAX_ACTIVE_THREADS, SharedThreads
+from tests.support.patience import scaled_timeout
 
 
 def test_blocked_tasks_do_not_delay_other_tasks() -> None:
     shared, release, done = SharedThreads(), threading.Event(), threading.Event()
-    for _ in range(3 * AT_ONCE):
+    for _ in range(3 * MAX_ACTIVE_THREADS):
         shared.run(release.wait)
     shared.run(done.set)
-    assert done.wait(patience(20)), "it waits for those that wait"
+    assert done.wait(scaled_timeout(20)), "it waits for those that wait"
     release.set()
 
 
@@ -28,8 +28,8 @@ def test_short_tasks_stay_within_the_thread_limit() -> None:
     for _ in range(500):
         shared.run(work)
     for _ in range(500):
-        assert left.acquire(timeout=patience(20))
-    assert len(threads) <= AT_ONCE
+        assert left.acquire(timeout=scaled_timeout(20))
+    assert len(threads) <= MAX_ACTIVE_THREADS
 
 
 def test_scheduled_tasks_run_in_order_and_never_early() -> None:
@@ -42,7 +42,7 @@ def test_scheduled_tasks_run_in_order_and_never_early() -> None:
 
     shared.run_at(began + 0.3, last)
     shared.run_at(began + 0.1, lambda: ran.append(time.monotonic() - began))
-    assert done.wait(patience(20))
+    assert done.wait(scaled_timeout(20))
     assert ran[0] >= 0.1 and ran[1] >= 0.3
 
 
@@ -50,11 +50,11 @@ def test_failing_tasks_do_not_exhaust_the_pool() -> None:
     shared, done, failed = SharedThreads(), threading.Event(), threading.Semaphore(0)
     hook, threading.excepthook = threading.excepthook, lambda _: failed.release()
     try:
-        for _ in range(AT_ONCE + 1):
+        for _ in range(MAX_ACTIVE_THREADS + 1):
             shared.run(lambda: 1 // 0)
         shared.run(done.set)
-        assert done.wait(patience(20))
-        for _ in range(AT_ONCE + 1):
-            assert failed.acquire(timeout=patience(20))
+        assert done.wait(scaled_timeout(20))
+        for _ in range(MAX_ACTIVE_THREADS + 1):
+            assert failed.acquire(timeout=scaled_timeout(20))
     finally:
         threading.excepthook = hook

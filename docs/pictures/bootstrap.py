@@ -26,7 +26,7 @@ from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.wizard.app import WizardApp
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab, ready
-from tests.support.account import at_home, path_with_ssh
+from tests.support.account import getpwuid_with_test_home, path_with_ssh
 from tests.support.kube import lab_up, namespace
 from tests.ui.pilot import screen_text, until
 
@@ -121,7 +121,7 @@ def hosts(root: Path) -> None:
         (home / ".ssh").mkdir(parents=True)
         (home / ".ssh/config").write_text(lab.ssh_config.read_text())
         os.environ |= {"HOME": str(home), "XDG_DATA_HOME": str(root / "data")}
-        pwd.getpwuid = at_home
+        pwd.getpwuid = getpwuid_with_test_home
         os.environ["PATH"] = path_with_ssh(home)
         _clean(lab)
         try:

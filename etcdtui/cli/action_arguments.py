@@ -14,7 +14,7 @@ from etcdtui.cli.arguments import Subparsers, add_command, add_decision, add_sev
 from etcdtui.cli.target import TARGET_ARGUMENTS
 from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
 from etcdtui.model.setting_values import flag_name, is_setting
 from etcdtui.model.text import sanitize
@@ -22,7 +22,7 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.user_files import first_line, read_user_file
 
-AGAIN = "again"
+CONFIRMATION_FIELD = "again"
 """Name of a field in which a secret is repeated."""
 OWN_COMMAND = frozenset({"settings-set", "settings-unset", "snapshot-save", "certs-renew", "certs-rotate-ca"})
 """Actions that have a command of another name: ``snapshot save``."""
@@ -69,7 +69,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> None:
 def _add_option(group: Any, field: Field) -> None:
     flag, dest = _flag(field), _dest(field)
     if field.kind is Kind.SECRET:
-        if field.name != AGAIN:
+        if field.name != CONFIRMATION_FIELD:
             text = f"file with {_lower_first(field.label)} in its first line (default: prompt)"
             group.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=text)
     elif field.kind is Kind.BOOL:
@@ -80,7 +80,7 @@ def _add_option(group: Any, field: Field) -> None:
         group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
 
 
-def remedy_line(finding: Finding, snapshot: ClusterSnapshot, target: Sequence[str]) -> str:
+def remedy_line(finding: Finding, snapshot: ClusterState, target: Sequence[str]) -> str:
     """Return the command that runs the planned remedy of a finding; empty if there is none.
 
     Args:
@@ -139,13 +139,15 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
             given[field.name] = ",".join(words)
     if action.id in WORD_LISTS:
         given[action.fields[0].name] = _without_profile(args, given[action.fields[0].name] or [])
-    secret = [field for field in action.fields if field.kind is Kind.SECRET and field.name != AGAIN]
+    secret = [
+        field for field in action.fields if field.kind is Kind.SECRET and field.name != CONFIRMATION_FIELD
+    ]
     for field in secret:
         needed = field.required or bool(given.get(field.beside))
         given[field.name] = _read_secret(field, given[field.name], needed)
-    if AGAIN in given and secret:
+    if CONFIRMATION_FIELD in given and secret:
         # The prompt asks twice, and a file needs no repetition.
-        given[AGAIN] = given[secret[0].name]
+        given[CONFIRMATION_FIELD] = given[secret[0].name]
     return values(action, given)
 
 

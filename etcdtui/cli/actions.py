@@ -130,7 +130,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     stop = command_signals.OrderlyStop(plan)
     show = ProgressLines(stop, silent=args.output == "json")
     try:
-        with command_signals.handling(stop.handle), command_signals.unsuspended():
+        with command_signals.handling(stop.handle), command_signals.ignoring_suspend():
             result = session.execute(plan, override=args.override, progress=show, cancel=stop.cancel)
     except command_signals.Stopped as stopped:
         return _stopped(args, session, plan, stop, stopped)

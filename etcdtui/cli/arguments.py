@@ -11,7 +11,7 @@ from etcdtui.cli.printing import print_error
 from etcdtui.config import profiles
 from etcdtui.errors import UsageError
 from etcdtui.model.text import as_sentence
-from etcdtui.renamed import todays_name
+from etcdtui.renamed import current_name_of
 
 Subparsers = Any
 """Alias for argparse's subparsers type, which is private."""
@@ -92,11 +92,11 @@ def _with_current_names(args: Sequence[str]) -> list[str]:
     """Replace old command and flag names with their current names, and print a notice for each."""
     if not args:
         return []
-    words = [todays_name("command", args[0]), *args[1:]]
+    words = [current_name_of("command", args[0]), *args[1:]]
     end = words.index("--") if "--" in words else len(words)
     for number, word in enumerate(words[1:end], 1):
         flag, equals, value = word.partition("=")
-        words[number] = f"{todays_name(words[0], flag)}{equals}{value}"
+        words[number] = f"{current_name_of(words[0], flag)}{equals}{value}"
     for old, new in zip(args, words, strict=True):
         if old != new:
             print_error(f"{old.partition('=')[0]} is now called {new.partition('=')[0]}")

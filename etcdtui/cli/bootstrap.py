@@ -30,17 +30,17 @@ from etcdtui.model.bootstrap import (
     problems,
     sentence,
 )
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import auth
-from etcdtui.providers.base import Connectable, Described, Prompter, Provider
+from etcdtui.providers.base import Connectable, DetectsSettings, Prompter, Provider
 from etcdtui.providers.bootstrap import Bootstrappable, PreflightResult
-from etcdtui.providers.factory import SET_NAME, open_provider
+from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.runtime import console_signals
 
 NAMESPACE = "default"
 """Namespace to use if neither the profile nor its context sets one."""
-CONNECT = 15.0
+CONNECT_TIMEOUT = 15.0
 """Timeout in seconds for connecting to all hosts. The preflight checks report any that are not connected."""
 
 
@@ -72,7 +72,7 @@ def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
 
     assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
     namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
-    builder = Manifests(profile.bootstrap, profile.statefulset or SET_NAME, namespace)
+    builder = Manifests(profile.bootstrap, profile.statefulset or DEFAULT_STATEFULSET_NAME, namespace)
 
     objects = {
         f"{o['kind']}/{o['metadata']['name']}".lower(): o for o in builder.all(bootstrapped=bootstrapped)
@@ -192,7 +192,7 @@ class CliWizardBackend:
             if isinstance(self._provider, Connectable) and draft.kind == HOSTS:
                 # Ignore errors here, because the preflight results report unreachable hosts.
                 with contextlib.suppress(ProviderError):
-                    self._provider.connect(CONNECT)
+                    self._provider.connect(CONNECT_TIMEOUT)
         provider = self._provider
         assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
         provider.replan(draft.plan())
@@ -283,9 +283,9 @@ def adopt(args: argparse.Namespace) -> int:
     return 0
 
 
-def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterSnapshot) -> dict[str, Any]:
+def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterState) -> dict[str, Any]:
     """Return the config keys of a profile, both given and detected. Passwords are omitted."""
-    detected = dict(provider.profile_keys()) if isinstance(provider, Described) else {}
+    detected = dict(provider.profile_keys()) if isinstance(provider, DetectsSettings) else {}
     out: dict[str, Any] = {"kind": profile.kind}
     if isinstance(profile, SshProfile):
         out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}

@@ -61,7 +61,7 @@ def handling(handler: Handler) -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def unsuspended() -> Iterator[None]:
+def ignoring_suspend() -> Iterator[None]:
     """Ignore Ctrl+Z in this context, including in child processes.
 
     A suspended plan would leave its node stopped and the cluster locked until the operator noticed.
@@ -77,7 +77,7 @@ def unsuspended() -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def held_back() -> Iterator[None]:
+def deferred_signals() -> Iterator[None]:
     """Defer signals until the end of this context.
 
     An exception while a C extension is building its types, such as etcd's protobuf messages, causes a

@@ -13,7 +13,7 @@ from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import is_out_of_service
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.rules import Rule, cause_of, manual_of, ranked, rule_of, unchecked
 from etcdtui.model.health import Finding
@@ -35,7 +35,7 @@ class _Diagnosis(NamedTuple):
     exit_code: int
     summary: str
     """The line to print if there is no problem; otherwise empty."""
-    snapshot: ClusterSnapshot
+    snapshot: ClusterState
 
 
 def diagnose(args: argparse.Namespace) -> int:
@@ -124,7 +124,7 @@ def _lines(finding: Finding, fix: str) -> list[str]:
     return lines
 
 
-def _object(finding: Finding, snapshot: ClusterSnapshot, target: list[str]) -> dict[str, object]:
+def _object(finding: Finding, snapshot: ClusterState, target: list[str]) -> dict[str, object]:
     rule, fix = _rule(finding), remedy_line(finding, snapshot, target)
     return {
         "severity": finding.severity.value,

@@ -20,7 +20,7 @@ from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import LIBRARY, running, wait_for_snapshot
+from etcdtui.cli.session import GRPC_PACKAGE, running, wait_for_snapshot
 from etcdtui.cli.target import read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.config.profiles import Profile
@@ -158,8 +158,8 @@ def _replies(
 
     with command_signals.handling(_Signals(done).handle):
         # Import before starting any thread, because a signal must not interrupt this import.
-        with command_signals.held_back():
-            import_module(LIBRARY)
+        with command_signals.deferred_signals():
+            import_module(GRPC_PACKAGE)
         for _ in range(min(at_once, len(profiles))):
             spawn(serve, "cluster")
         pending, code, reason, deadline = {profile.name for profile in profiles}, 0, "", math.inf

@@ -212,7 +212,7 @@ class _Cleanup:
         The line that it returns is printed.
         """
         self._finishes.append(finish)
-        console_signals.at_last(finish)
+        console_signals.on_forced_exit(finish)
 
     def __enter__(self) -> _Cleanup:
         return self

@@ -25,7 +25,7 @@ from etcdtui.cli.arguments import (
 from etcdtui.cli.etcdctl import arguments as etcdctl_arguments
 from etcdtui.cli.etcdctl.lines import LINES
 from etcdtui.config import profiles
-from etcdtui.renamed import todays_name
+from etcdtui.renamed import current_name_of
 
 EPILOG = """\
 Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configuration,
@@ -44,7 +44,7 @@ def build_parser(asked: str = "") -> Parser:
     parser = Parser(prog="etcdtui", description="Operations console for etcd clusters.", epilog=EPILOG)
     parser.add_argument("--version", action="version", version=f"etcdtui {etcdtui.__version__}")
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", required=True)
-    asked = todays_name("command", asked)
+    asked = current_name_of("command", asked)
     known = any(asked in names for names, _ in _COMMANDS)
     for names, add in _COMMANDS:
         if asked in names or not known:

@@ -8,11 +8,11 @@ from typing import Any
 
 from etcdtui.cli.session import wait_for_snapshot
 from etcdtui.errors import GuardRefused, MembersUnknown, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
+from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
 from etcdtui.runtime.session import Session
 
 
@@ -34,10 +34,10 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
         except (GuardRefused, MembersUnknown):
             if not is_temporary(snapshot) or time.monotonic() >= deadline:
                 raise
-        time.sleep(PAUSE)
+        time.sleep(CHECK_INTERVAL)
 
 
-def _find_row(snapshot: ClusterSnapshot, word: str) -> EndpointRow:
+def _find_row(snapshot: ClusterState, word: str) -> EndpointRow:
     """Return the row with this name, ID, endpoint or discovered address. Raises UsageError."""
     row = snapshot.find(word) or next(
         (row for row in snapshot.rows if row.node is not None and ("address", word) in row.node.details), None

@@ -17,7 +17,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.events import Event
 from etcdtui.model.text import si_bytes
 from etcdtui.runtime import alerts
-from etcdtui.runtime.allocator import share_memory
+from etcdtui.runtime.allocator import use_single_malloc_arena
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
 
@@ -26,7 +26,7 @@ METRICS_INTERVAL = 5.0
 
 def record(args: argparse.Namespace) -> int:
     """Run `etcdtui record`."""
-    share_memory()
+    use_single_malloc_arena()
     config, read_only = read_config(args), args.defrag_every is None
     if profiles := choose_several(args, config):
         from etcdtui.cli.fleet import Reply, Stop, run_on_each
@@ -37,7 +37,9 @@ def record(args: argparse.Namespace) -> int:
             history = _start_recording(session, args)
             while not history.trouble and not stop.wait(1):
                 pass
-            return Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _end(history))
+            return (
+                Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _summary(history))
+            )
 
         return run_on_each(
             profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
@@ -48,7 +50,7 @@ def record(args: argparse.Namespace) -> int:
             while not history.trouble:
                 time.sleep(1)
         except command_signals.Stopped:
-            print(_end(history))
+            print(_summary(history))
             return 0
         raise UsageError(history.trouble)
 
@@ -75,7 +77,7 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
                 log(event.text)
 
     session.subscribe_events(log_delivery)
-    session.attend(log)
+    session.start_background_tasks(log)
     if args.defrag_every is not None:
         from etcdtui.runtime.defrag_schedule import schedule_defrag
 
@@ -83,5 +85,5 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
     return session.history
 
 
-def _end(history: History) -> str:
+def _summary(history: History) -> str:
     return f"recorded: {si_bytes(history.size())} for the last day"

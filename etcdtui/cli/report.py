@@ -14,7 +14,7 @@ from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.errors import UsageError
 from etcdtui.model.charts import CHARTS, Values, sparkline
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
@@ -67,7 +67,7 @@ class Report:
     """The current state of a cluster, and its history."""
 
     def __init__(
-        self, now: ClusterSnapshot, history: History, since: float, evidence: Iterable[Finding] = ()
+        self, now: ClusterState, history: History, since: float, evidence: Iterable[Finding] = ()
     ) -> None:
         self._now = now
         self._since = since
@@ -86,19 +86,19 @@ class Report:
         """Return the report for JSON."""
         return {
             "cluster": sanitize(self._now.name),
-            "since": _clock(self._since),
-            "until": _clock(self._now.wall_time),
+            "since": _format_utc(self._since),
+            "until": _format_utc(self._now.wall_time),
             "quorum": quorum_status(self._now).sentence(),
             "endpoints": list(status_objects(self._now)),
             "findings": [
                 {"severity": s.finding.severity.value, "check": s.finding.check,
                  "message": sanitize(s.finding.message), "details": list(map(sanitize, s.finding.details)),
-                 "first": _clock(s.first), "last": _clock(s.last)}
+                 "first": _format_utc(s.first), "last": _format_utc(s.last)}
                 for s in self._findings
             ],
             "not_checked": [{"check": f.check, "message": f.message} for f in self._unchecked],
             "events": [
-                {"time": _clock(e.wall_time), "severity": e.severity.value, "kind": e.kind, "text": e.text}
+                {"time": _format_utc(e.wall_time), "severity": e.severity.value, "kind": e.kind, "text": e.text}
                 for e in self._events
             ],
             "metrics": self._charts,
@@ -109,7 +109,7 @@ class Report:
         now, span = self._now, duration(self._now.wall_time - self._since)
         yield from (f"# etcd cluster {_escape(now.name)}", "")
         yield from (
-            f"{_clock(now.wall_time)}, and the {span} before. {_escape(quorum_status(now).sentence())}.",
+            f"{_format_utc(now.wall_time)}, and the {span} before. {_escape(quorum_status(now).sentence())}.",
             "",
         )
         columns = [c for c in status_columns(now) if any(c.text(now, row) for row in now.rows)]
@@ -133,11 +133,17 @@ class Report:
         yield from _table(("member", "metric", f"{span}, from 0 to the highest", "highest", "last"), rows)
 
     def _finding(self, seen: _FindingSpan) -> Sequence[str]:
-        last = "now" if seen.last == self._now.wall_time else _clock(seen.last)
-        return _clock(seen.first), last, seen.finding.severity.value, seen.finding.check, seen.finding.message
+        last = "now" if seen.last == self._now.wall_time else _format_utc(seen.last)
+        return (
+            _format_utc(seen.first),
+            last,
+            seen.finding.severity.value,
+            seen.finding.check,
+            seen.finding.message,
+        )
 
 
-def _over_time(snapshots: Sequence[ClusterSnapshot], evidence: Iterable[Finding]) -> list[_FindingSpan]:
+def _over_time(snapshots: Sequence[ClusterState], evidence: Iterable[Finding]) -> list[_FindingSpan]:
     """Return each finding once, with the first and last time it was true. Elections are skipped.
 
     Args:
@@ -160,7 +166,7 @@ def _over_time(snapshots: Sequence[ClusterSnapshot], evidence: Iterable[Finding]
 
 
 def _event(event: Event) -> Sequence[str]:
-    return _clock(event.wall_time), event.severity.value, event.text
+    return _format_utc(event.wall_time), event.severity.value, event.text
 
 
 def _chart_rows(name: str, charts: dict[str, Values]) -> Iterator[Sequence[str]]:
@@ -195,5 +201,5 @@ def _escape(text: str) -> str:
     return _MARKUP.sub(r"\\\g<0>", sanitize(text)).replace("|", "&#124;")
 
 
-def _clock(moment: float) -> str:
+def _format_utc(moment: float) -> str:
     return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(moment))

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from etcdtui import exit_codes
 
 if TYPE_CHECKING:
-    from etcdtui.model.cluster import ClusterSnapshot
+    from etcdtui.model.cluster import ClusterState
     from etcdtui.ops.engine.plan import Plan
 
 OUTCOMES = {
@@ -55,7 +55,7 @@ def print_outcome(
     message: str,
     *,
     plan: Plan | None = None,
-    snapshot: ClusterSnapshot | None = None,
+    snapshot: ClusterState | None = None,
     steps_done: int = 0,
     overridable: bool = False,
     **more: Any,
@@ -82,7 +82,7 @@ def print_outcome(
     print_json(value)
 
 
-def _ids_in(plan: Plan | None, snapshot: ClusterSnapshot | None) -> frozenset[int]:
+def _ids_in(plan: Plan | None, snapshot: ClusterState | None) -> frozenset[int]:
     """Return the IDs of the cluster and of its members."""
     ids: list[int | None] = []
     if plan is not None:

@@ -9,21 +9,21 @@ import time
 from collections.abc import Iterator
 from importlib import import_module
 
-from etcdtui.cli.command_signals import held_back
+from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.results import Output
 from etcdtui.cli.target import ask_password, choose, read_config, settings_for, terminal_prompter
 from etcdtui.config.profiles import Config, Profile, UiSettings
 from etcdtui.errors import ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.quorum import is_settled
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import PENDING_WAIT, Session
 
-LIBRARY = "etcdtui.etcd.rpc"
+GRPC_PACKAGE = "etcdtui.etcd.rpc"
 """The package that imports gRPC."""
-_PAUSE = 0.02
+_POLL_INTERVAL = 0.02
 
 
 @contextlib.contextmanager
@@ -63,8 +63,8 @@ def running(
 ) -> Iterator[Session]:
     """Connect a provider and yield a running session for it. See `opened` for the arguments."""
     # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
-    with held_back():
-        import_module(LIBRARY)
+    with deferred_signals():
+        import_module(GRPC_PACKAGE)
     _connect(provider, patient=patient)
     session = Session.of(provider, profile, settings, read_only=read_only)
     gc.freeze()
@@ -76,7 +76,7 @@ def running(
         session.close()
 
 
-CONNECT = 20.0
+HOSTS_CONNECT_TIMEOUT = 20.0
 
 
 def _connect(provider: Provider, *, patient: bool) -> None:
@@ -84,7 +84,7 @@ def _connect(provider: Provider, *, patient: bool) -> None:
     if not isinstance(provider, Connectable):
         return
     try:
-        provider.connect(CONNECT)
+        provider.connect(HOSTS_CONNECT_TIMEOUT)
     except BaseException as error:
         if patient and isinstance(error, ProviderError):
             return
@@ -92,7 +92,7 @@ def _connect(provider: Provider, *, patient: bool) -> None:
         raise
 
 
-def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
+def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
     """Wait until the member list and every endpoint have been polled and no election is in progress.
 
     Args:
@@ -110,9 +110,9 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterSnapshot:
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
         settled = settled and not (session.far and _may_still_respond(snapshot))
         # Do not start a poll that cannot finish, or healthy members would be reported as unknown.
-        if settled or left < timeout + _PAUSE:
+        if settled or left < timeout + _POLL_INTERVAL:
             return snapshot
-        time.sleep(_PAUSE)
+        time.sleep(_POLL_INTERVAL)
 
 
 def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only: bool = True) -> Session:
@@ -128,7 +128,7 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
     return session
 
 
-def _may_still_respond(snapshot: ClusterSnapshot) -> bool:
+def _may_still_respond(snapshot: ClusterState) -> bool:
     """Return whether a running member has not responded yet, possibly because its connection is slow."""
     return any(
         row.endpoint
@@ -140,7 +140,7 @@ def _may_still_respond(snapshot: ClusterSnapshot) -> bool:
     )
 
 
-def _complete(snapshot: ClusterSnapshot) -> bool:
+def _complete(snapshot: ClusterState) -> bool:
     if any(row.endpoint and row.reading.read_at is None for row in snapshot.rows):
         return False
     if not any(row.reading.answered for row in snapshot.rows):

@@ -19,7 +19,7 @@ from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import by_name, choose_several, read_config
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.versions import minor_version
@@ -29,7 +29,7 @@ from etcdtui.ops.backups.files import locate
 from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.guards import is_temporary
-from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
+from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
 from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ def _is_file(word: str, config: Config) -> bool:
 class _Saved(NamedTuple):
     """The result of saving one cluster."""
 
-    snapshot: ClusterSnapshot
+    snapshot: ClusterState
     version: str
     """The member's etcd version."""
     text: str
@@ -127,7 +127,7 @@ def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: 
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
 
-def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> ClusterSnapshot:
+def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> ClusterState:
     """Return the cluster's state once it has quorum, waiting for an election if necessary.
 
     Raises GuardRefused if there is no quorum and stale data is not allowed.
@@ -143,7 +143,7 @@ def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> 
                 f"{sanitize(snapshot.name)}: {quorum.sentence()}; recent writes may be missing",
                 "save it anyway with --allow-stale",
             )
-        time.sleep(PAUSE)
+        time.sleep(CHECK_INTERVAL)
 
 
 def _progress_printer(expected: int) -> Callable[[int], None]:

@@ -14,7 +14,7 @@ from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import ask_password, choose, choose_several, read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import combine
 from etcdtui.model.findings.rules import manual_of, unchecked
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 
-def _verdict(messages: list[str], snapshot: ClusterSnapshot) -> int:
+def _verdict(messages: list[str], snapshot: ClusterState) -> int:
     """Print the cluster's problems and return the exit code."""
     if messages:
         print_error("unhealthy: " + "; ".join(messages))
@@ -98,7 +98,7 @@ def health(args: argparse.Namespace) -> int:
     return _verdict(_unhealthy(report), snapshot)
 
 
-def _check_health(session: Session, snapshot: ClusterSnapshot, timeout: float | None) -> HealthReport:
+def _check_health(session: Session, snapshot: ClusterState, timeout: float | None) -> HealthReport:
     report = session.check_health(snapshot, timeout)
     findings = session.plan_remedies(combine(snapshot, report.findings), snapshot)
     return dataclasses.replace(report, findings=findings)

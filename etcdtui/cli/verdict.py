@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui import exit_codes
-from etcdtui.model.cluster import ClusterSnapshot, Route, State
+from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.findings.consistency import identity, revisions
 from etcdtui.model.quorum import cut_off, quorum_status, views
 from etcdtui.model.text import sanitize
@@ -11,7 +11,7 @@ from etcdtui.model.text import sanitize
 _BAD = (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED)
 
 
-def problems(snapshot: ClusterSnapshot) -> list[str]:
+def problems(snapshot: ClusterState) -> list[str]:
     """Return the cluster's problems, most important first."""
     messages = []
     quorum = quorum_status(snapshot)
@@ -40,7 +40,7 @@ def problems(snapshot: ClusterSnapshot) -> list[str]:
     return messages
 
 
-def is_out_of_service(snapshot: ClusterSnapshot) -> bool:
+def is_out_of_service(snapshot: ClusterState) -> bool:
     """Return whether quorum is lost or, if the voters are unknown, whether every endpoint is down."""
     quorum = quorum_status(snapshot)
     if snapshot.behind_proxy and snapshot.answers:
@@ -51,7 +51,7 @@ def is_out_of_service(snapshot: ClusterSnapshot) -> bool:
     return bool(asked) and set(asked) == {State.DOWN}
 
 
-def exit_code(messages: list[str], snapshot: ClusterSnapshot) -> int:
+def exit_code(messages: list[str], snapshot: ClusterState) -> int:
     """Return the exit code for a cluster with these problems."""
     if not messages:
         return 0

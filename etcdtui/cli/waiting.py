@@ -15,7 +15,7 @@ from etcdtui.cli.results import print_outcome
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import problems
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 
@@ -27,17 +27,17 @@ _POLL_INTERVAL = 0.3
 """Seconds between two checks."""
 
 
-def _without_quorum(snapshot: ClusterSnapshot) -> list[str]:
+def _without_quorum(snapshot: ClusterState) -> list[str]:
     quorum = quorum_status(snapshot)
     return [] if quorum.confirmed or (quorum.known and quorum.has_quorum) else [quorum.sentence()]
 
 
-def _without_leader(snapshot: ClusterSnapshot) -> list[str]:
+def _without_leader(snapshot: ClusterState) -> list[str]:
     led = snapshot.quorum_confirmed or any(row.state is State.LEADER for row in snapshot.rows)
     return [] if led else [sanitize(snapshot.provider_error) or "no leader"]
 
 
-CONDITIONS: dict[str, Callable[[ClusterSnapshot], list[str]]] = {
+CONDITIONS: dict[str, Callable[[ClusterState], list[str]]] = {
     "healthy": problems,
     "quorum": _without_quorum,
     "leader": _without_leader,
@@ -80,7 +80,7 @@ def _until(
     missing: list[str],
     stop: threading.Event,
     name: str = "",
-) -> ClusterSnapshot:
+) -> ClusterState:
     """Return a cluster state that meets the condition, or the last state once `stop` is set.
 
     Args:

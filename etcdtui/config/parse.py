@@ -107,11 +107,13 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
 def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
     """Validate and return column keys of the endpoint table. Raises ConfigError for an unknown key."""
     if keys:
-        from etcdtui.model.choice import KNOWN, is_column
+        from etcdtui.model.choice import STATUS_COLUMN_KEYS, is_column
 
         for key in keys:
             if not is_column(key.removeprefix("-") if name == "sort" else key):
-                tree.fail(f"unknown column {sanitize(key)!r}{did_you_mean(key, KNOWN)}", name=name)
+                tree.fail(
+                    f"unknown column {sanitize(key)!r}{did_you_mean(key, STATUS_COLUMN_KEYS)}", name=name
+                )
     return keys
 
 
@@ -245,13 +247,13 @@ def _change_lock(tree: Tree) -> ChangeLock:
     )
 
 
-_PLACE = "an address such as s3://bucket/folder/, or a directory"
+_DESTINATION_EXPECTED = "an address such as s3://bucket/folder/, or a directory"
 _SECONDS_PER_UNIT = {"m": 60, "h": 3600, "d": 86_400}
 
 
 def _snapshots(tree: Tree) -> Snapshots:
     tree.only(SNAPSHOTS_KEYS)
-    to, every = tree.raw_text("to", _PLACE), tree.text("every", "a time such as 6h")
+    to, every = tree.raw_text("to", _DESTINATION_EXPECTED), tree.text("every", "a time such as 6h")
     # A variable can hold the whole address, so expand it before checking for a scheme.
     to = tree.expand("to", to)
     span = re.fullmatch(r"(\d{1,5})([mhd])", every)

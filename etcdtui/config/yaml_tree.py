@@ -14,7 +14,7 @@ import yaml
 from etcdtui.config.profiles import endpoint, seconds
 from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
-from etcdtui.renamed import todays_name
+from etcdtui.renamed import current_name_of
 
 _STR = "tag:yaml.org,2002:str"
 _INT = "tag:yaml.org,2002:int"
@@ -129,7 +129,7 @@ class Tree:
                 self._raise(pair[0], name, f"unknown {what}{did_you_mean(name, known)}")
 
     def _todays_name(self, name: str, known: Collection[str], node: yaml.Node) -> str:
-        new = todays_name("configuration", name, known)
+        new = current_name_of("configuration", name, known)
         if new != name:
             self.notes.append(f"{name} is now called {new} (line {node.start_mark.line + 1})")
         return new

@@ -28,7 +28,7 @@ class ClientTls:
     """The source of `ca`, for messages: a path or a Secret. `cert_file` is the source of `cert`."""
     cert_file: str = field(default="", compare=False)
 
-    def show_in(self, context: ssl.SSLContext) -> None:
+    def load_into(self, context: ssl.SSLContext) -> None:
         """Load the client certificate into an SSL context. Raises OSError or ssl.SSLError."""
         # OpenSSL reads keys only from files. Anonymous files leave no path and need no writable disk.
         with anonymous_file() as cert, anonymous_file() as key:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 if TYPE_CHECKING:
     from etcdtui.etcd.access import Credentials, Target
-    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Published, Watch
+    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
     from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 
@@ -80,7 +80,7 @@ class EtcdReader(Protocol):
     def snapshot(self, timeout: float) -> Iterator[bytes]:
         """Call Maintenance.Snapshot; yield the database in chunks, followed by its SHA-256."""
 
-    def metrics(self, timeout: float) -> Published:
+    def metrics(self, timeout: float) -> MetricsResponse:
         """Read `/metrics`. Raises Refused if the endpoint does not serve metrics."""
 
     def certificate(self, timeout: float) -> bytes:

@@ -39,7 +39,7 @@ class Explanation:
     error: type[EtcdError] = Refused
 
 
-_KNOWN: tuple[Explanation, ...] = (
+_EXPLANATIONS: tuple[Explanation, ...] = (
     # Authentication and authorization.
     Explanation(
         "permission denied",
@@ -233,7 +233,7 @@ _KNOWN: tuple[Explanation, ...] = (
 
 def explanation(text: str) -> Explanation | None:
     """Return the explanation of an etcd error or log line, or None if it is not recognized."""
-    return next((known for known in _KNOWN if known.text in text), None)
+    return next((known for known in _EXPLANATIONS if known.text in text), None)
 
 
 NO_ANSWER = "no answer within {timeout:g} s: frozen, overloaded or cut off"

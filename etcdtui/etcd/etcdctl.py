@@ -17,7 +17,7 @@ from typing import Any, NoReturn
 from etcdtui.errors import DeadlineExceeded, NoToken, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import NO_ANSWER, NOT_LOGGED_IN, explain
-from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Published, Watch, prefix_end
+from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_end
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.untrusted import read_json
 
@@ -45,7 +45,7 @@ class _NoUsers:
 
 
 CORRUPT = "CORRUPT"
-_KINDS = {0: "NONE", 1: "NOSPACE", 2: CORRUPT}
+_ALARM_KINDS = {0: "NONE", 1: "NOSPACE", 2: CORRUPT}
 _RPC = re.compile(r"rpc error: code = (\w+) desc = (.*)", re.DOTALL)
 _CODES = {
     "Unavailable": "UNAVAILABLE",
@@ -64,7 +64,7 @@ _REACHED = "Peer{Addr: '"
 
 
 @dataclass(frozen=True, slots=True)
-class Ran:
+class EtcdctlResult:
     """The exit code and output of an etcdctl run."""
 
     code: int
@@ -72,9 +72,9 @@ class Ran:
     err: str
 
 
-Runner = Callable[[Sequence[str], str, float], Ran]
+Runner = Callable[[Sequence[str], str, float], EtcdctlResult]
 """Runs etcdctl with the given arguments, stdin and timeout in seconds. Raises ProviderError."""
-Saver = Callable[[Sequence[str], float], Generator[bytes, None, Ran]]
+Saver = Callable[[Sequence[str], float], Generator[bytes, None, EtcdctlResult]]
 """Runs ``etcdctl snapshot save`` with the given arguments. Yields the file's bytes and returns the result."""
 
 
@@ -128,7 +128,7 @@ class CtlReader:
                 f"etcdctl {args[0]} of {self.target.url} did not return JSON", details=text[:200]
             ) from None
 
-    def _fail(self, result: Ran, timeout: float) -> NoReturn:
+    def _fail(self, result: EtcdctlResult, timeout: float) -> NoReturn:
         lines = [line for line in result.err.splitlines() if line.strip()]
         details = (lines[-1] if lines else "").removeprefix("Error: ")
         for line in lines:
@@ -172,7 +172,9 @@ class CtlReader:
 
     def alarms(self, timeout: float) -> tuple[Alarm, ...]:
         entries = self._json(["alarm", "list"], timeout).get("alarms") or ()
-        return tuple(Alarm(a.get("memberID", 0), _KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in entries)
+        return tuple(
+            Alarm(a.get("memberID", 0), _ALARM_KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in entries
+        )
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
         keys = self.read_range(key, b"", timeout, serializable=serializable).keys
@@ -240,11 +242,11 @@ class CtlReader:
         if result.code:
             self._fail(result, timeout)
 
-    def metrics(self, timeout: float) -> Published:
+    def metrics(self, timeout: float) -> MetricsResponse:
         """Fetch `/metrics` with another tool on the host, since etcdctl cannot. Raises Refused."""
         if self._published is None:
             raise Refused("metrics cannot be read through etcdctl", "permit port forwarding")
-        return Published(self._published(timeout).encode())
+        return MetricsResponse(self._published(timeout).encode())
 
     def certificate(self, timeout: float) -> bytes:
         """Return empty bytes, because etcdctl does not expose the server certificate."""

@@ -22,7 +22,7 @@ _LOCKED_DIRS: dict[Path, int] = {}
 deleting them.
 """
 _NUMBERS = itertools.count()
-_LOOK = 3.0
+_SOCKET_CHECK_INTERVAL = 3.0
 """Interval in seconds for checking that a socket file still exists."""
 
 
@@ -144,7 +144,7 @@ class Listener:
         listener.bind(address_of(self.path).removeprefix("unix:"))
         self.path.chmod(0o600)
         listener.listen(16)
-        listener.settimeout(_LOOK)
+        listener.settimeout(_SOCKET_CHECK_INTERVAL)
         return listener
 
     def _accept(self) -> None:

@@ -98,7 +98,7 @@ class HashKv:
     hash_revision: int = 0
 
 
-class Published(NamedTuple):
+class MetricsResponse(NamedTuple):
     """The response of an endpoint's ``/metrics`` URL."""
 
     metrics: bytes

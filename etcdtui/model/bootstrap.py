@@ -21,7 +21,7 @@ RELEASE = "3.6.17"
 Setting = str | int | bool
 """The value of a setting in etcd's configuration file."""
 CLIENT_TLS, PEER_TLS = "client-transport-security", "peer-transport-security"
-OWN_SETTINGS = frozenset({
+GENERATED_SETTINGS = frozenset({
     "name", "data-dir", "listen-client-urls", "listen-peer-urls", "advertise-client-urls",
     "initial-advertise-peer-urls", "initial-cluster", "initial-cluster-state", "initial-cluster-token",
     "discovery", "discovery-srv", "discovery-config", CLIENT_TLS, PEER_TLS,
@@ -335,7 +335,7 @@ def _common(plan: Bootstrap) -> Iterator[Problem]:
         )
     if plan.tls is Tls.NONE and plan.auth:
         yield Problem("auth", "without TLS every password crosses the network as plain text", hard=False)
-    for name in sorted(set(plan.settings) & OWN_SETTINGS):
+    for name in sorted(set(plan.settings) & GENERATED_SETTINGS):
         yield Problem(f"settings.{name}", "set by the member table; remove it here")
 
 

@@ -44,7 +44,7 @@ class Chart:
     exact: bool = False
     """Whether every change is shown, because the table next to the charts shows the same value."""
 
-    def tells(self, old: float | None, new: float | None) -> bool:
+    def is_significant_change(self, old: float | None, new: float | None) -> bool:
         """Return whether the difference between two values is large enough to show."""
         if old is None or new is None:
             return old is not new
@@ -79,7 +79,7 @@ def steady(chart: Chart, values: Values) -> Values:
     out: list[float | None] = []
     shown: float | None = None
     for value in values:
-        if value is not None and chart.tells(shown, value):
+        if value is not None and chart.is_significant_change(shown, value):
             shown = value
         out.append(None if value is None else shown)
     return out

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
-from etcdtui.model.tables import NODE, STATUS_COLUMNS, Column, Json, Sheet
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.tables import NODE_COLUMN_PREFIX, STATUS_COLUMNS, Column, Json, Sheet
 
-KNOWN = frozenset(column.key for column in STATUS_COLUMNS)
-"""The keys of the columns that every cluster has. Node column keys start with `NODE`."""
+STATUS_COLUMN_KEYS = frozenset(column.key for column in STATUS_COLUMNS)
+"""The keys of the columns that every cluster has. Node column keys start with `NODE_COLUMN_PREFIX`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ class ColumnChoice:
 
 def is_column(key: str) -> bool:
     """Return whether this is a valid column key."""
-    return key in KNOWN or key.startswith(NODE)
+    return key in STATUS_COLUMN_KEYS or key.startswith(NODE_COLUMN_PREFIX)
 
 
 def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...]:
@@ -58,7 +58,7 @@ def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...
     return tuple(replace(column, rank=place / 100) for place, column in enumerate(selected)) or marked
 
 
-def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
+def sort_rows(snapshot: ClusterState, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
     """Return the rows sorted by a column. Rows without a value come last."""
     column = next((column for column in columns if column.key == sort.removeprefix("-")), None)
     if column is None:
@@ -70,7 +70,7 @@ def sort_rows(snapshot: ClusterSnapshot, sheet: Sheet, columns: Iterable[Column]
     return sheet._replace(rows=(*with_value, *(row for row in sheet.rows if values[row[0]] is None)))
 
 
-def _error_rank(_: ClusterSnapshot, row: EndpointRow) -> Json:
+def _error_rank(_: ClusterState, row: EndpointRow) -> Json:
     """Return a sort key for the errors column. A member that does not respond ranks highest."""
     answer = row.reading.answer
     return 2 if answer is None else int(bool(answer.errors))

@@ -386,7 +386,7 @@ class BackupState(NamedTuple):
 
 
 @dataclass(frozen=True, eq=False)
-class ClusterSnapshot:
+class ClusterState:
     """The polled state of a cluster at one point in time. Compared by identity, never by value."""
 
     name: str
@@ -578,3 +578,7 @@ class ClusterSnapshot:
         row = self.row_of_member(member_id)
         named = row is not None and row.name and row.reading.route is not Route.PROXY
         return row.name if row is not None and named else f"{member_id:x}"
+
+
+ClusterSnapshot = ClusterState
+"""The former name. The recipes of earlier releases use it."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-from etcdtui.model.cluster import NO_ANSWER, Activity, ClusterSnapshot, EndpointRow, Route, RunState, State
+from etcdtui.model.cluster import NO_ANSWER, Activity, ClusterState, EndpointRow, Route, RunState, State
 from etcdtui.model.quorum import cut_off, is_healthy_voter, quorum_status, views
 from etcdtui.model.text import duration, sanitize
 
@@ -55,7 +55,7 @@ def _reachability(now: float, old: EndpointRow, new: EndpointRow) -> Event | Non
     return None
 
 
-def _leader(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | None:
+def _leader(now: float, old: ClusterState, new: ClusterState) -> Event | None:
     if new.leader_id == old.leader_id:
         return None
     if new.leader_id is None:
@@ -69,7 +69,7 @@ def _leader(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | N
     return Event(now, "leader", Severity.OK, text, new.leader_id)
 
 
-def _members(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:
+def _members(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
     if not (old.members_known and new.members_known):
         return []
     before, after = {m.id: m for m in old.members}, {m.id: m for m in new.members}
@@ -101,7 +101,7 @@ def _members(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Eve
     return out
 
 
-def _alarms(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:
+def _alarms(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
     if new.alarms is None:
         return []
     before, after = set(old.alarms or ()), set(new.alarms)
@@ -116,7 +116,7 @@ def _alarms(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Even
     return out
 
 
-def _nodes(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:
+def _nodes(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
     before = {n.name: n for n in old.nodes}
     out = []
     for node in new.nodes:
@@ -134,7 +134,7 @@ def _nodes(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event
     return out
 
 
-def _quorum(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | None:
+def _quorum(now: float, old: ClusterState, new: ClusterState) -> Event | None:
     before, after = quorum_status(old), quorum_status(new)
     same = (before.has_quorum, before.is_uncertain) == (after.has_quorum, after.is_uncertain)
     if not before.known or not after.known or same:
@@ -147,7 +147,7 @@ def _quorum(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> Event | N
     return Event(now, "quorum", Severity.CRITICAL, f"quorum lost: {after.count_text()}")
 
 
-def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[Event]:
+def _partition(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
     """Return events for the members that were cut off from the leader or follow it again."""
     before, after = ({row.key: row for row in cut_off(shot)} for shot in (old, new))
     out = []
@@ -161,9 +161,7 @@ def _partition(now: float, old: ClusterSnapshot, new: ClusterSnapshot) -> list[E
     return out
 
 
-def between(
-    old: ClusterSnapshot, new: ClusterSnapshot, agreed: ClusterSnapshot | None = None
-) -> tuple[Event, ...]:
+def between(old: ClusterState, new: ClusterState, agreed: ClusterState | None = None) -> tuple[Event, ...]:
     """Return the events between two states of one cluster, with causes before their effects.
 
     Args:
@@ -197,7 +195,7 @@ def between(
     return (*events, *_members(now, old, new), *_alarms(now, old, new))
 
 
-def initial_event(snapshot: ClusterSnapshot) -> Event | None:
+def initial_event(snapshot: ClusterState) -> Event | None:
     """Return the timeline's first event, which describes the initial state. None until the first poll."""
     if not snapshot.rows or any(r.endpoint and r.reading.read_at is None for r in snapshot.rows):
         return None
@@ -231,7 +229,7 @@ class ReplacementDetector:
         self._revision = 0
         self._behind_since: float | None = None
 
-    def check(self, snapshot: ClusterSnapshot) -> Event | None:
+    def check(self, snapshot: ClusterState) -> Event | None:
         """Return an event if the cluster was replaced or rolled back since the last call."""
         now = snapshot.cluster_id
         if now is None or snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:

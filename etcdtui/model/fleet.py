@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-from etcdtui.model.cluster import ACTIVITY_GLYPH, ClusterSnapshot
+from etcdtui.model.cluster import ACTIVITY_GLYPH, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
@@ -88,7 +88,7 @@ class Summary:
         }
 
 
-def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summary:
+def summarize(name: str, snapshot: ClusterState, problem: str = "") -> Summary:
     """Summarize a cluster's state in one line.
 
     Args:
@@ -130,7 +130,7 @@ def summarize(name: str, snapshot: ClusterSnapshot, problem: str = "") -> Summar
     )
 
 
-def _reason(snapshot: ClusterSnapshot) -> str:
+def _reason(snapshot: ClusterState) -> str:
     """Return the error of the first polled endpoint."""
     asked = (row.reading for row in snapshot.rows if row.endpoint and row.reading.read_at)
     return next((reading.reason for reading in asked), "")

@@ -351,7 +351,7 @@ def _schema_of(api_version: str, kind: str) -> str:
 
 
 def _message(data: bytes, name: str, budget: wire.Budget, depth: int) -> dict[str, Any]:
-    if depth > wire.DEEPEST:
+    if depth > wire.MAX_PROTOBUF_DEPTH:
         raise ValueError("nested too deeply")
     known, message = _fields_of(name), dict[str, Any]()
     for number, kind, value in wire.fields(data):

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-MINUTE = 60.0
+RATE_WINDOW = 60.0
 """Window in seconds for latencies and rates. A shorter window has too few samples for a p99."""
-QUARTER = 900.0
+TREND_WINDOW = 900.0
 """Window in seconds for rare events, the same as in etcd's own alerts."""
-SLOW_FSYNC, SLOW_COMMIT = 0.5, 0.25
+SLOW_FSYNC_THRESHOLD, SLOW_COMMIT_THRESHOLD = 0.5, 0.25
 """The p99 latency thresholds of etcd's own alerts, in seconds."""
 
 
@@ -28,7 +28,7 @@ class Measures:
     fsync: float | None = None
     """p99 WAL fsync latency in seconds."""
     slow_fsyncs: tuple[int, int] = (0, 0)
-    """The number of fsyncs slower than `SLOW_FSYNC`, and the total number."""
+    """The number of fsyncs slower than `SLOW_FSYNC_THRESHOLD`, and the total number."""
     commit: float | None = None
     """p99 backend commit latency in seconds."""
     slow_commits: tuple[int, int] = (0, 0)

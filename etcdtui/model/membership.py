@@ -15,14 +15,14 @@ import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
 from etcdtui.model.quorum import is_healthy_voter, is_responding, quorum_of, unhealthy_reason
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import Version, minor_version, parse_version, version_key
 
 MIN_CONNECTED = 5.0
 """Seconds a peer must have been connected (``HealthInterval`` in ``server/etcdserver/server.go``)."""
-READY = 0.9
+LEARNER_READY_RATIO = 0.9
 """The fraction of the leader's log that a learner must have (``readyPercent``)."""
 
 NOT_ENOUGH_STARTED = "etcdserver: re-configuration failed due to not enough started members"
@@ -63,7 +63,7 @@ def member_by_urls(members: Iterable[Member], peer_urls: Iterable[str]) -> Membe
     return next((m for m in members if urls & {u.rstrip("/") for u in m.peer_urls}), None)
 
 
-def leader_version(snapshot: ClusterSnapshot) -> str:
+def leader_version(snapshot: ClusterState) -> str:
     """Return the leader's version, or without a leader the lowest version of the responding members."""
     row = snapshot.leader_row
     if row is not None and row.reading.status is not None:
@@ -71,13 +71,13 @@ def leader_version(snapshot: ClusterSnapshot) -> str:
     return min((s.version for s in snapshot.answers), key=version_key, default="")
 
 
-def settling(snapshot: ClusterSnapshot, row: EndpointRow) -> float:
+def seconds_until_connected(snapshot: ClusterState, row: EndpointRow) -> float:
     """Return the seconds until a responding member counts as connected; 0 if it does or is unknown."""
     since = row.reading.answering_since
     return 0.0 if since is None else max(0.0, MIN_CONNECTED - (snapshot.taken_at - since))
 
 
-def _connected(snapshot: ClusterSnapshot) -> tuple[list[EndpointRow], list[EndpointRow]]:
+def _connected(snapshot: ClusterState) -> tuple[list[EndpointRow], list[EndpointRow]]:
     """Return the voters that are connected or will be within 5 s, and the remaining voters.
 
     A voter that denies our requests has still responded, so its peers can presumably reach it.
@@ -90,11 +90,13 @@ def _connected(snapshot: ClusterSnapshot) -> tuple[list[EndpointRow], list[Endpo
     return connected, disconnected
 
 
-def _too_few_connected(snapshot: ClusterSnapshot, needed: int, remedy: str) -> Prediction:
+def _too_few_connected(snapshot: ClusterState, needed: int, remedy: str) -> Prediction:
     """Return a refusal if fewer than `needed` voters have been connected for 5 s."""
     connected, disconnected = _connected(snapshot)
     # The leader handles the request and always counts as connected to itself.
-    waits = sorted(0.0 if r.member_id == snapshot.leader_id else settling(snapshot, r) for r in connected)
+    waits = sorted(
+        0.0 if r.member_id == snapshot.leader_id else seconds_until_connected(snapshot, r) for r in connected
+    )
     if len(connected) < needed:
         voters = len(connected) + len(disconnected)
         text = f"{len(connected)} of {voters} voters are connected, etcd requires {needed}"
@@ -107,7 +109,7 @@ def _too_few_connected(snapshot: ClusterSnapshot, needed: int, remedy: str) -> P
     return ALLOWED
 
 
-def _no_leader(snapshot: ClusterSnapshot) -> Prediction | None:
+def _no_leader(snapshot: ClusterState) -> Prediction | None:
     if snapshot.leader_id is not None:
         return None
     text = "no leader: the membership cannot change"
@@ -122,7 +124,7 @@ def _not_enough_started(started: int, voters: int) -> Prediction | None:
 
 
 def predict_add(
-    snapshot: ClusterSnapshot, *, learner: bool, peer_urls: Iterable[str] = (), max_learners: int | None = 1
+    snapshot: ClusterState, *, learner: bool, peer_urls: Iterable[str] = (), max_learners: int | None = 1
 ) -> Prediction:
     """Predict the leader's response to MemberAdd.
 
@@ -154,7 +156,7 @@ def predict_add(
     return ALLOWED
 
 
-def predict_remove(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
+def predict_remove(snapshot: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberRemove, sent to the leader unless the leader is being removed."""
     member = next((m for m in snapshot.members if m.id == member_id), None)
     if member is None:
@@ -175,7 +177,7 @@ def predict_remove(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
     return _too_few_connected(snapshot, needed, "bring the others back first, or remove the dead one")
 
 
-def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
+def predict_promote(snapshot: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberPromote. The learner must have 90 % of the leader's log."""
     member = next((m for m in snapshot.members if m.id == member_id), None)
     if member is None:
@@ -187,7 +189,7 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
             True, NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do"
         )
     learner_index, leader_index = learner_progress(snapshot, member_id)
-    if learner_index is None or leader_index is None or learner_index < leader_index * READY:
+    if learner_index is None or leader_index is None or learner_index < leader_index * LEARNER_READY_RATIO:
         progress = (
             "has not answered yet"
             if learner_index is None
@@ -195,7 +197,7 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
             if leader_index is None
             else f"is at index {learner_index} of {leader_index}"
         )
-        text = f"{sanitize(member.label)} {progress}; etcd requires {READY:.0%} of the leader's log"
+        text = f"{sanitize(member.label)} {progress}; etcd requires {LEARNER_READY_RATIO:.0%} of the leader's log"
         return Prediction(
             True, NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync"
         )
@@ -203,7 +205,7 @@ def predict_promote(snapshot: ClusterSnapshot, member_id: int) -> Prediction:
     return _not_enough_started(1 + sum(m.started for m in voters), len(voters) + 1) or ALLOWED
 
 
-def learner_progress(snapshot: ClusterSnapshot, member_id: int) -> tuple[int | None, int | None]:
+def learner_progress(snapshot: ClusterState, member_id: int) -> tuple[int | None, int | None]:
     """Return the raft indexes of a learner and the leader; None for a member that does not respond.
 
     etcd compares the match index that the leader tracks. A member's committed index is never higher.
@@ -216,7 +218,7 @@ def _raft_index(row: EndpointRow | None) -> int | None:
     return status.raft_index if status is not None else None
 
 
-def predict_update(snapshot: ClusterSnapshot, member_id: int, peer_urls: Iterable[str]) -> Prediction:
+def predict_update(snapshot: ClusterState, member_id: int, peer_urls: Iterable[str]) -> Prediction:
     """Predict the response to MemberUpdate, to which strict-reconfig-check does not apply."""
     if all(m.id != member_id for m in snapshot.members):
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")

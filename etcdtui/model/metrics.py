@@ -12,7 +12,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from etcdtui.model.measures import MINUTE, QUARTER, SLOW_COMMIT, SLOW_FSYNC, Measures
+from etcdtui.model.measures import (
+    RATE_WINDOW,
+    SLOW_COMMIT_THRESHOLD,
+    SLOW_FSYNC_THRESHOLD,
+    TREND_WINDOW,
+    Measures,
+)
 
 Series = Mapping[tuple[str, ...], float]
 """The values of one metric family. The key is the suffix of the sample name, followed by the label values."""
@@ -49,7 +55,7 @@ _WANTED = tuple(
         )
     )
 )
-MOST = 5000
+MAX_SAMPLES = 5000
 """Limit of non-zero series per member. A real member has a few hundred in the wanted families."""
 _LABEL = re.compile(rb'\w+="((?:[^"\\]|\\.)*)"')
 
@@ -79,7 +85,7 @@ def parse(text: bytes, at: float) -> Scrape:
         end = text.find(b"\n# HELP ", start)
         position = end if end >= 0 else len(text)
         families[name] = dict(_series(name, text[start:position].split(b"\n")[2:]))
-        if sum(map(len, families.values())) > MOST:
+        if sum(map(len, families.values())) > MAX_SAMPLES:
             raise ValueError("too many series")
     return Scrape(at, families)
 
@@ -91,7 +97,7 @@ def _series(family: str, lines: Iterable[bytes]) -> Iterator[tuple[tuple[str, ..
             yield _key(family, key), _number(value)
 
 
-@lru_cache(maxsize=2 * MOST)
+@lru_cache(maxsize=2 * MAX_SAMPLES)
 def _key(family: str, text: bytes) -> tuple[str, ...]:
     """Return the key of a series. It is cached so that the many retained scrapes share one object."""
     sample, _, labels = text.partition(b"{")
@@ -194,7 +200,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
     """Compute a member's performance figures from its scrapes of the last 15 minutes, oldest first."""
     last = scrapes[-1]
     run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
-    minute = Period(_since(run, last.at - MINUTE), last)
+    minute = Period(_since(run, last.at - RATE_WINDOW), last)
     quarter = Period(run[0], last)
     levels = Measures(
         last.at,
@@ -220,9 +226,9 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         levels,
         seconds=minute.seconds,
         fsync=minute.quantile(0.99, FSYNC),
-        slow_fsyncs=minute.slower(FSYNC, SLOW_FSYNC),
+        slow_fsyncs=minute.slower(FSYNC, SLOW_FSYNC_THRESHOLD),
         commit=minute.quantile(0.99, COMMIT),
-        slow_commits=minute.slower(COMMIT, SLOW_COMMIT),
+        slow_commits=minute.slower(COMMIT, SLOW_COMMIT_THRESHOLD),
         round_trips=minute.means(ROUND_TRIP),
         lost_messages={
             peer: lost / minute.seconds
@@ -240,11 +246,11 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
 
 def keep(scrapes: Sequence[Scrape], new: Scrape) -> tuple[Scrape, ...]:
     """Return the scrapes to retain for `measure`: all of the last minute, and one per minute before that."""
-    recent = [s for s in scrapes if new.at - s.at <= MINUTE + 10]
-    old = [s for s in scrapes if MINUTE + 10 < new.at - s.at <= QUARTER]
+    recent = [s for s in scrapes if new.at - s.at <= RATE_WINDOW + 10]
+    old = [s for s in scrapes if RATE_WINDOW + 10 < new.at - s.at <= TREND_WINDOW]
     thinned: list[Scrape] = []
     for scrape in old:
-        if not thinned or scrape.at - thinned[-1].at >= MINUTE - 1:
+        if not thinned or scrape.at - thinned[-1].at >= RATE_WINDOW - 1:
             thinned.append(scrape)
     return (*thinned, *recent, new)
 
@@ -255,7 +261,7 @@ def _since(run: Sequence[Scrape], moment: float) -> Scrape:
 
 
 def _growth(period: Period) -> float | None:
-    if period.seconds < QUARTER / 2:
+    if period.seconds < TREND_WINDOW / 2:
         return None
     before, after = (
         s.value("etcd_mvcc_db_total_size_in_use_in_bytes") for s in (period.before, period.after)

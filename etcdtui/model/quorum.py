@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 
 from etcdtui.model.advertised import advertises_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Route, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Route, State
 
 
 def quorum_of(voters: int) -> int:
@@ -72,7 +72,7 @@ class QuorumStatus:
         return f"{text}, failure tolerance {self.failure_tolerance}"
 
 
-def is_healthy_voter(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def is_healthy_voter(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether a row is a responding voter that reports the cluster's current leader and term.
 
     A partitioned member still responds, but reports no leader or an older term. A response from another
@@ -96,19 +96,19 @@ def runs(row: EndpointRow) -> bool:
     return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)
 
 
-def too_few_run(snapshot: ClusterSnapshot) -> bool:
+def too_few_run(snapshot: ClusterState) -> bool:
     """Return whether too many nodes are stopped for a quorum. Without a member list, all nodes are voters."""
     voters = snapshot.voters if snapshot.members_known else [row for row in snapshot.rows if row.node]
     ended = sum(row.node is not None and row.node.run_state.has_ended for row in voters)
     return len(voters) - ended < quorum_of(len(voters))
 
 
-def waits_for_peers(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def waits_for_peers(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether a member runs but cannot respond yet: a restarted etcd first needs a leader."""
     return row.state is State.DOWN and runs(row) and too_few_run(snapshot)
 
 
-def unhealthy_reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+def unhealthy_reason(snapshot: ClusterState, row: EndpointRow) -> str:
     """Return the reason that a voter is unhealthy, such as ``is down``, or "" if it is healthy."""
     status = row.reading.status
     if is_healthy_voter(snapshot, row):
@@ -124,21 +124,21 @@ def unhealthy_reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
     return f"follows {status.leader:x} in term {status.raft_term}, unlike the others"
 
 
-def is_settled(snapshot: ClusterSnapshot) -> bool:
+def is_settled(snapshot: ClusterState) -> bool:
     """Return whether the responding voters agree on a leader, or are too few to elect one."""
     answering = [row for row in snapshot.voters if is_responding(row)]
     enough = len(answering) >= quorum_of(len(snapshot.voters))
     return not enough or all(is_healthy_voter(snapshot, row) for row in answering)
 
 
-def cut_off(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
+def cut_off(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the responding voters that do not follow the quorum's leader."""
     if not quorum_status(snapshot).has_quorum:
         return ()
     return tuple(r for r in snapshot.voters if is_responding(r) and not is_healthy_voter(snapshot, r))
 
 
-def views(snapshot: ClusterSnapshot) -> str:
+def views(snapshot: ClusterState) -> str:
     """Describe the leader that each voter follows, such as ``n1, n2 follow n1; n3 knows no leader``."""
     groups: dict[tuple[int, int], list[str]] = {}
     for row in snapshot.voters:
@@ -162,7 +162,7 @@ def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
     return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
 
 
-def transferee(snapshot: ClusterSnapshot, prefer: Collection[int | None] = ()) -> EndpointRow | None:
+def transferee(snapshot: ClusterState, prefer: Collection[int | None] = ()) -> EndpointRow | None:
     """Return the best healthy voter to become the next leader, or None if there is none.
 
     Members that lag too far come last. Otherwise the order is: members in `prefer` (IDs), the smallest raft
@@ -180,7 +180,7 @@ def transferee(snapshot: ClusterSnapshot, prefer: Collection[int | None] = ()) -
     return min(candidates, key=rank, default=None)
 
 
-def quorum_status(snapshot: ClusterSnapshot) -> QuorumStatus:
+def quorum_status(snapshot: ClusterState) -> QuorumStatus:
     """Return the quorum status of a cluster."""
     voters = snapshot.voters
     healthy = sum(1 for row in voters if is_healthy_voter(snapshot, row))
@@ -197,7 +197,7 @@ def is_unknown(row: EndpointRow) -> bool:
     return row.state is State.NOT_PERMITTED
 
 
-def after_losing(snapshot: ClusterSnapshot, rows: Iterable[EndpointRow]) -> QuorumStatus:
+def after_losing(snapshot: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
     """Return the quorum status if these members stop responding but remain voters."""
     lost = {row.key for row in rows}
     voters = snapshot.voters
@@ -205,7 +205,7 @@ def after_losing(snapshot: ClusterSnapshot, rows: Iterable[EndpointRow]) -> Quor
     return QuorumStatus(len(voters), healthy, snapshot.members_known)
 
 
-def loss_sentence(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
     """Describe in one sentence the effect of a failure of this row's member."""
     name, now = row.name, quorum_status(snapshot)
     if row.member is None and row.reading.status is None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, EndpointStatus
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
 from etcdtui.model.events import Severity
 from etcdtui.model.text import si_bytes
 
@@ -19,7 +19,7 @@ MIN_FREE = 100 * 1024 * 1024
 """The minimum number of free bytes, which is required in addition."""
 QUOTA_UNKNOWN = "quota unknown (reported by etcd 3.6 and newer)"
 
-SEGMENT = 64_000_000
+WAL_SEGMENT_BYTES = 64_000_000
 """The size that etcd preallocates for the next WAL file. etcd exits if that fails."""
 MAX_SUGGESTED_DB_BYTES = 8 << 30
 """The largest database size that etcd recommends. Defragmentation needs room for a second copy."""
@@ -32,7 +32,7 @@ def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]
         disks: the free and total bytes of each disk.
     """
     for free, size in dict.fromkeys(disks):
-        if free < 2 * SEGMENT:
+        if free < 2 * WAL_SEGMENT_BYTES:
             yield Severity.CRITICAL, f"disk full: {si_bytes(free)} free of {si_bytes(size)}"
         elif free * 10 < size and free < MAX_SUGGESTED_DB_BYTES:
             yield Severity.WARNING, f"disk almost full: {si_bytes(free)} free of {si_bytes(size)}"
@@ -100,27 +100,27 @@ def space_of(status: EndpointStatus, quota: int | None = None) -> Space:
     return Space(status.db_size, status.db_size_in_use, status.db_size_quota or quota or None)
 
 
-def spaces(snapshot: ClusterSnapshot, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
+def spaces(snapshot: ClusterState, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
     """Return the responding rows of this cluster, each with its database sizes."""
     return tuple(
         (row, space_of(status, measured_quota(snapshot, row) or quota)) for row, status in snapshot.answering
     )
 
 
-def measured_quota(snapshot: ClusterSnapshot, row: EndpointRow) -> int | None:
+def measured_quota(snapshot: ClusterState, row: EndpointRow) -> int | None:
     """Return a member's quota from its metrics, since the status lacks it before 3.6. None if unknown."""
     measures = snapshot.measures.get(row.endpoint)
     return round(measures.quota) if measures is not None and measures.quota and measures.quota > 0 else None
 
 
-def defrag_order(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
+def defrag_order(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the responding voters, with the leader last. Learners are excluded."""
     leader = snapshot.leader_id
     voters = [row for row in snapshot.voters if row.reading.answered]
     return tuple(sorted(voters, key=lambda row: (row.member_id == leader, row.name, row.key)))
 
 
-def summary(snapshot: ClusterSnapshot, quota: int | None = None) -> str:
+def summary(snapshot: ClusterState, quota: int | None = None) -> str:
     """Describe the size and fragmentation of the cluster's largest database in one sentence."""
     sizes = spaces(snapshot, quota)
     if not sizes:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, EndpointStatus, Member
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Member
 from etcdtui.model.text import coarse_rtt, duration, has_words, sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 
@@ -35,21 +35,21 @@ class ColumnLayout:
 class Column(ColumnLayout):
     """A column of the endpoint table. Its key is also used in JSON output."""
 
-    text: Callable[[ClusterSnapshot, EndpointRow], str]
-    value: Callable[[ClusterSnapshot, EndpointRow], Json]
+    text: Callable[[ClusterState, EndpointRow], str]
+    value: Callable[[ClusterState, EndpointRow], Json]
     newer: bool = False
     """Shown only when a member is 3.6 or newer."""
 
 
 def _of(
     get: Callable[[EndpointStatus], Json], show: Callable[[Json], str] | None = None
-) -> tuple[Callable[[ClusterSnapshot, EndpointRow], str], Callable[[ClusterSnapshot, EndpointRow], Json]]:
+) -> tuple[Callable[[ClusterState, EndpointRow], str], Callable[[ClusterState, EndpointRow], Json]]:
     """Return the text and value functions for a column that is read from the endpoint's status."""
 
-    def value(_: ClusterSnapshot, row: EndpointRow) -> Json:
+    def value(_: ClusterState, row: EndpointRow) -> Json:
         return get(status) if (status := row.reading.answer) is not None else None
 
-    def text(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+    def text(snapshot: ClusterState, row: EndpointRow) -> str:
         got = value(snapshot, row)
         if got is None:
             return "-"
@@ -78,13 +78,13 @@ def quota_used(status: EndpointStatus) -> int | None:
     return status.db_size * 100 // status.db_size_quota if status.db_size_quota else None
 
 
-def age(snapshot: ClusterSnapshot, row: EndpointRow) -> float | None:
+def age(snapshot: ClusterState, row: EndpointRow) -> float | None:
     """Return the seconds since the endpoint last responded; None if it never did."""
     answered = row.reading.answered_at
     return None if answered is None else max(0.0, snapshot.taken_at - answered)
 
 
-def _age_text(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+def _age_text(snapshot: ClusterState, row: EndpointRow) -> str:
     seconds = age(snapshot, row)
     # Show the age only after two refresh intervals, so that a healthy row does not keep changing.
     if seconds is None:
@@ -97,11 +97,11 @@ def _address(endpoint: str) -> str:
     return sanitize(endpoint.split("://")[-1]).replace(".svc.cluster.local:", ":")
 
 
-def _id(_: ClusterSnapshot, row: EndpointRow) -> str:
+def _id(_: ClusterState, row: EndpointRow) -> str:
     return f"{row.member_id:x}" if row.member_id is not None else "-"
 
 
-def errors_text(_: ClusterSnapshot, row: EndpointRow) -> str:
+def errors_text(_: ClusterState, row: EndpointRow) -> str:
     """Return an endpoint's etcd errors, or the reason it does not respond; sanitized."""
     status = row.reading.answer
     return sanitize(row.reading.reason if status is None else ", ".join(status.errors))
@@ -195,10 +195,10 @@ STATUS_COLUMNS: tuple[Column, ...] = (
 )
 """All possible columns of the endpoint table. `errors` also shows the reason a member is down."""
 
-NODE = "node_"
+NODE_COLUMN_PREFIX = "node_"
 """The prefix of the keys of provider-specific node columns."""
 NODE_COLUMN = Column(
-    f"{NODE}says",
+    f"{NODE_COLUMN_PREFIX}says",
     "node",
     9,
     lambda _, r: sanitize(r.node.brief) if r.node is not None and r.node.brief else "-",
@@ -213,16 +213,16 @@ MAX_NODE_CELL_LENGTH = 24
 def _node_column(title: str) -> Column:
     """Return a column for the node attribute that a provider reports under this title."""
 
-    def value(_: ClusterSnapshot, row: EndpointRow) -> Json:
+    def value(_: ClusterState, row: EndpointRow) -> Json:
         return dict(row.node.cells).get(title) if row.node is not None else None
 
-    def text(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+    def text(snapshot: ClusterState, row: EndpointRow) -> str:
         return sanitize(str(value(snapshot, row) or "-"), MAX_NODE_CELL_LENGTH)
 
-    return Column(f"{NODE}{title}", sanitize(title), 9, text, value, rank=2.5)
+    return Column(f"{NODE_COLUMN_PREFIX}{title}", sanitize(title), 9, text, value, rank=2.5)
 
 
-def status_columns(snapshot: ClusterSnapshot) -> tuple[Column, ...]:
+def status_columns(snapshot: ClusterState) -> tuple[Column, ...]:
     """Return etcdctl's 10 columns, or 16 if any member runs 3.6 or newer, plus etcdtui's own.
 
     If any service manager reports a status, the node column and the provider's node attributes are added.
@@ -235,12 +235,12 @@ def status_columns(snapshot: ClusterSnapshot) -> tuple[Column, ...]:
     return (*columns[:2], NODE_COLUMN, *columns[2:], *map(_node_column, titles))
 
 
-def printed_columns(snapshot: ClusterSnapshot) -> list[Column]:
+def printed_columns(snapshot: ClusterState) -> list[Column]:
     """Return the columns for printing. Newer columns come last, because scripts rely on positions."""
     return sorted(status_columns(snapshot), key=lambda column: column.key == "percentage_of_quota")
 
 
-def status_objects(snapshot: ClusterSnapshot) -> list[dict[str, Json]]:
+def status_objects(snapshot: ClusterState) -> list[dict[str, Json]]:
     """Return the endpoint table as JSON, one object per row. Sizes are in bytes, times in seconds.
 
     In addition to the columns, each object has ``reason`` (for a missing response), ``node``, ``run_state``,
@@ -266,7 +266,7 @@ MEMBER_TITLES: tuple[str, ...] = ("ID", "status", "name", "peer addrs", "client 
 """The column titles of the member list: the same as etcdctl's, plus the node."""
 
 
-def member_cells(snapshot: ClusterSnapshot, member: Member) -> tuple[str, ...]:
+def member_cells(snapshot: ClusterState, member: Member) -> tuple[str, ...]:
     """Return one member's row under `MEMBER_TITLES`; sanitized."""
     row = snapshot.row_of_member(member.id)
     node = row.node if row else None
@@ -281,7 +281,7 @@ def member_cells(snapshot: ClusterSnapshot, member: Member) -> tuple[str, ...]:
     )
 
 
-def member_objects(snapshot: ClusterSnapshot) -> list[dict[str, Json]]:
+def member_objects(snapshot: ClusterState) -> list[dict[str, Json]]:
     """Return the member list as JSON, one object per member, with snake_case keys."""
     out = []
     for member in snapshot.members:

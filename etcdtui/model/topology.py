@@ -7,7 +7,7 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from etcdtui.model.advertised import is_elsewhere, is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Node, Reading, Route, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, Reading, Route, State
 
 
 def _shares(a: Iterable[str], b: Iterable[str]) -> bool:
@@ -173,7 +173,7 @@ def _unclaimed(
     return rows
 
 
-def moved(row: EndpointRow | None, snapshot: ClusterSnapshot) -> str | None:
+def moved(row: EndpointRow | None, snapshot: ClusterState) -> str | None:
     """Return a row's new key if it has changed, for example because its member became known."""
     if row is None or snapshot.row_by_key(row.key) is not None:
         return None

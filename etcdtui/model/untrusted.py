@@ -6,9 +6,9 @@ import json
 from functools import cache
 from typing import Any
 
-MOST_JSON = 16 << 20
+MAX_JSON_LENGTH = 16 << 20
 """In characters. The largest legitimate documents are pod lists."""
-MOST_YAML = 512 << 10
+MAX_YAML_LENGTH = 512 << 10
 """In characters. YAML parses 100 times slower than JSON, and configuration files are only a few kB."""
 
 MAX_LINE_BYTES = 64 << 10
@@ -48,8 +48,8 @@ class LineReader:
 
 def read_json(text: str | bytes) -> Any:
     """Parse JSON. Raises ValueError if it is invalid, too large or nested too deeply."""
-    if len(text) > MOST_JSON:
-        raise ValueError(f"more than {MOST_JSON >> 20} MiB of JSON")
+    if len(text) > MAX_JSON_LENGTH:
+        raise ValueError(f"more than {MAX_JSON_LENGTH >> 20} MiB of JSON")
     try:
         return json.loads(text)
     except RecursionError:
@@ -60,8 +60,8 @@ def read_yaml(text: str) -> Any:
     """Parse YAML, rejecting aliases because they can expand without limit. Raises ValueError."""
     import yaml
 
-    if len(text) > MOST_YAML:
-        raise ValueError(f"more than {MOST_YAML >> 10} KiB of YAML")
+    if len(text) > MAX_YAML_LENGTH:
+        raise ValueError(f"more than {MAX_YAML_LENGTH >> 10} KiB of YAML")
     try:
         return yaml.load(text, _loader())  # noqa: S506 - a SafeLoader
     except RecursionError:

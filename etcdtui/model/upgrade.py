@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import Version, known_issues, parse_version
@@ -21,9 +21,9 @@ MIN_UPGRADE_SOURCE: dict[tuple[int, ...], Version] = {
 Older versions resurrect removed members or are incompatible (etcd.io, upgrade_3_6 and upgrade_3_7).
 """
 
-BACK_TO_34 = Version((3, 4, 32))
+MIN_DOWNGRADE_TO_34 = Version((3, 4, 32))
 """The first 3.4 version that can join a 3.5 cluster, using the flag below (etcd.io, downgrade_3_5)."""
-COMPATIBLE = "next-cluster-version-compatible"
+DOWNGRADE_COMPAT_FLAG = "next-cluster-version-compatible"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,7 @@ class Gate:
     """Whether a failure cannot be overridden, because etcd itself would fail."""
 
 
-def versions_of(snapshot: ClusterSnapshot) -> dict[int, Version | None]:
+def versions_of(snapshot: ClusterState) -> dict[int, Version | None]:
     """Return the etcd version of every member by ID; None if it is unknown."""
     versions: dict[int, Version | None] = {}
     for member in snapshot.members:
@@ -46,14 +46,14 @@ def versions_of(snapshot: ClusterSnapshot) -> dict[int, Version | None]:
     return versions
 
 
-def _known_versions(snapshot: ClusterSnapshot) -> list[Version]:
+def _known_versions(snapshot: ClusterState) -> list[Version]:
     """Return the versions of the responding members, or else the versions that the nodes would start."""
     if running := [version for version in versions_of(snapshot).values() if version]:
         return running
     return [version for node in snapshot.nodes if (version := parse_version(node.etcd_version))]
 
 
-def lowest(snapshot: ClusterSnapshot) -> Version | None:
+def lowest(snapshot: ClusterState) -> Version | None:
     """Return the lowest version of the responding members, an upper bound for the cluster version.
 
     Source: ``server/etcdserver/version/monitor.go``, membersMinimalServerVersion.
@@ -61,17 +61,17 @@ def lowest(snapshot: ClusterSnapshot) -> Version | None:
     return min(_known_versions(snapshot), default=None)
 
 
-def highest(snapshot: ClusterSnapshot) -> Version | None:
+def highest(snapshot: ClusterState) -> Version | None:
     """Return the highest version of the responding members."""
     return max(_known_versions(snapshot), default=None)
 
 
-def downgrade_target(snapshot: ClusterSnapshot) -> str:
+def downgrade_target(snapshot: ClusterState) -> str:
     """Return the target version of an enabled downgrade; empty if none is enabled."""
     return next((s.downgrade_target_version or "?" for s in snapshot.answers if s.downgrade_enabled), "")
 
 
-def cluster_version(snapshot: ClusterSnapshot) -> Version | None:
+def cluster_version(snapshot: ClusterState) -> Version | None:
     """Return the cluster version: the lowest member's minor version, or an enabled downgrade's target.
 
     Source: ``server/etcdserver/version/monitor.go``, decideClusterVersion.
@@ -80,7 +80,7 @@ def cluster_version(snapshot: ClusterSnapshot) -> Version | None:
     return min((version.minor for version in (low, target) if version is not None), default=None)
 
 
-def upgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
+def upgrade_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions for upgrading all members to `target`, even from a partial upgrade.
 
     Sources: etcd.io/docs, "Upgrading etcd clusters and applications", upgrade_3_5 and upgrade_3_6.
@@ -88,7 +88,7 @@ def upgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
     return (*version_gates(snapshot, target), *health_gates(snapshot))
 
 
-def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
+def version_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions on versions only. They also apply to a stopped cluster."""
     low, high, works_as = lowest(snapshot), highest(snapshot), cluster_version(snapshot)
     if low is None or high is None or works_as is None:
@@ -111,7 +111,7 @@ def version_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...
     return tuple(gates)
 
 
-def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
+def health_gates(snapshot: ClusterState) -> tuple[Gate, ...]:
     """Return the health preconditions: healthy members, no alarms, and free space within the quota."""
     gates = []
     unhealthy = [sanitize(row.name) for row in snapshot.voters if not is_healthy_voter(snapshot, row)]
@@ -141,7 +141,7 @@ def health_gates(snapshot: ClusterSnapshot) -> tuple[Gate, ...]:
     return tuple(gates)
 
 
-def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]:
+def upgrade_notes(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
     """Return the notes that the operator should read before an upgrade to `target`."""
     low = lowest(snapshot)
     notes: list[str] = []
@@ -156,7 +156,7 @@ def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]
             + (
                 "a rollback needs the downgrade API"
                 if target >= (3, 6, 0)
-                else f"a rollback needs a downgrade to {BACK_TO_34} or newer, or a snapshot"
+                else f"a rollback needs a downgrade to {MIN_DOWNGRADE_TO_34} or newer, or a snapshot"
             )
         )
     sizes = [s.db_size for s in snapshot.answers if s.db_size_quota is None]
@@ -168,7 +168,7 @@ def upgrade_notes(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]
     return tuple(notes)
 
 
-def downgrade_gates(snapshot: ClusterSnapshot, target: Version) -> tuple[Gate, ...]:
+def downgrade_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions for downgrading all members to `target`.
 
     A partially upgraded cluster can simply be rolled back. After a complete upgrade, 3.6 and newer use the
@@ -203,11 +203,11 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
     if low[0] != target[0] or low[1] - target[1] > 1:
         text = f"from etcd {high} to {target} skips a minor version"
         return Gate(False, f"{text}: one at a time is supported", hard=True)
-    if high.minor <= (3, 5) and target < BACK_TO_34:
+    if high.minor <= (3, 5) and target < MIN_DOWNGRADE_TO_34:
         return Gate(
             False,
             f"etcd {high.minor} does not support a downgrade to {target}: every member runs it, the cluster "
-            f"version has changed, and only {BACK_TO_34} and newer start on such data; a snapshot saved "
+            f"version has changed, and only {MIN_DOWNGRADE_TO_34} and newer start on such data; a snapshot saved "
             "before the upgrade can be restored into a new cluster",
             hard=True,
         )
@@ -217,11 +217,11 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
             "the members run more than one minor version: wait until the current upgrade has finished",
             True,
         )
-    method = "the downgrade API" if high >= (3, 6, 0) else f"--{COMPATIBLE}"
+    method = "the downgrade API" if high >= (3, 6, 0) else f"--{DOWNGRADE_COMPAT_FLAG}"
     return Gate(True, f"from etcd {high} to {target} using {method}")
 
 
-def needs_api(snapshot: ClusterSnapshot, target: Version) -> bool:
+def needs_api(snapshot: ClusterState, target: Version) -> bool:
     """Return whether a downgrade to `target` must be enabled with the downgrade API first."""
     low = lowest(snapshot)
     return low is not None and low >= (3, 6, 0) and low.minor > target.minor

@@ -177,7 +177,7 @@ def known_defect(version: Version) -> str:
     return next(iter(known_issues(version)), "")
 
 
-def forces_soundly(version: Version) -> bool:
+def force_new_cluster_is_safe(version: Version) -> bool:
     """Return whether a version's ``--force-new-cluster`` keeps all writes and removes all other members."""
     return _FORCED.fixed(version) is None
 

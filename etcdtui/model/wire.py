@@ -6,26 +6,26 @@ import struct
 from collections.abc import Iterator
 from typing import Any
 
-MOST_FIELDS = 20_000
+MAX_PROTOBUF_FIELDS = 20_000
 """Maximum number of fields in a message, including nested ones. The largest real objects have a few thousand.
 """
-DEEPEST = 24
+MAX_PROTOBUF_DEPTH = 24
 """Maximum nesting depth of messages."""
 VARINT, FIXED64, BYTES, FIXED32 = 0, 1, 2, 5
 """Protobuf wire types."""
 
 
 class Budget:
-    """Counts decoded fields to bound the work. Raises ValueError when `MOST_FIELDS` is exceeded."""
+    """Counts decoded fields to bound the work. Raises ValueError when `MAX_PROTOBUF_FIELDS` is exceeded."""
 
     def __init__(self) -> None:
-        self.left = MOST_FIELDS
+        self.left = MAX_PROTOBUF_FIELDS
 
     def spend(self) -> None:
         """Count a field."""
         self.left -= 1
         if self.left < 0:
-            raise ValueError(f"more than {MOST_FIELDS} fields")
+            raise ValueError(f"more than {MAX_PROTOBUF_FIELDS} fields")
 
 
 def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
@@ -77,7 +77,7 @@ def guess(data: bytes, budget: Budget, depth: int = 0) -> Any:
     # A message that starts with field 1 begins with a newline byte (0x0A), whereas text rarely does.
     if text is not None and not text.startswith("\n"):
         return text
-    if depth >= DEEPEST:
+    if depth >= MAX_PROTOBUF_DEPTH:
         return data
     try:
         decoded = list(fields(data))

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, Node
+from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.settings import listen_addresses
@@ -132,7 +132,7 @@ def _changes(own: MemberSettings, move: _Move | None, moves: Mapping[str, _Move]
     return {name: value for name, value in new.items() if value != own.get(name)}
 
 
-def _listed_urls(state: ClusterSnapshot, node: Node) -> tuple[str, ...]:
+def _listed_urls(state: ClusterState, node: Node) -> tuple[str, ...]:
     row = state.row_of_node(node.name)
     return row.member.peer_urls if row is not None and row.member is not None else ()
 
@@ -258,7 +258,7 @@ def _without_quorum(
             f"there is no quorum, but {sanitize(', '.join(kept))} can form one on their current addresses",
             "start them first, or name every member whose address has changed",
         )
-    if absent := recovery_steps.elsewhere(request):
+    if absent := recovery_steps.unmanaged_members(request):
         raise GuardRefused(f"{', '.join(absent)} has no node in this profile", "add its host first")
     pairs = recovery_steps.pairs_of(request)
     indexes = {name: data.committed for name, data in recovery_steps.held_data(provider, pairs).items()}
@@ -305,7 +305,7 @@ def _without_quorum(
 
 
 @guard("no-quorum")
-def _no_quorum(_args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _no_quorum(_args: Args, snapshot: ClusterState) -> Answer:
     """Check that the cluster has not regained its quorum since the plan was made."""
     if snapshot.members_known and quorum_status(snapshot).has_quorum:
         return Answer(False, "the cluster has a quorum again: make a new plan")

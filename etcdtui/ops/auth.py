@@ -16,7 +16,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.errors import is_transient
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import executors
@@ -87,7 +87,7 @@ def _switch_step(step: Step, undo: Step) -> Step:
 
 
 @guard("voters-decide")
-def _voters_decide(_args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _voters_decide(_args: Args, snapshot: ClusterState) -> Answer:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
     status = quorum_status(snapshot)
     if status.has_quorum:
@@ -179,7 +179,7 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
     except (Refused, DeadlineExceeded, Unreachable) as error:
         if isinstance(error, Refused) and not is_transient(error):
             raise
-        context.fresh(executors.FRESH)
+        context.fresh(executors.FRESH_SNAPSHOT_TIMEOUT)
         if voter(context).auth_is_on(CALL_TIMEOUT) is not on:
             raise OutcomeUnknown(error.message, error.hint) from error
 

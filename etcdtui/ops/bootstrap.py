@@ -8,7 +8,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.quorum import is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import auth
@@ -22,8 +22,8 @@ from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.bootstrap import Bootstrappable, BootstrapStep
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
-_OTHERS = "no-other-cluster"
-FAILED_FOR = 30.0
+_NO_OTHER_CLUSTER = "no-other-cluster"
+NODE_FAILURE_GRACE = 30.0
 """Time in seconds that a node must stay down before the bootstrap stops waiting for it."""
 HEALTHY_TIMEOUT = 180.0
 """Timeout in seconds for the cluster to become healthy after all members are started."""
@@ -44,7 +44,7 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
         args={"piece": step.id},
         title=step.title,
         call=step.call,
-        guards=(Check(_OTHERS, own),),
+        guards=(Check(_NO_OTHER_CLUSTER, own),),
         verify=Check("founded", {"members": list(provider.member_names())}) if step.starts else None,
         verify_timeout=HEALTHY_TIMEOUT,
         undo=_removal_step(step.undo, own, "serves-nobody") if step.undo is not None else None,
@@ -52,10 +52,10 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
     )
 
 
-def _refuse_other_clusters(step: Step, snapshot: ClusterSnapshot) -> None:
+def _refuse_other_clusters(step: Step, snapshot: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
     for check in step.guards:
-        if check.name == _OTHERS and not (verdict := evaluate(check, snapshot)).ok:
+        if check.name == _NO_OTHER_CLUSTER and not (verdict := evaluate(check, snapshot)).ok:
             raise GuardRefused(verdict.reason)
 
 
@@ -71,14 +71,14 @@ def _removal_step(step: BootstrapStep, own: Args, gate: str) -> Step:
         args={"piece": step.id},
         title=step.title,
         call=step.call,
-        guards=(Check(_OTHERS, own), *([Check(gate)] if step.ends else [])),
+        guards=(Check(_NO_OTHER_CLUSTER, own), *([Check(gate)] if step.ends else [])),
         verify=Check("nodes-down") if step.ends else None,
         verify_timeout=HEALTHY_TIMEOUT,
     )
 
 
 @guard("name-typed")
-def _name_required(_args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _name_required(_args: Args, snapshot: ClusterState) -> Answer:
     """Always refuse, so that the operator has to confirm the irreversible teardown by typing the name."""
     return Answer(
         False, f"cannot be undone: type the cluster name, {sanitize(snapshot.name)}, to confirm", True
@@ -86,7 +86,7 @@ def _name_required(_args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("serves-nobody")
-def _serves_nobody(_args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _serves_nobody(_args: Args, snapshot: ClusterState) -> Answer:
     """Check that the new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
     status, name = quorum_status(snapshot), sanitize(snapshot.name)
     if snapshot.members_known and status.has_quorum:
@@ -129,8 +129,8 @@ def _run_step(args: Args, context: Context) -> str:
     return provider.run_step(args["piece"], report)
 
 
-@guard(_OTHERS)
-def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
+@guard(_NO_OTHER_CLUSTER)
+def _no_other_cluster(args: Args, snapshot: ClusterState) -> Answer:
     """Check that no cluster other than the planned one is running on the nodes.
 
     Args: ``peers`` (the planned peer URLs), ``grown`` (URL patterns of members that were added later).
@@ -150,7 +150,7 @@ def _no_other_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
     return Answer(False, text)
 
 
-def _unmanaged(member: Member, snapshot: ClusterSnapshot) -> str:
+def _unmanaged(member: Member, snapshot: ClusterState) -> str:
     """Explain why a member blocks the teardown: it would be left running without a quorum."""
     name, urls = sanitize(member.label), sanitize(", ".join(member.peer_urls))
     row = snapshot.row_of_member(member.id)
@@ -172,12 +172,12 @@ def _matches_any(url: str, patterns: list[str]) -> bool:
 
 
 @verification("founded")
-def _bootstrapped(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _bootstrapped(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all planned members are healthy. Args: ``members`` (their names)."""
     down = [n for n in snapshot.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
     if down:
         # A member that exits because its peers are not up yet is restarted within the grace period.
-        return CheckResult(False, _reasons(down), lost=True, stable_for=FAILED_FOR)
+        return CheckResult(False, _reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
     starting = [n for n in snapshot.nodes if n.run_state is RunState.STARTING and n.detail]
     members = {member.name for member in snapshot.members}
     if snapshot.members_known and (missing := [n for n in args["members"] if n not in members]):
@@ -279,7 +279,7 @@ def plan_destroy(request: Request) -> Plan:
     return make_plan(request, DESTROY.id, f"tear down {name}", steps, consequences, (), dangerous=True)
 
 
-def _unknown_nodes(snapshot: ClusterSnapshot) -> tuple[str, ...]:
+def _unknown_nodes(snapshot: ClusterState) -> tuple[str, ...]:
     """Return a warning about unreachable nodes, which may run additional members."""
     silent = [node.name for node in snapshot.nodes if node.run_state is RunState.UNKNOWN]
     if snapshot.members_known or not silent:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from etcdtui.errors import EtcdError, OutcomeUnknown, PlanStale, UsageError
 from etcdtui.etcd.errors import may_have_happened
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.action import Request, make_plan
@@ -96,7 +96,7 @@ def kubernetes_warning(key: bytes) -> str:
 
 
 @guard("writes-accepted")
-def _writes_accepted(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _writes_accepted(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the cluster accepts writes. Args: ``grows``, whether the write needs more space."""
     figures = quorum_status(snapshot)
     if not figures.has_quorum:

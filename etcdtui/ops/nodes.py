@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
@@ -75,7 +75,7 @@ REPLACE = "replace the member instead"
 
 
 @guard("keeps-data")
-def _keeps_data(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _keeps_data(args: Args, snapshot: ClusterState) -> Answer:
     """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum.
 
     Args: ``members`` and ``nodes`` (as for ``quorum-after-loss``), ``reason``.
@@ -138,7 +138,7 @@ def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
     )
 
 
-def stopped_first(plan: Plan, snapshot: ClusterSnapshot, provider: Provider) -> Plan:
+def stopped_first(plan: Plan, snapshot: ClusterState, provider: Provider) -> Plan:
     """Prepend stop steps to a resumed plan or an undo for running nodes whose data the plan moves."""
     stops: list[Step] = []
     known: set[str] = set()
@@ -227,7 +227,7 @@ def leadership_sentence(row: EndpointRow) -> str:
     return f"{name} is not the leader: the leader does not change"
 
 
-def budget_sentence(snapshot: ClusterSnapshot, row: EndpointRow, then: str = "then") -> str:
+def budget_sentence(snapshot: ClusterState, row: EndpointRow, then: str = "then") -> str:
     """Describe the effect on the quorum of losing this member."""
     if not snapshot.members_known:
         return "the member list is unknown, and so is the effect on quorum"
@@ -243,7 +243,7 @@ def budget_sentence(snapshot: ClusterSnapshot, row: EndpointRow, then: str = "th
     return f"{text}, failure tolerance {after.failure_tolerance}"
 
 
-def start_sentence(snapshot: ClusterSnapshot, starting: list[Node]) -> str:
+def start_sentence(snapshot: ClusterState, starting: list[Node]) -> str:
     """Describe the effect on the quorum of starting these nodes."""
     if not snapshot.members_known:
         return "the member list is unknown until enough members run for a quorum"

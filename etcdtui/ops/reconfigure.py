@@ -16,7 +16,15 @@ from etcdtui.model.cluster import RunState, State
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import EXECUTORS, FRESH, Context, executor, report_progress, startable, stop
+from etcdtui.ops.engine.executors import (
+    EXECUTORS,
+    FRESH_SNAPSHOT_TIMEOUT,
+    Context,
+    executor,
+    report_progress,
+    startable,
+    stop,
+)
 from etcdtui.ops.engine.plan import Args, Check, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps
@@ -199,7 +207,7 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
     old_run = ""
     if isinstance(provider, Orchestrated):
         results = edit()
-        node = context.fresh(FRESH).node(name)
+        node = context.fresh(FRESH_SNAPSHOT_TIMEOUT).node(name)
         if node is None or node.run_state is RunState.STOPPED:
             startable(provider).start_node(name)
         else:
@@ -209,11 +217,11 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
         stop(startable(provider), name, STOP_TIMEOUT)
         results = edit()
-        context.fresh(FRESH)
+        context.fresh(FRESH_SNAPSHOT_TIMEOUT)
         EXECUTORS["node.start"]({"node": name}, context)
 
     def is_back() -> CheckResult:
-        state = context.fresh(FRESH)
+        state = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
         if restart is Restart.ROLLING:
             return run_check(Check("settled", {**args, "run": old_run}), state)
         node = state.node(name)

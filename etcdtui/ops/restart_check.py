@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import CertificateFact, ClusterFacts, Role, shared_problems
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import is_version_specific
@@ -25,7 +25,7 @@ _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 
 def check_restart(
     provider: Provider,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     nodes: Iterable[str],
     *,
     changes_version: bool = False,
@@ -70,7 +70,7 @@ def check_restart(
     )
 
 
-def check_resumed(plan: Plan, provider: Provider, snapshot: ClusterSnapshot) -> Plan:
+def check_resumed(plan: Plan, provider: Provider, snapshot: ClusterState) -> Plan:
     """Repeat `check_restart` for the rest of an interrupted plan: the files may have changed since."""
     if plan.undoes or plan.action not in _RESTARTING_ACTIONS:
         return plan

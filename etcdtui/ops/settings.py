@@ -15,7 +15,7 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, U
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model import metrics
 from etcdtui.model import setting_values as values
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.setting_values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import sanitize, si_bytes
@@ -26,11 +26,11 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
-from etcdtui.ops.maintenance.checks import FULL
+from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps, verifier
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.providers.base import Logged, Provider
+from etcdtui.providers.base import HasLogs, Provider
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.node_files import CanChangeSettings, Changes, FileEdit, configurable
 
@@ -76,7 +76,7 @@ def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) 
 def _logged_values(provider: Provider, node: str) -> dict[str, str]:
     """Return the settings that etcd logged at its last start, if that line is still near the end."""
     with contextlib.suppress(EtcdtuiError, ValueError):
-        for line in reversed(provider.log_tail(node, LOG_LINES) if isinstance(provider, Logged) else ()):
+        for line in reversed(provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()):
             if '"starting an etcd server"' in line:
                 fields = json.loads(line[line.index("{") :])
                 return {name: str(value).lower() for name, value in fields.items()}
@@ -193,7 +193,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     return make_plan(request, action, title, steps, consequences, rows, dangerous=rolling.transferee is None)
 
 
-def _require_all_nodes(state: ClusterSnapshot) -> None:
+def _require_all_nodes(state: ClusterState) -> None:
     for node in state.nodes:
         if node.unreachable:
             raise GuardRefused(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
@@ -202,7 +202,7 @@ def _require_all_nodes(state: ClusterSnapshot) -> None:
             raise GuardRefused(f"{sanitize(row.name)} has no node in this profile", "add its host first")
 
 
-def _validate(state: ClusterSnapshot, row: EndpointRow, settings: MemberSettings, changes: Changes) -> None:
+def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, changes: Changes) -> None:
     """Raise UsageError if the changes do not suit a member's version, other settings or database."""
     status = row.reading.status
     version = parse_version(status.version if status else min((s.version for s in state.answers), default=""))
@@ -252,7 +252,7 @@ def _after_nospace(
         return (), ()
     quotas = (values.with_changes(own, changes).get(QUOTA) for own in current.values())
     quota = min((int(text) if text.isdecimal() else 0) or DEFAULT_QUOTA for text in quotas)
-    if any(status.db_size * 100 >= quota * FULL for status in state.answers):
+    if any(status.db_size * 100 >= quota * QUOTA_FULL_PERCENT for status in state.answers):
         return (), ("warning: the NOSPACE alarm stays, because the quota is still used up: run free-space",)
     # The guard would compare with the old quota as long as the metrics have not been read again.
     disarm = replace(maintenance_steps.disarm_step("NOSPACE", quota), guards=())

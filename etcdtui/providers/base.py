@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
-from etcdtui.model.cluster import ClusterSnapshot, Node
+from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.events import Event
 
 if TYPE_CHECKING:
@@ -84,7 +84,7 @@ class HasNodes(Protocol):
 
 
 @runtime_checkable
-class Described(Protocol):
+class DetectsSettings(Protocol):
     """A provider that detects settings that are not in the profile."""
 
     def profile_keys(self) -> Mapping[str, object]:
@@ -92,7 +92,7 @@ class Described(Protocol):
 
 
 @runtime_checkable
-class Placed(Protocol):
+class HasClusterIdentity(Protocol):
     """A provider that can distinguish clusters of the same name, even if no member is responding."""
 
     def place(self) -> str:
@@ -175,13 +175,13 @@ class EventSource(Protocol):
 
 
 @runtime_checkable
-class Inspected(Protocol):
+class HasFindings(Protocol):
     """A provider that contributes findings to the health check."""
 
     def note(self) -> str:
         """Return a short, possibly empty summary as of the last `nodes` call. Must not block."""
 
-    def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return the findings. Must not block."""
 
 
@@ -232,7 +232,7 @@ class Killable(Protocol):
 
 
 @runtime_checkable
-class Logged(Protocol):
+class HasLogs(Protocol):
     """A provider that can read the log of a node."""
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol, runtime_checkable
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap import OWN_SETTINGS
+from etcdtui.model.bootstrap import GENERATED_SETTINGS
 from etcdtui.model.etcd_config import Settings
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_yaml
@@ -108,8 +108,10 @@ class Bootstrappable(Protocol):
         """
 
 
-_STATE, _OTHERS = "initial-cluster-state", "initial-cluster"
-_FIRST_START_SETTINGS = frozenset({_STATE, _OTHERS, "discovery", "discovery-srv", "discovery-config"})
+_STATE, _INITIAL_CLUSTER = "initial-cluster-state", "initial-cluster"
+_FIRST_START_SETTINGS = frozenset(
+    {_STATE, _INITIAL_CLUSTER, "discovery", "discovery-srv", "discovery-config"}
+)
 """Settings that etcd only reads at its first start, so they may differ on an existing member."""
 
 
@@ -129,7 +131,7 @@ def is_bootstrapped(settings: Settings) -> bool:
 
 def is_same(existing: Settings, planned: Settings) -> bool:
     """Return whether the settings match except for `initial-cluster`, which a member with data ignores."""
-    return {**existing, _OTHERS: None} == {**planned, _OTHERS: None}
+    return {**existing, _INITIAL_CLUSTER: None} == {**planned, _INITIAL_CLUSTER: None}
 
 
 def changes(existing: Settings, planned: Settings) -> str:
@@ -138,7 +140,9 @@ def changes(existing: Settings, planned: Settings) -> str:
     Such changes are dangerous: with a different data directory, the member would start without its data.
     """
     changed = [
-        key for key in sorted(OWN_SETTINGS - _FIRST_START_SETTINGS) if existing.get(key) != planned.get(key)
+        key
+        for key in sorted(GENERATED_SETTINGS - _FIRST_START_SETTINGS)
+        if existing.get(key) != planned.get(key)
     ]
     return ", ".join(_change(key, existing.get(key), planned.get(key)) for key in changed)
 

@@ -94,7 +94,7 @@ class Restorable(Protocol):
 
 
 @runtime_checkable
-class ForcingNew(Protocol):
+class CanForceNewCluster(Protocol):
     """A provider that can turn a stopped node's data into a single-member cluster."""
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
@@ -141,7 +141,7 @@ class Archivable(Protocol):
 
 
 @runtime_checkable
-class DataRequiring(Protocol):
+class CanRequireData(Protocol):
     """A provider that can prevent a node from starting without its data.
 
     A new member lists the other members in ``--initial-cluster`` in order to join. While it does, it can also
@@ -185,7 +185,7 @@ class Release:
 
 
 @runtime_checkable
-class OldStoreChecked(Protocol):
+class CanCheckV2Store(Protocol):
     """A provider that can check a node's data for keys that were written through etcd's v2 API."""
 
     def describe_v2_check(self, node: str) -> str:

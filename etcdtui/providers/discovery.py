@@ -72,13 +72,13 @@ def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
     """Return the etcd clusters in a Kubernetes cluster, as far as permissions allow."""
     from etcdtui.providers.kube.connection.api import Api
     from etcdtui.providers.kube.connection.kubeconfig import open_access
-    from etcdtui.providers.kube.statefulset.selection import everywhere
+    from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
 
     name = f"context {sanitize(context, 60)}"
     with tempfile.TemporaryDirectory(prefix="etcdtui-") as keys:
         try:
             with closing(Api(open_access(context, keys=Path(keys), environ=environ))) as api:
-                candidates = everywhere(api)
+                candidates = candidates_in_all_namespaces(api)
         except ProviderError as error:
             return (), f"{name}: {sanitize(error.message, 200)}"
     profiles = tuple(

@@ -28,9 +28,9 @@ if TYPE_CHECKING:
 AskPassword = Callable[[str], str]
 """A function that shows a prompt and returns the password that the user enters."""
 
-CONNECT = 30.0
+ALL_HOSTS_CONNECT_TIMEOUT = 30.0
 """Seconds to wait for all of a provider's hosts. The console then reports the unconnected hosts."""
-SET_NAME = "etcd"
+DEFAULT_STATEFULSET_NAME = "etcd"
 """Name of a new StatefulSet if the profile has none."""
 PASSWORD_COMMAND_TIMEOUT = 60.0
 """Generous, because the user may have to unlock a password store."""
@@ -121,7 +121,8 @@ def open_for_console(
     if not isinstance(profile, LocalProfile):
         other = open_provider(profile, environ=environ, ask=ask, prompter=prompter)
         return OpenCluster(
-            other, (lambda: other.connect(CONNECT)) if isinstance(other, Connectable) else None
+            other,
+            (lambda: other.connect(ALL_HOSTS_CONNECT_TIMEOUT)) if isinstance(other, Connectable) else None,
         )
     from etcdtui.providers.local.demo import open_demo
 
@@ -250,7 +251,7 @@ def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | N
         return KubeProvider(profile, tls=tls, credentials=credentials)
     from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
 
-    named = replace(profile, statefulset=profile.statefulset or SET_NAME)
+    named = replace(profile, statefulset=profile.statefulset or DEFAULT_STATEFULSET_NAME)
     return KubeBootstrapProvider(named, paths.data_dir(), tls=tls, credentials=credentials)
 
 

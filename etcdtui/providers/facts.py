@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
 from etcdtui.model.settings import rejoin_problems, startup_problems
 from etcdtui.model.text import sanitize
@@ -38,7 +38,7 @@ class _Member:
     """The reason why a port (by role) or the configuration (None) has not been read."""
 
 
-def read_facts(provider: Provider, snapshot: ClusterSnapshot, timeout: float) -> ClusterFacts:
+def read_facts(provider: Provider, snapshot: ClusterState, timeout: float) -> ClusterFacts:
     """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
     rows = {row.name: row for row in reversed(snapshot.rows) if _is_member(snapshot, row)}
     members = [_Member(row) for row in reversed(rows.values())]
@@ -67,7 +67,7 @@ def read_facts(provider: Provider, snapshot: ClusterSnapshot, timeout: float) ->
     )
 
 
-def _is_member(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def _is_member(snapshot: ClusterState, row: EndpointRow) -> bool:
     return row.member is not None or (not snapshot.members_known and not snapshot.is_foreign(row))
 
 
@@ -124,7 +124,7 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> Non
     member.served[role] = (url, certificate)
 
 
-def _settings(config: NodeConfig, row: EndpointRow, snapshot: ClusterSnapshot) -> MemberSettings:
+def _settings(config: NodeConfig, row: EndpointRow, snapshot: ClusterState) -> MemberSettings:
     settings, peer_urls = config.settings, row.member.peer_urls if row.member else ()
     problems = (*startup_problems(settings), *rejoin_problems(settings, peer_urls, len(snapshot.members)))
     return replace(settings, problems=(*settings.problems, *problems))

@@ -6,22 +6,22 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-LONG = 30.0
+PLAN_STEP_TIMEOUT = 30.0
 """The minimum timeout in seconds during a step, where a timeout would leave the plan half done."""
 
-_patient: ContextVar[bool] = ContextVar("patient", default=False)
+_extended: ContextVar[bool] = ContextVar("patient", default=False)
 
 
 @contextmanager
-def patiently() -> Iterator[None]:
+def extended_timeouts() -> Iterator[None]:
     """Use longer timeouts in this thread within the block, where success matters more than latency."""
-    before = _patient.set(True)
+    before = _extended.set(True)
     try:
         yield
     finally:
-        _patient.reset(before)
+        _extended.reset(before)
 
 
-def patience(usual: float) -> float:
+def effective_timeout(usual: float) -> float:
     """Return the timeout in seconds that applies in this thread."""
-    return max(usual, LONG) if _patient.get() else usual
+    return max(usual, PLAN_STEP_TIMEOUT) if _extended.get() else usual

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 CA_DAYS, DAYS = 3650, 1825
 """The validity in days of a CA and of the certificates that it issues."""
-SLACK = datetime.timedelta(minutes=5)
+BACKDATE_PERIOD = datetime.timedelta(minutes=5)
 """Certificates are backdated by this much to allow for clock skew."""
 MIN_VALID_DAYS = 30
 """A certificate is reissued if it expires in fewer days than this."""
@@ -148,7 +148,7 @@ def _builder(
         .issuer_name(issuer)
         .public_key(public)
         .serial_number(x509.random_serial_number())
-        .not_valid_before(now - SLACK)
+        .not_valid_before(now - BACKDATE_PERIOD)
         .not_valid_after(now + datetime.timedelta(days=days))
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(public), critical=False)
     )

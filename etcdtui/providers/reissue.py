@@ -73,7 +73,7 @@ def reissue(
     lifetime = min(lifetime if days else max(lifetime, MIN_LIFETIME), 100 * MIN_LIFETIME)
     builder = x509.CertificateBuilder(
         ca.subject, old.subject, public, x509.random_serial_number()
-    ).not_valid_before(now - pki.SLACK).not_valid_after(now + lifetime)  # fmt: skip
+    ).not_valid_before(now - pki.BACKDATE_PERIOD).not_valid_after(now + lifetime)  # fmt: skip
     alternative = list(pki.subject_alt_names(names)) if names else []
     for extension in old.extensions:
         if isinstance(extension.value, x509.SubjectAlternativeName):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, cast
 
 from etcdtui.errors import Refused
 from etcdtui.etcd.access import Target
-from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Published, Watch
+from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 if TYPE_CHECKING:
@@ -82,7 +82,7 @@ class SnapshotEndpoint:
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
         raise Refused("this is already a snapshot")
 
-    def metrics(self, _timeout: float) -> Published:
+    def metrics(self, _timeout: float) -> MetricsResponse:
         raise Refused("a file has no metrics")
 
     def certificate(self, _timeout: float) -> bytes:

@@ -1,6 +1,6 @@
 """Turns one member's data into a single-member cluster without losing any of its writes.
 
-``--force-new-cluster`` on the data alone is not enough; see `forces_soundly`. So etcd first applies the
+``--force-new-cluster`` on the data alone is not enough; see `force_new_cluster_is_safe`. So etcd first applies the
 remaining WAL entries to the database, unreachable for clients. The database is then restored like a snapshot.
 """
 
@@ -14,7 +14,7 @@ from etcdtui.errors import NodeError
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.model.membership import cluster_id, member_id, restore_flags
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import forces_soundly, parse_version
+from etcdtui.model.versions import force_new_cluster_is_safe, parse_version
 from etcdtui.providers.data_dir import StoredData
 
 PART = "etcdtui-part"
@@ -24,7 +24,7 @@ READY = "ready to serve client requests"
 
 
 @dataclass(frozen=True, slots=True)
-class Means:
+class RecoveryTools:
     """The binaries and disk space that a node has for the recovery."""
 
     etcd: str
@@ -56,7 +56,9 @@ class SoleMember:
     """Whether the WAL has entries that the database has not applied."""
 
 
-def choose(node: str, name: str, held: StoredData, token: str, new_token: str, means: Means) -> SoleMember:
+def choose(
+    node: str, name: str, held: StoredData, token: str, new_token: str, means: RecoveryTools
+) -> SoleMember:
     """Choose the method for turning a node's data into a single-member cluster.
 
     Args:
@@ -69,7 +71,7 @@ def choose(node: str, name: str, held: StoredData, token: str, new_token: str, m
     release = parse_version(means.version)
     # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
     # start again.
-    sound = release is not None and forces_soundly(release) and not held.ahead
+    sound = release is not None and force_new_cluster_is_safe(release) and not held.ahead
     founders = _original_members(name, held, token)
     if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
         own = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")

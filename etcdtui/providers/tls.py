@@ -114,7 +114,7 @@ def _check_ca(path: str, data: bytes) -> None:
 
 def _check_pair(cert: str, key: str, read: ClientTls) -> None:
     try:
-        read.show_in(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
+        read.load_into(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
     except ssl.SSLError as error:
         if error.reason == "KEY_VALUES_MISMATCH":
             raise UsageError(f"{key}: this key does not belong to the certificate {cert}") from None
@@ -127,7 +127,7 @@ def _reason(error: ssl.SSLError) -> str:
     return (error.reason or "not readable").lower().replace("_", " ")
 
 
-SOON = datetime.timedelta(days=30)
+EXPIRY_WARNING_WINDOW = datetime.timedelta(days=30)
 """Warn about certificates that expire within this time."""
 Fault = tuple[bool, str]
 """A certificate problem: whether it prevents the bootstrap, and its description."""
@@ -194,7 +194,7 @@ def _validity_faults(cert: str, leaf: x509.Certificate, now: datetime.datetime) 
         yield True, f"{cert}: it expired on {ends:%Y-%m-%d %H:%M} UTC"
     elif begins > now:
         yield True, f"{cert}: it is not valid before {begins:%Y-%m-%d %H:%M} UTC"
-    elif ends - now < SOON:
+    elif ends - now < EXPIRY_WARNING_WINDOW:
         yield False, f"{cert}: it expires on {ends:%Y-%m-%d}"
 
 

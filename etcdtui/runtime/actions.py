@@ -21,7 +21,7 @@ from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.executors import FRESH, READS, only_reads
+from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, READ_ONLY_VERBS, only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.store import PlanStore
@@ -38,7 +38,7 @@ _SEVERITY = {
 }
 
 
-_CHECKING = READS | {"restore.rehearse", "node.require-data"}
+_CHECKING = READ_ONLY_VERBS | {"restore.rehearse", "node.require-data"}
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 
 
@@ -48,7 +48,7 @@ def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
 
 
-class Changes:
+class ActionService:
     """Plans and runs actions for a session.
 
     Args:
@@ -262,7 +262,7 @@ class Changes:
 
     def resume(self, plan: InterruptedPlan) -> Plan:
         """Return a plan for the remaining steps. Raises UsageError if none remain."""
-        interrupted = self._current(plan)
+        interrupted = self._reload(plan)
         old, snapshot = interrupted.entry.plan, self._session.snapshot()
         if not old.undoes and resume.serves_again(old, snapshot):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
@@ -283,7 +283,7 @@ class Changes:
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
         # Poll again, because clients may have written to the new cluster up to this moment.
-        interrupted, snapshot = self._current(plan), self._session.fresh(FRESH)
+        interrupted, snapshot = self._reload(plan), self._session.fresh(FRESH_SNAPSHOT_TIMEOUT)
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, snapshot, self._session.provider)
@@ -291,11 +291,11 @@ class Changes:
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""
-        self.store.retire(self._current(plan).id)
+        self.store.retire(self._reload(plan).id)
         snapshot_copies.delete_unused_copies(self.store)
         self._session.note(Severity.WARNING, f"{plan.title}: dismissed, {plan.why}")
 
-    def _current(self, plan: InterruptedPlan) -> InterruptedPlan:
+    def _reload(self, plan: InterruptedPlan) -> InterruptedPlan:
         """Reload a plan, because another console may have resumed it."""
         for candidate in self.interrupted():
             if candidate.id == plan.id:

@@ -24,7 +24,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 from urllib.parse import urlsplit
 
 from etcdtui import paths
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import names
@@ -60,10 +60,10 @@ class WatchedCluster(Protocol):
     def profile(self) -> str:
         """Name of the profile."""
 
-    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+    def can_judge(self, snapshot: ClusterState) -> bool:
         """Return whether missing data can be blamed on the cluster. False while hosts are connecting."""
 
-    def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
         """Call back after every poll, in another thread; return a function that unsubscribes."""
 
     def note(self, severity: Severity, text: str) -> None:
@@ -89,7 +89,7 @@ class Alerts:
         for thread in [target.stop() for target in self._targets]:
             thread.join(max(0.0, deadline - time.monotonic()))
 
-    def _on_poll(self, snapshot: ClusterSnapshot) -> None:
+    def _on_poll(self, snapshot: ClusterState) -> None:
         if not self._session.can_judge(snapshot) or snapshot.paused:
             return
         # Only root causes are sent, not the findings that follow from them.
@@ -113,7 +113,7 @@ def _configured(settings: OnFinding) -> list[str]:
     return [name for name in _TARGETS if getattr(settings, name)]
 
 
-def _describe(finding: Finding, snapshot: ClusterSnapshot) -> str:
+def _describe(finding: Finding, snapshot: ClusterState) -> str:
     """Return the message of a finding, with the names of the affected members if it lacks them."""
     message = sanitize(finding.message, 350)
     if finding.row:
@@ -236,7 +236,7 @@ class _Target:
         self._is_stopping = False
         self._thread = spawn(self._run, f"alerts-{name}")
 
-    def update(self, active: Mapping[str, str], snapshot: ClusterSnapshot) -> None:
+    def update(self, active: Mapping[str, str], snapshot: ClusterState) -> None:
         """Queue an alert for each change that has lasted for one poll interval. Does no I/O."""
         now = snapshot.taken_at
         self._changed_at = {

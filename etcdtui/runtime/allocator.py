@@ -6,7 +6,7 @@ import contextlib
 import ctypes
 
 
-def share_memory() -> None:
+def use_single_malloc_arena() -> None:
     """Make all threads share one malloc arena. By default glibc creates one per thread, mostly unused."""
     arenas, mapped_from = (-8, 1), (-3, 64 << 10)
     with contextlib.suppress(OSError, AttributeError):

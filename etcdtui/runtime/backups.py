@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from etcdtui import paths
 from etcdtui.errors import EtcdtuiError, GuardRefused
-from etcdtui.model.cluster import BackupState, ClusterSnapshot
+from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
@@ -67,10 +67,10 @@ class SavedCluster(Protocol):
     def profile(self) -> str:
         """Name of the profile."""
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         """Return the latest polled state, of any age."""
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         """Return a state whose polls all started after this call."""
 
     def reader(self, url: str) -> EtcdReader:

@@ -3,7 +3,7 @@
 The CLI installs the handlers (`handle_signals`). The console registers a shutdown callback (`on_request`),
 because only its event loop can restore the terminal. Without a callback, the signal raises `Quit` in the main
 thread, and ``finally`` blocks clean up. If the main thread hangs, another thread terminates the process
-(`at_last`).
+(`on_forced_exit`).
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class _Request:
     last: tuple[Callable[[], object], ...] = ()
 
 
-def at_last(callback: Callable[[], object]) -> None:
+def on_forced_exit(callback: Callable[[], object]) -> None:
     """Register a callback for a forced exit.
 
     Callbacks run in another thread, most recently registered first.

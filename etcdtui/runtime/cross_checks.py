@@ -18,14 +18,14 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.cluster import EndpointStatus, RevisionGap
 from etcdtui.model.quorum import quorum_of
-from etcdtui.runtime.readings import CrossCheckResults, Known, is_proxy_list
+from etcdtui.runtime.readings import CrossCheckResults, PollerState, is_proxy_list
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3
 """On a busy cluster, a member has often not yet applied the entries that the other has committed."""
 
 
-def quorum_in_doubt(known: Known) -> bool:
+def quorum_in_doubt(known: PollerState) -> bool:
     """Return whether there may be a quorum although too few voters respond, as behind a load balancer."""
     answers = [reading.answer for reading in known.readings.values() if reading.answer is not None]
     if not any(status.leader for status in answers):
@@ -42,7 +42,7 @@ def quorum_in_doubt(known: Known) -> bool:
     return len(known.nodes) < len(voters) or may_run >= quorum
 
 
-def needs_comparison(known: Known) -> bool:
+def needs_comparison(known: PollerState) -> bool:
     """Return whether revisions or member IDs look contradictory and have not been compared yet."""
     answers = [status for reading in known.readings.values() if (status := reading.answer) is not None]
     if len({s.revision for s in answers}) < 2 and len({s.member_id for s in answers}) == len(answers):
@@ -51,7 +51,7 @@ def needs_comparison(known: Known) -> bool:
     return any(_suspected_gaps(known)) or any(unresolved_twins(known))
 
 
-def _statuses(known: Known) -> dict[str, EndpointStatus]:
+def _statuses(known: PollerState) -> dict[str, EndpointStatus]:
     """Return the current statuses by URL, except for proxies and clones."""
     return {
         url: reading.answer
@@ -76,7 +76,7 @@ def _has_caught_up(member: EndpointStatus, other: EndpointStatus) -> bool:
     return applied is not None and applied >= other.raft_index and _comparable(member, other)
 
 
-def _suspected_gaps(known: Known) -> Iterator[str]:
+def _suspected_gaps(known: PollerState) -> Iterator[str]:
     """Yield the URLs of members whose revision looks too low for their applied index."""
     confirmed = {(gap.behind, gap.ahead) for gap in known.cross.gaps}
     for (url, member), (_, other) in permutations(_statuses(known).items(), 2):
@@ -85,7 +85,7 @@ def _suspected_gaps(known: Known) -> Iterator[str]:
             yield url
 
 
-def unresolved_twins(known: Known) -> Iterator[tuple[str, str]]:
+def unresolved_twins(known: PollerState) -> Iterator[tuple[str, str]]:
     """Yield the pairs of URLs that report the same member and have not been compared yet."""
     first_urls: dict[tuple[int, int], str] = {}
     for url, status in _statuses(known).items():
@@ -94,7 +94,7 @@ def unresolved_twins(known: Known) -> Iterator[tuple[str, str]]:
             yield first, url
 
 
-def without_outdated(known: Known) -> CrossCheckResults:
+def without_outdated(known: PollerState) -> CrossCheckResults:
     """Return the results that are still valid after the latest poll."""
     results = known.cross
     if results.quorum_confirmed and not quorum_in_doubt(known):
@@ -117,7 +117,9 @@ def without_outdated(known: Known) -> CrossCheckResults:
     return replace(results, gaps=gaps, clones=clones)
 
 
-def run(known: Known, connect: Connect, timeout: float, *, compare_all: bool = False) -> CrossCheckResults:
+def run(
+    known: PollerState, connect: Connect, timeout: float, *, compare_all: bool = False
+) -> CrossCheckResults:
     """Send the requests that are needed, and return the updated results. Blocks.
 
     Args:
@@ -146,7 +148,7 @@ def run(known: Known, connect: Connect, timeout: float, *, compare_all: bool = F
     return results
 
 
-def _read(known: Known, connect: Connect, timeout: float) -> bool:
+def _read(known: PollerState, connect: Connect, timeout: float) -> bool:
     """Return whether a linearizable read succeeds. The leader answers it only after a quorum confirmed."""
     answers = ((url, reading.answer) for url, reading in known.readings.items())
     listed = {member.id for member in known.members if not member.is_learner}
@@ -186,7 +188,7 @@ def _confirm_gap(member: EtcdReader, other: EtcdReader, timeout: float) -> Revis
     return None
 
 
-def _are_two_processes(known: Known, first: str, second: str, connect: Connect, timeout: float) -> bool:
+def _are_two_processes(known: PollerState, first: str, second: str, connect: Connect, timeout: float) -> bool:
     """Return whether two URLs with the same member ID provably lead to different processes."""
     urls = (first, second, first)
     lists = [frozenset(connect(url).member_list(timeout)) for url in urls]

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import combine, startup
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
@@ -53,7 +53,7 @@ class Source(NamedTuple):
 
 
 def complete(
-    session: OpenCluster, snapshot: ClusterSnapshot, report: HealthReport, *, with_hashes: bool = False
+    session: OpenCluster, snapshot: ClusterState, report: HealthReport, *, with_hashes: bool = False
 ) -> tuple[Finding, ...]:
     """Return the findings of a health report plus the findings of all sources."""
     findings = startup.without_repetitions([*report.findings, *gather(session, snapshot)])
@@ -73,9 +73,7 @@ def complete(
     return combine(snapshot, (*_failed_reads(snapshot, report, findings), *findings))
 
 
-def _failed_reads(
-    snapshot: ClusterSnapshot, report: HealthReport, findings: list[Finding]
-) -> Iterable[Finding]:
+def _failed_reads(snapshot: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterable[Finding]:
     """Report endpoints that fail a linearizable read, unless another finding explains it."""
     causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
     if snapshot.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
@@ -119,7 +117,7 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
         yield replace(ok("clients", text), details=details)
 
 
-def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+def gather(session: OpenCluster, snapshot: ClusterState) -> tuple[Finding, ...]:
     """Run all sources in parallel, for at most `DIAGNOSIS_TIMEOUT` seconds."""
     jobs = [(source, row) for source in SOURCES for row in (snapshot.rows if source.per_row else (None,))]
     results: list[list[Finding]] = [[] for _ in jobs]
@@ -143,7 +141,7 @@ def gather(session: OpenCluster, snapshot: ClusterSnapshot) -> tuple[Finding, ..
     return tuple(dict.fromkeys(findings))
 
 
-def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
+def _data(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
     node, stranger = row.node, snapshot.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or isinstance(session.provider, Orchestrated):
@@ -164,7 +162,7 @@ def _data(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> 
         yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(hint))
 
 
-def _hanging(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
+def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Find out why a member that runs does not answer: it has no file descriptors left, or it is blocked."""
     stopped = row.node is not None and row.node.run_state.cannot_answer
     if row.state is not State.DOWN or stopped or row.member is None or snapshot.leader_id is None:
@@ -194,7 +192,7 @@ def _hanging(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) 
         yield critical("stuck member", text, row=row.key, manual="check its disk (dmesg, iostat -x)")
 
 
-def _member_lists(session: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
+def _member_lists(session: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:
     """Compare the member lists of all endpoints. A difference must persist: a change may be in progress."""
     rows = [row for row, _ in snapshot.answering]
     if len(rows) < 2 or not snapshot.members_known:
@@ -209,14 +207,14 @@ def _member_lists(session: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[F
     return differences
 
 
-def _log(session: OpenCluster, snapshot: ClusterSnapshot, row: EndpointRow) -> Iterable[Finding]:
+def _log(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     source = session.logs
     if source is None or row.node is None:
         return
     yield from log_findings(snapshot, row, source.log_tail(row.node.name, LINES))
 
 
-def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Finding]:
+def _earlier_revision(_: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:
     """Compare the revision with the highest one of the last day, and store it for the next run.
 
     A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
@@ -240,7 +238,7 @@ def _earlier_revision(_: OpenCluster, snapshot: ClusterSnapshot) -> Iterable[Fin
         paths.replace_file(file, text, durable=False)
 
 
-def _alert_deliveries(session: OpenCluster, _: ClusterSnapshot) -> Iterable[Finding]:
+def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding]:
     """Report `on_finding` targets that a console or recorder on this machine failed to notify."""
     for failure in failed_deliveries(session.profile, session.on_finding):
         yield Finding("alerts", Severity.WARNING, f"an alert was not delivered: {failure}")

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import ClusterFacts, Role
 from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.providers.base import Credentialed, Provider
@@ -50,14 +50,14 @@ class FactsWatcher:
         self._provider, self._reader_of, self._publish = provider, reader_of, publish
         self._facts = ClusterFacts(valid_since=opened_at)
         self._worker = Worker(self._refresh, failed)
-        self._snapshot = ClusterSnapshot(provider.name)
+        self._snapshot = ClusterState(provider.name)
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
         self._turns = itertools.count()
         self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
         self._checked_at = time.monotonic()
 
-    def on_poll(self, snapshot: ClusterSnapshot) -> None:
+    def on_poll(self, snapshot: ClusterState) -> None:
         """Start a background read if one is due. Does not block."""
         self._snapshot, now = snapshot, time.monotonic()
         if snapshot.paused or not snapshot.rows or now - self._read_at < MIN_READ_INTERVAL:
@@ -68,7 +68,7 @@ class FactsWatcher:
     def close(self) -> None:
         self._worker.close()
 
-    def read(self, snapshot: ClusterSnapshot, timeout: float) -> ClusterFacts:
+    def read(self, snapshot: ClusterState, timeout: float) -> ClusterFacts:
         """Read all facts now, and return them condensed."""
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(snapshot)
@@ -95,7 +95,7 @@ class FactsWatcher:
         ):
             self.read(snapshot, READ_TIMEOUT)
 
-    def _serves_another_certificate(self, snapshot: ClusterSnapshot) -> bool:
+    def _serves_another_certificate(self, snapshot: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
         known = {
             (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
@@ -124,7 +124,7 @@ class FactsWatcher:
             with contextlib.suppress(EtcdtuiError):
                 self._provider.renew_credentials()
 
-    def _is_kubernetes(self, snapshot: ClusterSnapshot) -> bool:
+    def _is_kubernetes(self, snapshot: ClusterState) -> bool:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
         leader = snapshot.leader_row
         if leader is not None and uncompacted_history(snapshot) is not None:
@@ -134,7 +134,7 @@ class FactsWatcher:
         return self._facts.kubernetes_compacts
 
 
-def _state_of(snapshot: ClusterSnapshot) -> object:
+def _state_of(snapshot: ClusterState) -> object:
     """Return a value that changes when the facts should be read again."""
     rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in snapshot.rows]
     return rows, uncompacted_history(snapshot) is None

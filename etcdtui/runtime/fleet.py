@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING, cast
 from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.fleet import Condition, Summary, summarize
 from etcdtui.model.quorum import is_settled
 from etcdtui.paths import save_crash
 from etcdtui.providers.base import Connectable, NoPrompter, Prompter, Provider
-from etcdtui.providers.factory import CONNECT, open_for_console, open_provider
-from etcdtui.runtime.session import ELECTION, Session
+from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
+from etcdtui.runtime.session import ELECTION_GRACE_PERIOD, Session
 from etcdtui.shared_threads import SHARED
 
 if TYPE_CHECKING:
@@ -245,7 +245,7 @@ class Fleet:
 
     def _connect(self, cluster: _Cluster, provider: Connectable) -> None:
         try:
-            provider.connect(CONNECT)
+            provider.connect(ALL_HOSTS_CONNECT_TIMEOUT)
         except EtcdtuiError as error:
             if candidates := getattr(error, "candidates", ()):
                 self._split(cluster, candidates)
@@ -279,7 +279,7 @@ class Fleet:
         """Create a session for the cluster and start polling."""
         session = Session.of(provider, cluster.profile, self._settings(cluster.profile))
         session.subscribe(lambda snapshot: self._seen(cluster, snapshot))
-        session.attend()
+        session.start_background_tasks()
         with self._lock:
             closed = self._closed
             cluster.session = session
@@ -288,15 +288,15 @@ class Fleet:
         else:
             session.start()
 
-    def _seen(self, cluster: _Cluster, snapshot: ClusterSnapshot) -> None:
+    def _seen(self, cluster: _Cluster, snapshot: ClusterState) -> None:
         now = time.monotonic()
         if is_settled(snapshot):
             cluster.settled_at = now
-        elif now - cluster.settled_at < ELECTION:
+        elif now - cluster.settled_at < ELECTION_GRACE_PERIOD:
             # Do not report a lost quorum during a normal leader election.
             return
         known = snapshot.members_known or snapshot.members_denied or not snapshot.answers
-        if not known and now - cluster.began < ELECTION:
+        if not known and now - cluster.began < ELECTION_GRACE_PERIOD:
             return
         # Do not report an outage while the hosts are still being probed.
         examining = snapshot.is_pending and not (snapshot.answers or cluster.problem)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import Finding
@@ -38,7 +38,7 @@ class _Prefix(NamedTuple):
     share: float
 
 
-def find_flood(session: OpenCluster, snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding]:
     """Report a dominating prefix. Sizes are estimated from samples.
 
     One application's store normally has one prefix, and pods normally dominate a large Kubernetes cluster.

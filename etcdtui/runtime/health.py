@@ -15,13 +15,13 @@ from functools import partial
 from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied, is_transient
-from etcdtui.model.cluster import Alarm, ClusterSnapshot, EndpointRow, Route
+from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import not_checked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import parse_version
-from etcdtui.providers.base import Inspected, Provider
+from etcdtui.providers.base import HasFindings, Provider
 from etcdtui.runtime.worker import run_all
 
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
@@ -36,7 +36,7 @@ _DEADLINE = "context deadline exceeded"
 
 
 def check(
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     reader_of: Callable[[str], EtcdReader],
     *,
     dial_timeout: float = 2.0,
@@ -69,11 +69,11 @@ def check(
 
 
 def add_provider_findings(
-    polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterSnapshot
+    polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterState
 ) -> tuple[Finding, ...]:
     """Return the polled findings plus the provider's findings. Known issues are merged into one finding."""
     try:
-        own = provider.findings(snapshot) if isinstance(provider, Inspected) else ()
+        own = provider.findings(snapshot) if isinstance(provider, HasFindings) else ()
     except EtcdtuiError as error:
         own = (not_checked("nodes", str(error)),)
     issues = [finding for finding in (*polled, *own) if finding.check == "known issues"]
@@ -88,7 +88,7 @@ def add_provider_findings(
 
 def _check_row(
     row: EndpointRow,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     reader_of: Callable[[str], EtcdReader],
     dial_timeout: float,
     timeout: float,
@@ -140,7 +140,7 @@ def _with_retries(
             return time.monotonic() - began, None
 
 
-def _lists_alarms(row: EndpointRow, snapshot: ClusterSnapshot) -> bool:
+def _lists_alarms(row: EndpointRow, snapshot: ClusterState) -> bool:
     """Return whether the server is 3.5.0 or newer, or its version unknown."""
     own = [row.reading.status] if row.reading.status is not None else list(snapshot.answers)
     versions = [v for v in (parse_version(status.version) for status in own) if v is not None]

@@ -1,6 +1,6 @@
 """Records a day of cluster snapshots, events and metrics in an SQLite file that consoles share.
 
-A snapshot is stored when it differs visibly from the previous one, and otherwise every `QUIET` seconds.
+A snapshot is stored when it differs visibly from the previous one, and otherwise every `UNCHANGED_RECORD_INTERVAL` seconds.
 Several consoles may write to the file, and duplicate records are skipped.
 """
 
@@ -25,24 +25,24 @@ import etcdtui.model.measures  # noqa: F401  # needed to resolve types when snap
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.charts import CHARTS, Values
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import plural
 from etcdtui.runtime.worker import Worker
 
 T = TypeVar("T")
 
-KEPT = 86_400.0
+HISTORY_RETENTION_PERIOD = 86_400.0
 """Retention period in seconds. Older records are deleted only after this much newer history has been
 recorded.
 """
-QUIET = 10.0
+UNCHANGED_RECORD_INTERVAL = 10.0
 """Interval in seconds between stored snapshots while nothing changes."""
-SLOT = 5
+METRICS_SLOT_SECONDS = 5
 """Time resolution of the stored metrics in seconds."""
-WAITING = 100
+MAX_QUEUED_WRITES = 100
 """Maximum number of queued writes. Further records are dropped."""
-_TIDY = 600.0
+_PRUNE_INTERVAL = 600.0
 """Interval in seconds between deletions of expired records."""
 
 FORMAT = 1
@@ -94,7 +94,7 @@ class History:
         """The reason why recording has stopped. Empty while recording works."""
         self._unreadable: set[int] = set()
         """Hashes of the records that could not be decoded."""
-        self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(WAITING)
+        self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(MAX_QUEUED_WRITES)
         self._lock = threading.Lock()
         self._visible_state: Hashable = None
         self._pruned_at = -math.inf
@@ -125,21 +125,21 @@ class History:
 
     def close(self) -> None:
         """Flush queued writes for up to one second, and close the file."""
-        self._later(None)
+        self._enqueue(None)
         self._closed.wait(1)
 
     # -- writing ---------------------------------------------------------------------------
 
-    def record(self, snapshot: ClusterSnapshot) -> None:
+    def record(self, snapshot: ClusterState) -> None:
         """Queue a snapshot and its metrics. They are stored only if they add new information."""
         if snapshot.rows:
-            self._later(lambda: self._record(snapshot))
+            self._enqueue(lambda: self._record(snapshot))
 
     def note(self, event: Event) -> None:
         """Queue an event. It is skipped if another console has already recorded it."""
-        self._later(lambda: self._note(event))
+        self._enqueue(lambda: self._note(event))
 
-    def _later(self, work: Callable[[], None] | None) -> None:
+    def _enqueue(self, work: Callable[[], None] | None) -> None:
         with contextlib.suppress(queue.Full):
             if work is None or not self.trouble:
                 self._work.put_nowait(work)
@@ -166,29 +166,29 @@ class History:
             self.trouble = trouble
             self._failed(trouble)
 
-    def _record(self, snapshot: ClusterSnapshot) -> None:
+    def _record(self, snapshot: ClusterState) -> None:
         at, looks = snapshot.wall_time, _visible_state(snapshot)
         last = self._one("SELECT max(at) FROM snapshots WHERE at <= ?", at)
         changed = looks != self._visible_state
-        if changed or last is None or at - last >= QUIET:
+        if changed or last is None or at - last >= UNCHANGED_RECORD_INTERVAL:
             data = zlib.compress(msgspec.json.encode(replace(snapshot, history=())), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
             # Update this only after the insert. If the database was busy, the next snapshot must record the
             # change.
             self._visible_state = looks
         rows = [
-            (int(at // SLOT), row.key, *(chart.value(measures) for chart in CHARTS))
+            (int(at // METRICS_SLOT_SECONDS), row.key, *(chart.value(measures) for chart in CHARTS))
             for row in snapshot.rows
             if (measures := snapshot.measures.get(row.endpoint)) is not None
-            and snapshot.taken_at - measures.at < 2 * SLOT
+            and snapshot.taken_at - measures.at < 2 * METRICS_SLOT_SECONDS
         ]
         self._db.executemany(_NEW_MEASURES, rows)
-        if snapshot.taken_at - self._pruned_at > _TIDY:
+        if snapshot.taken_at - self._pruned_at > _PRUNE_INTERVAL:
             self._pruned_at = snapshot.taken_at
             self._prune(at)
 
     def _note(self, event: Event) -> None:
-        near = (event.text, event.wall_time - SLOT, event.wall_time + SLOT)
+        near = (event.text, event.wall_time - METRICS_SLOT_SECONDS, event.wall_time + METRICS_SLOT_SECONDS)
         if not self._one("SELECT count(*) FROM events WHERE text = ? AND at BETWEEN ? AND ?", *near):
             values = (event.wall_time, event.text, msgspec.json.encode(event))
             self._db.execute("INSERT OR IGNORE INTO events VALUES (?, ?, ?)", values)
@@ -198,26 +198,33 @@ class History:
 
         Age is also measured in recorded time, because the clock may have jumped ahead.
         """
-        if (part := self._one(_RECORDED, QUIET, now, int(KEPT / QUIET))) is None:
+        if (
+            part := self._one(
+                _RECORDED,
+                UNCHANGED_RECORD_INTERVAL,
+                now,
+                int(HISTORY_RETENTION_PERIOD / UNCHANGED_RECORD_INTERVAL),
+            )
+        ) is None:
             return
-        oldest = min(now - KEPT, part * QUIET)
+        oldest = min(now - HISTORY_RETENTION_PERIOD, part * UNCHANGED_RECORD_INTERVAL)
         self._db.execute("DELETE FROM snapshots WHERE at < ?", (oldest,))
         self._db.execute("DELETE FROM events WHERE at < ?", (oldest,))
-        self._db.execute("DELETE FROM measures WHERE slot < ?", (oldest // SLOT,))
+        self._db.execute("DELETE FROM measures WHERE slot < ?", (oldest // METRICS_SLOT_SECONDS,))
 
     # -- reading ---------------------------------------------------------------------------
 
-    def moment(self, at: float) -> ClusterSnapshot | None:
+    def moment(self, at: float) -> ClusterState | None:
         """Return the last snapshot at or before this time, or None if there is none."""
         query = "SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1"
-        return next((self._decoded(data, ClusterSnapshot) for (data,) in self._read(query, at)), None)
+        return next((self._decoded(data, ClusterState) for (data,) in self._read(query, at)), None)
 
-    def changes(self, since: float, until: float) -> Iterator[ClusterSnapshot]:
+    def changes(self, since: float, until: float) -> Iterator[ClusterState]:
         """Yield the first snapshot in a time range, and each later one that differs from its predecessor."""
         query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
         ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
         rows = self._read(query, since, until, first)
-        decoded = (self._decoded(data, ClusterSnapshot) for (data,) in rows)
+        decoded = (self._decoded(data, ClusterState) for (data,) in rows)
         yield from (snapshot for snapshot in decoded if snapshot is not None)
 
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
@@ -241,9 +248,9 @@ class History:
             count: the number of equal-sized buckets.
         """
         # Align buckets to fixed boundaries, so that a chart scrolls only when a new bucket begins.
-        step = max(1, math.ceil(seconds / SLOT / count))
-        first = int(until // SLOT) // step - count + 1
-        rows = self._read(_HIGHEST, step, first, member, first * step, until // SLOT)
+        step = max(1, math.ceil(seconds / METRICS_SLOT_SECONDS / count))
+        first = int(until // METRICS_SLOT_SECONDS) // step - count + 1
+        rows = self._read(_HIGHEST, step, first, member, first * step, until // METRICS_SLOT_SECONDS)
         parts: list[Sequence[float | None]] = [(None,) * len(CHARTS)] * count
         for part, *values in rows:
             parts[part] = values
@@ -252,7 +259,7 @@ class History:
     def _decoded(self, data: bytes, kind: type[T]) -> T | None:
         """Decode a stored record. An unreadable record is counted, and None is returned."""
         try:
-            return msgspec.json.decode(zlib.decompress(data) if kind is ClusterSnapshot else data, type=kind)
+            return msgspec.json.decode(zlib.decompress(data) if kind is ClusterState else data, type=kind)
         except (msgspec.ValidationError, msgspec.DecodeError, zlib.error):
             self._unreadable.add(hash(data))
             return None
@@ -277,7 +284,7 @@ class History:
         return row[0] if row else None
 
 
-def _visible_state(snapshot: ClusterSnapshot) -> Hashable:
+def _visible_state(snapshot: ClusterState) -> Hashable:
     """Return the parts of a snapshot that an operator would notice if they changed."""
     rows = tuple(
         (row.key, row.state, row.reading.reason, row.node and (row.node.run_state, row.node.pid))

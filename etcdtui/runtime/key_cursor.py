@@ -13,9 +13,9 @@ from typing import NamedTuple, Protocol
 from etcdtui.etcd.values import KeyPage
 from etcdtui.runtime.key_names import KeyNames, Sizes, common
 
-COUNTED = 2000
+SHORT_RANGE_KEYS = 2000
 """Target number of keys in a short range."""
-_AHEAD = 32
+_PREFETCH_KEYS = 32
 """Number of keys to prefetch with a request that counts keys."""
 _PIECES = 16
 """A range of up to this many short ranges is counted in pieces instead of in one request."""
@@ -23,7 +23,7 @@ _MAX_EMPTY_RANGES = 50
 """After this many empty guessed ranges in a row, the rest of the range is requested at once."""
 _GROWTH_FACTOR = 1.4
 """Factor by which guessed ranges grow after a range that had far too few keys."""
-_LOOKED_AT = 16
+_SAMPLED_KEYS = 16
 """Number of keys per response that are sampled to predict later key names."""
 UNKNOWN = 1 << 62
 """Placeholder key count for a range that has not been counted."""
@@ -64,7 +64,7 @@ class Cursor:
         at: bytes,
         end: bytes,
         left: int = UNKNOWN,
-        counted: Callable[[], int] = lambda: COUNTED,
+        counted: Callable[[], int] = lambda: SHORT_RANGE_KEYS,
         sizes: Sizes | None = None,
     ) -> None:
         self._read = read
@@ -125,7 +125,7 @@ class Cursor:
             passed = self.left
         elif is_before(to, end) and (self._is_new or passed <= self._counted()):
             # If a range has more keys than expected, most of them probably share the first prefix.
-            self._page, self._is_new = self._read(to, end, _AHEAD), False
+            self._page, self._is_new = self._read(to, end, _PREFETCH_KEYS), False
             passed -= self._page.count
             self._range = end, self._page.count
         elif is_before(to, end):
@@ -163,12 +163,12 @@ class Cursor:
         """Read the next keys, from a subrange of about `most` keys if more than that remain."""
         coming = self._prefetch
         if coming is not None and coming.start == self._at:
-            end, self._prefetch = coming.end, self._read_beside(coming.end, limit, most)
+            end, self._prefetch = coming.end, self._start_prefetch(coming.end, limit, most)
             page = coming.page.result()
         else:
             end = self._next_end(most, int(most * self._range_scale))
             if coming is None:
-                self._prefetch = self._read_beside(end, limit, most)
+                self._prefetch = self._start_prefetch(end, limit, most)
             elif is_before(coming.start, end):
                 end = coming.start
             page = self._read(self._at, end, limit)
@@ -180,7 +180,7 @@ class Cursor:
             self._range_scale = 1.0
         elif 8 * page.count < most and self._range_scale < most:
             self._range_scale *= _GROWTH_FACTOR
-        for index in range(0, len(page.keys), max(1, len(page.keys) // _LOOKED_AT)):
+        for index in range(0, len(page.keys), max(1, len(page.keys) // _SAMPLED_KEYS)):
             self._names.see(page.keys[index].key, self._passed + index)
         self._empty_ranges += 1
         if page.keys:
@@ -189,7 +189,7 @@ class Cursor:
             self._missed = self._names.above(end)
         return page
 
-    def _read_beside(self, start: bytes, limit: int, most: int) -> _Prefetch | None:
+    def _start_prefetch(self, start: bytes, limit: int, most: int) -> _Prefetch | None:
         """Start prefetching the following range, if that is likely to help."""
         pool = None if self._empty_ranges else self.beside()
         end = self._names.end(start, int(most * self._range_scale)) if pool and start != self._end else b""

@@ -24,7 +24,7 @@ from etcdtui.model.keys import Entry, Size, Usage, UsageTree, WriteCount, Writes
 from etcdtui.model.kubernetes_objects import last_write
 from etcdtui.model.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
-from etcdtui.runtime.key_cursor import COUNTED, UNKNOWN, Cursor, is_before
+from etcdtui.runtime.key_cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, is_before
 from etcdtui.runtime.key_names import Sizes
 
 if TYPE_CHECKING:
@@ -34,17 +34,17 @@ T = TypeVar("T")
 TIMEOUT = 10.0
 ROWS = 1000
 """Maximum number of entries of a prefix to read at once."""
-_FEW, _MANY = 32, 4000
+_MIN_PAGE_KEYS, _MAX_PAGE_KEYS = 32, 4000
 """Minimum and maximum number of keys per response."""
-_NAMES = 8000
+_MAX_KEYS_ONLY = 8000
 """Maximum number of keys per keys-only response."""
-_READ = 1 << 25
+_MAX_SCAN_BYTES = 1 << 25
 """Maximum bytes of values that a keys-only request should make etcd read. etcd loads values before dropping
 them.
 """
 _BUSY_DIVISOR = 64
 """Divisor for the page size while other clients are writing."""
-_WRITING = 2.0
+_WRITE_ACTIVITY_WINDOW = 2.0
 """Other clients are assumed to be writing for this many seconds after the revision changes."""
 _PAUSE_FACTOR, _LEADER_PAUSE_FACTOR = 1.0, 10.0
 """Pause after a request, as a multiple of its duration. It is longer for the leader, which handles all
@@ -54,15 +54,15 @@ _MAX_PAUSE = 5.0
 """Maximum pause in seconds after a slow request."""
 _SAMPLE = 16
 """Number of values to sample when estimating the size of a prefix."""
-_FULL_SAMPLING_KEYS = 8 * COUNTED
+_FULL_SAMPLING_KEYS = 8 * SHORT_RANGE_KEYS
 """Prefixes with more keys than this are sampled throughout, instead of in only two places."""
 _MAX_RESPONSE_BYTES = 1 << 20
 """Target maximum for the bytes of values in one response."""
 _MAX_DECODED = 2000
 """While counting writes, decode at most this many values to identify their writer."""
-MOST = 40
+MAX_REPORTED_PREFIXES = 40
 """Maximum number of prefixes in a report."""
-_PAUSE = 0.5
+_PROGRESS_INTERVAL = 0.5
 """Interval in seconds between progress updates."""
 _NAMESPACES = (b"/registry/namespaces/default", b"/kubernetes.io/namespaces/default")
 
@@ -193,7 +193,7 @@ class KeyReader:
     @property
     def others_write(self) -> bool:
         """Return whether other clients wrote recently, so that our reads could delay them."""
-        return time.monotonic() - self._written_at < _WRITING
+        return time.monotonic() - self._written_at < _WRITE_ACTIVITY_WINDOW
 
     def _page_size(self, most: int, left: int) -> int:
         """Return the page size for keys-only reads.
@@ -202,7 +202,7 @@ class KeyReader:
         """
         spared = most // _BUSY_DIVISOR if self.others_write else most
         used = max((status.db_size for status in self._session.snapshot().answers), default=0)
-        return max(_FEW, min(spared, _READ * left // max(1, used)))
+        return max(_MIN_PAGE_KEYS, min(spared, _MAX_SCAN_BYTES * left // max(1, used)))
 
     def _endpoints(self) -> list[str]:
         def rank(row: EndpointRow) -> tuple[bool, bool, float]:
@@ -222,7 +222,7 @@ class KeyReader:
         Args:
             start: the key to start at. Defaults to the start of the prefix.
         """
-        cursor, limit = self._cursor(prefix, start, keys_only=True), _FEW
+        cursor, limit = self._cursor(prefix, start, keys_only=True), _MIN_PAGE_KEYS
         while page := cursor.next(limit):
             left, index, beneath = cursor.left, 0, b""
             if not start:
@@ -245,7 +245,7 @@ class KeyReader:
                 count = cursor.skip(behind)
                 self._rest[prefix] = behind, cursor.left
                 yield self._prefix(beneath, kv.key, count)
-            limit = min(2 * limit, self._page_size(ROWS, left)) if index == len(page.keys) else _FEW
+            limit = min(2 * limit, self._page_size(ROWS, left)) if index == len(page.keys) else _MIN_PAGE_KEYS
 
     def _prefix(self, prefix: bytes, first: bytes, count: int) -> Entry:
         self._first[prefix] = first, count
@@ -265,7 +265,7 @@ class KeyReader:
             at,
             end,
             left,
-            lambda: COUNTED // 4 if self.others_write else 2 * COUNTED,
+            lambda: SHORT_RANGE_KEYS // 4 if self.others_write else 2 * SHORT_RANGE_KEYS,
             self._sizes_by_name,
         )
 
@@ -331,7 +331,7 @@ class KeyReader:
         """Yield each page of a prefix, together with the total number of keys."""
         cursor, limit, total = self._cursor(prefix, keys_only=keys_only), _SAMPLE, 0
         cursor.beside = lambda: None if self.others_write else beside
-        while page := cursor.next(self._page_size(_NAMES, total) if keys_only else limit):
+        while page := cursor.next(self._page_size(_MAX_KEYS_ONLY, total) if keys_only else limit):
             total = total or cursor.left
             yield page, total
             cursor.pass_keys(page, len(page.keys))
@@ -362,8 +362,13 @@ class KeyReader:
         for page, total in _prefetched(self._pages(prefix, keys_only=False)):
             for kv in page.keys:
                 tree.add(kv.key, _size(kv))
-            if tree.total.keys >= total or time.monotonic() - reported > _PAUSE:
-                yield Space(tree.total, total, tree.biggest(MOST), tree.biggest(MOST, by_keys=True))
+            if tree.total.keys >= total or time.monotonic() - reported > _PROGRESS_INTERVAL:
+                yield Space(
+                    tree.total,
+                    total,
+                    tree.biggest(MAX_REPORTED_PREFIXES),
+                    tree.biggest(MAX_REPORTED_PREFIXES, by_keys=True),
+                )
                 reported = time.monotonic()
 
     # -- one key ---------------------------------------------------------------------------
@@ -415,10 +420,10 @@ def count_writes(watch: Watch, seconds: float) -> Iterator[tuple[int, list[Write
                 if not event.deleted and decoded < _MAX_DECODED:
                     write, decoded = last_write(event.key.value), decoded + 1
                 count.add(event.key.key, _size(event.key), event.deleted, write.manager if write else "")
-            if time.monotonic() - reported > _PAUSE:
+            if time.monotonic() - reported > _PROGRESS_INTERVAL:
                 reported = time.monotonic()
-                yield count.total, count.most(MOST)
-        yield count.total, count.most(MOST)
+                yield count.total, count.most(MAX_REPORTED_PREFIXES)
+        yield count.total, count.most(MAX_REPORTED_PREFIXES)
 
 
 def _entry(kv: KeyValue) -> Entry:
@@ -442,4 +447,4 @@ def _next_limit(page: KeyPage, limit: int) -> int:
     """Return the limit for the next request, chosen to keep the response small."""
     some = page.keys[:_SAMPLE]
     mean = sum(map(_size, some)) // max(1, len(some)) + 1
-    return max(1, min(4 * limit, _MAX_RESPONSE_BYTES // mean, _MANY))
+    return max(1, min(4 * limit, _MAX_RESPONSE_BYTES // mean, _MAX_PAGE_KEYS))

@@ -11,7 +11,7 @@ MAX_CPU_WAIT_RATIO = 0.5
 """Fraction of the timeout that a poll may spend waiting for a CPU, summed over all waits."""
 
 
-def processor_wait() -> float:
+def cpu_wait_seconds() -> float:
     """Return the total seconds this thread has waited for a CPU, or 0 if the system does not report it."""
     try:
         # This runs for every poll of every member, and a file object would take twice as long.
@@ -24,7 +24,7 @@ def processor_wait() -> float:
         return 0.0
 
 
-class Lateness:
+class CpuStarvation:
     """Tracks when this process was last CPU-starved, which probably affects all of its threads."""
 
     def __init__(self) -> None:
@@ -40,6 +40,6 @@ class Lateness:
         if waited > MAX_CPU_WAIT_RATIO * timeout:
             self._late_at = time.monotonic()
 
-    def excuses(self, timeout: float) -> bool:
+    def was_recent(self, timeout: float) -> bool:
         """Return whether CPU starvation was so recent that a timed-out poll says nothing about the member."""
         return time.monotonic() - self._late_at < 2 * timeout

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from etcdtui.etcd.errors import exit_reason, last_run
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import startup
@@ -58,7 +58,7 @@ _RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
 _REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
 
 
-def log_findings(snapshot: ClusterSnapshot, row: EndpointRow, lines: Sequence[str]) -> Iterator[Finding]:
+def log_findings(snapshot: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Iterator[Finding]:
     """Yield all findings in the last lines of a member's log, which are untrusted text."""
     status = row.reading.answer
     if status is None and startup.recognize(startup.reported_reason(row)) is None:

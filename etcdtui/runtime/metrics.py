@@ -12,7 +12,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.measures import Measures
 from etcdtui.model.metrics import Scrape, keep, measure, parse
 
-AGAIN = 60.0
+RETRY_INTERVAL = 60.0
 """Seconds until a failed scrape is retried."""
 
 
@@ -45,7 +45,7 @@ class MetricsReader:
             answered = time.time()
             scrape = parse(published.metrics, now)
         except (EtcdtuiError, ValueError) as error:
-            self._due[url], self.errors[url] = now + AGAIN, str(error)
+            self._due[url], self.errors[url] = now + RETRY_INTERVAL, str(error)
             return
         if scrape.families:
             self.errors.pop(url, None)

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from etcdtui import exit_codes
 from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
 from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.text import sanitize
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import format_time
@@ -54,7 +54,7 @@ class NothingAnswers(Unreachable):
     exit_code = exit_codes.NO_QUORUM
 
 
-def _revision_of(state: ClusterSnapshot | None) -> int:
+def _revision_of(state: ClusterState | None) -> int:
     """Return the highest revision that a member reported; 0 if none did."""
     return max((status.revision for status in state.answers), default=0) if state else 0
 

@@ -7,7 +7,7 @@ from typing import Protocol
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.model.events import Severity
 from etcdtui.ops.engine.executors import Context
-from etcdtui.providers.base import Logged
+from etcdtui.providers.base import HasLogs
 
 
 class OpenCluster(Context, Protocol):
@@ -18,7 +18,7 @@ class OpenCluster(Context, Protocol):
         """Whether changes are disabled."""
 
     @property
-    def logs(self) -> Logged | None:
+    def logs(self) -> HasLogs | None:
         """The source of the members' logs, or None if they cannot be read."""
 
     @property

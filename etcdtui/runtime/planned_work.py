@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from etcdtui.model.cluster import Activity, ClusterSnapshot, EndpointRow, Node, RunState, State
+from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import is_healthy_voter, is_responding, is_settled
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ ELECTION_TIMEOUT = 5.0
 """Seconds that enough responding voters may need to elect a leader before that counts as a failure."""
 LAUNCH_TIMEOUT = 30.0
 """Seconds that the nodes of a local cluster may need to respond after the console has started them."""
-POLL_LAG = 3.0
+POLL_LAG_GRACE = 3.0
 """Seconds for which polls may still show the state from before a step."""
 
 _STOPS = frozenset({"node.stop", "nodes.stop", "member.remove", "node.retire", "node.set-aside"})
@@ -92,16 +92,18 @@ class PlannedWork:
         self._launching = True
         return launched
 
-    def mark(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
+    def mark(self, snapshot: ClusterState) -> ClusterState:
         """Return the cluster state with the activities of the running plans."""
         return self.explain(snapshot, [entry for entry in self._running() if _is_for(entry, snapshot)])
 
-    def explain(self, snapshot: ClusterSnapshot, plans: Sequence[StoredPlan]) -> ClusterSnapshot:
+    def explain(self, snapshot: ClusterState, plans: Sequence[StoredPlan]) -> ClusterState:
         """Return the cluster state with the activities of these plans."""
         with self._lock:
             now = snapshot.taken_at
             self._last_seen |= {plan.id: (plan, now) for plan in plans}
-            self._last_seen = {key: seen for key, seen in self._last_seen.items() if now - seen[1] < POLL_LAG}
+            self._last_seen = {
+                key: seen for key, seen in self._last_seen.items() if now - seen[1] < POLL_LAG_GRACE
+            }
             launched = self._launching or time.monotonic() < self._launch_deadline
             if not self._last_seen and not launched:
                 self._progress, self._planned_exits, self._election_since = {}, set(), None
@@ -125,7 +127,7 @@ class PlannedWork:
             active = active or any(map(_changes_nodes, plans))
             return replace(marked, as_planned=self._no_other_failure(marked) and active)
 
-    def _activity(self, cause: Cause, row: EndpointRow, snapshot: ClusterSnapshot) -> Activity | None:
+    def _activity(self, cause: Cause, row: EndpointRow, snapshot: ClusterState) -> Activity | None:
         """Return the activity of a row, or None if its step does not explain its state."""
         if not cause.starts:
             return cause.activity
@@ -136,14 +138,14 @@ class PlannedWork:
             seen.done_since = now
         responds = is_responding(row)
         seen.went_down |= not responds
-        seen.failed_before &= state is RunState.FAILED and now - seen.since < POLL_LAG
+        seen.failed_before &= state is RunState.FAILED and now - seen.since < POLL_LAG_GRACE
         # Until then, an answer may come from the process that the step replaces.
         is_new = seen.went_down or cause.done or not cause.restarts
         is_current = (row.reading.read_at or 0) >= seen.since
         if state is RunState.FAILED:
             failed = not seen.failed_before
         elif state is RunState.STOPPED:
-            overdue = seen.done_since is not None and now - seen.done_since >= POLL_LAG
+            overdue = seen.done_since is not None and now - seen.done_since >= POLL_LAG_GRACE
             failed = overdue or (seen.ran and not cause.restarts)
         else:
             failed = state is RunState.FROZEN or (seen.answered and row.state is State.DOWN)
@@ -154,7 +156,7 @@ class PlannedWork:
         seen.over |= failed or (healthy and is_current)
         return None if seen.over or healthy else cause.activity
 
-    def _no_other_failure(self, snapshot: ClusterSnapshot) -> bool:
+    def _no_other_failure(self, snapshot: ClusterState) -> bool:
         """Return whether the activities explain all members that do not respond, and a missing leader."""
         if is_settled(snapshot):
             self._election_since = None
@@ -181,7 +183,7 @@ class PlannedWork:
         return [entry for entry in self._stored if entry.running]
 
 
-def _with_rows(snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterSnapshot:
+def _with_rows(snapshot: ClusterState, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterState:
     """Replace the rows, and show some nodes as stopped. The etcd of a removed member exits with an error."""
 
     def shown(node: Node) -> Node:
@@ -191,7 +193,7 @@ def _with_rows(snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], stopped: 
     return replace(snapshot, rows=tuple(rows), nodes=tuple(map(shown, snapshot.nodes)))
 
 
-def _is_for(entry: StoredPlan, snapshot: ClusterSnapshot) -> bool:
+def _is_for(entry: StoredPlan, snapshot: ClusterState) -> bool:
     plan = entry.plan
     if plan.place and snapshot.place:
         return plan.place == snapshot.place

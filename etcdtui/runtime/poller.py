@@ -31,7 +31,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import (
     NO_ANSWER,
     BackupState,
-    ClusterSnapshot,
+    ClusterState,
     EndpointStatus,
     Node,
     Reading,
@@ -41,12 +41,12 @@ from etcdtui.model.cluster import (
     with_revision,
 )
 from etcdtui.model.topology import join_rows, mark_unreachable
-from etcdtui.providers.base import HasNodes, Inspected, Placed, Provider, Watching
+from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Watching
 from etcdtui.runtime import cross_checks
-from etcdtui.runtime.lateness import Lateness, processor_wait
+from etcdtui.runtime.lateness import CpuStarvation, cpu_wait_seconds
 from etcdtui.runtime.readings import (
     PROXY_HIDES_MEMBERS,
-    Known,
+    PollerState,
     alarms_in,
     answered,
     applied_last,
@@ -98,7 +98,7 @@ class Poller:
     def __init__(
         self,
         provider: Provider,
-        publish: Callable[[ClusterSnapshot], None],
+        publish: Callable[[ClusterState], None],
         *,
         refresh: float = 1.0,
         timeout: float = 1.5,
@@ -109,7 +109,7 @@ class Poller:
         self.paused = False
         self._publish = publish
         self._cv = threading.Condition(threading.RLock())
-        self._known = Known(readings={url: Reading() for url in provider.seeds()})
+        self._known = PollerState(readings={url: Reading() for url in provider.seeds()})
         self._apis: dict[str, EtcdReader] = {}
         self._refusals = Refusals(provider)
         self._workers: dict[str, Worker] = {}
@@ -121,7 +121,7 @@ class Poller:
         """The worker that runs `_turn`."""
         self._turn_at = _FOREVER
         """Monotonic time of the next call of `_turn`."""
-        self._lateness = Lateness()
+        self._lateness = CpuStarvation()
         self._tick_began = _NEVER
         self._publish_at: float | None = None
         self._unsettled_since: float | None = None
@@ -188,7 +188,7 @@ class Poller:
             self._next_tick = _NEVER
             self._due(time.monotonic())
 
-    def fresh(self, timeout: float, *, compare_all: bool = False) -> ClusterSnapshot:
+    def fresh(self, timeout: float, *, compare_all: bool = False) -> ClusterState:
         """Return a cluster state that only contains polls started after this call.
 
         Blocks for at most `timeout` seconds. Endpoints that have not responded by then are reported as
@@ -388,11 +388,11 @@ class Poller:
 
     def _reader(self, url: str) -> Callable[[], None]:
         def read() -> None:
-            began, waited = time.monotonic(), processor_wait()
+            began, waited = time.monotonic(), cpu_wait_seconds()
             try:
                 status = self._call(url, "status", lambda api: api.status(self.timeout))
             except EtcdtuiError as error:
-                self._lateness.note_reading(processor_wait() - waited, self.timeout)
+                self._lateness.note_reading(cpu_wait_seconds() - waited, self.timeout)
                 self._store_error(url, error)
                 if isinstance(error, NotPermitted):
                     self._refresh_members(None)
@@ -431,7 +431,7 @@ class Poller:
         return lambda text: self._store_error(url, ProviderError(text))
 
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
-        if isinstance(error, DeadlineExceeded) and self._lateness.excuses(self.timeout):
+        if isinstance(error, DeadlineExceeded) and self._lateness.was_recent(self.timeout):
             # Report unknown, not down: on a busy jump host, healthy clusters would appear to lose quorum.
             error = NotYet(TOO_BUSY)
         self._store(url, lambda old: lost(old, error, time.monotonic()))
@@ -560,7 +560,7 @@ class Poller:
 
     # -- the cluster state -----------------------------------------------------------------
 
-    def _snapshot(self, late: set[str], waited: float) -> ClusterSnapshot:
+    def _snapshot(self, late: set[str], waited: float) -> ClusterState:
         """Return the current state, with the results of `late` workers as unknown. Requires the lock."""
         known = self._known
         readings = dict(known.readings)
@@ -579,7 +579,7 @@ class Poller:
         self._seq += 1
         if current := current_revision(readings.values()):
             self._revisions = with_revision(self._revisions, *current)
-        return ClusterSnapshot(
+        return ClusterState(
             name=self.provider.name,
             rows=mark_unreachable(rows, self.provider.seeds()) if confirmed else rows,
             members=known.members,
@@ -597,8 +597,8 @@ class Poller:
             refresh=self.refresh,
             paused=self.paused,
             history=self._revisions,
-            provider_note=self.provider.note() if isinstance(self.provider, Inspected) else "",
-            place=self.provider.place() if isinstance(self.provider, Placed) else "",
+            provider_note=self.provider.note() if isinstance(self.provider, HasFindings) else "",
+            place=self.provider.place() if isinstance(self.provider, HasClusterIdentity) else "",
             measures=self.metrics.measures() if self.metrics is not None else {},
             facts=self.facts,
             backups=self.backups,

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from etcdtui import paths
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.ops.engine.store import PlanStore
-from etcdtui.providers.base import Placed, Provider
+from etcdtui.providers.base import HasClusterIdentity, Provider
 from etcdtui.providers.factory import OpenCluster
 
 _MOVED = frozenset({"data.shelve", "data.copy", "node.restore"})
@@ -28,8 +28,8 @@ def prepare(opened: OpenCluster) -> str:
 
 def _half_replaced(provider: Provider) -> str:
     """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
-    place = provider.place() if isinstance(provider, Placed) else ""
-    for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterSnapshot(provider.name, place=place)):
+    place = provider.place() if isinstance(provider, HasClusterIdentity) else ""
+    for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterState(provider.name, place=place)):
         if any(step.verb in _MOVED for step in plan.executed):
             return plan.title
     return ""

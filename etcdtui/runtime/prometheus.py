@@ -14,7 +14,7 @@ from urllib.request import urlopen
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.charts import CHARTS, Values
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
@@ -69,7 +69,7 @@ class Prometheus:
     """Namespace of the members' pods, if they run in Kubernetes."""
 
     def charts(
-        self, snapshot: ClusterSnapshot, row: EndpointRow, until: float, seconds: float, count: int
+        self, snapshot: ClusterState, row: EndpointRow, until: float, seconds: float, count: int
     ) -> dict[str, Values]:
         """Return `count` evenly spaced samples per chart for a member; see `History.charts`.
 
@@ -89,7 +89,9 @@ class Prometheus:
     def _range(self, query: str, until: float, seconds: float, count: int) -> Values:
         step = seconds / count
         first = until - seconds + step
-        answer = self._ask(urlencode({"query": query, "start": first, "end": until, "step": step}).encode())
+        answer = self._query_range(
+            urlencode({"query": query, "start": first, "end": until, "step": step}).encode()
+        )
         values: list[float | None] = [None] * count
         for moment, value in answer:
             place = round((moment - first) / step)
@@ -97,7 +99,7 @@ class Prometheus:
                 values[place] = value
         return values
 
-    def _ask(self, query: bytes) -> list[tuple[float, float]]:
+    def _query_range(self, query: bytes) -> list[tuple[float, float]]:
         try:
             with urlopen(f"{self.url.rstrip('/')}/api/v1/query_range", query, _TIMEOUT) as answer:  # noqa: S310
                 result = read_json(answer.read(_MAX_RESPONSE_BYTES).decode())["data"]["result"]
@@ -109,7 +111,7 @@ class Prometheus:
             raise ProviderError(f"{self.url} returned no metrics: {reason}") from None
 
 
-def _labels(snapshot: ClusterSnapshot, row: EndpointRow, namespace: str) -> Iterator[str]:
+def _labels(snapshot: ClusterState, row: EndpointRow, namespace: str) -> Iterator[str]:
     """Yield label selectors that may identify a member: first by instance address, then by pod name.
 
     The port is ignored if no other member has the same host.

@@ -37,7 +37,7 @@ class CrossCheckResults:
 
 
 @dataclass
-class Known:
+class PollerState:
     """Mutable state of the poller, guarded by its lock."""
 
     readings: dict[str, Reading] = field(default_factory=dict)

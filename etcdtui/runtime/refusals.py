@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.providers.base import Credentialed, Provider
 
-FIRST, LONGEST = 1.0, 8.0
+INITIAL_BACKOFF, MAX_BACKOFF = 1.0, 8.0
 """Initial and maximum backoff in seconds. The backoff doubles with each rejection."""
 
 
@@ -56,7 +56,11 @@ class Refusals:
         Raises ProviderError if the credentials cannot be read.
         """
         before, files = self._refused.get(key), self._stamp()
-        pause = max(FIRST, min(2 * before.pause, LONGEST)) if before is not None else FIRST
+        pause = (
+            max(INITIAL_BACKOFF, min(2 * before.pause, MAX_BACKOFF))
+            if before is not None
+            else INITIAL_BACKOFF
+        )
         self._refused[key] = refusal = Refusal(error, time.monotonic(), pause, files)
         outdated = self._connected_at.get(key, float("-inf")) < self._renewed_at
         self._connected_at[key] = refusal.at

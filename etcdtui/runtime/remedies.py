@@ -10,7 +10,7 @@ from functools import partial
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
@@ -36,7 +36,7 @@ class RemedyPlanner:
     """
 
     def __init__(
-        self, snapshot: ClusterSnapshot, provider: Provider, backups: Snapshots, *, read_only: bool = False
+        self, snapshot: ClusterState, provider: Provider, backups: Snapshots, *, read_only: bool = False
     ) -> None:
         self._request = Request(snapshot, _without_helper_pods(provider), None, {}, "diagnose", backups)
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
@@ -117,19 +117,19 @@ class RemedyWatcher:
     """
 
     def __init__(
-        self, planner: Callable[[ClusterSnapshot], RemedyPlanner], publish: Callable[[frozenset[str]], None]
+        self, planner: Callable[[ClusterState], RemedyPlanner], publish: Callable[[frozenset[str]], None]
     ) -> None:
         self._planner, self._publish = planner, publish
         self._state: Hashable = None
         self._planned_at = 0.0
-        self._snapshot = ClusterSnapshot("")
+        self._snapshot = ClusterState("")
         self._worker = Worker(self._plan, lambda _error: None)
 
     def close(self) -> None:
         """Stop planning; does not block."""
         self._worker.close()
 
-    def update(self, snapshot: ClusterSnapshot) -> None:
+    def update(self, snapshot: ClusterState) -> None:
         """Take note of a new state; does not block. A healthy cluster causes no planning."""
         candidates = tuple(_candidates(snapshot))
         if not candidates and not snapshot.refused_remedies:
@@ -155,5 +155,5 @@ class RemedyWatcher:
             self._publish(frozenset(refused))
 
 
-def _candidates(snapshot: ClusterSnapshot) -> Iterator[tuple[Remedy, ...]]:
+def _candidates(snapshot: ClusterState) -> Iterator[tuple[Remedy, ...]]:
     return (finding.remedies for finding in polled_findings(snapshot) if finding.remedies)

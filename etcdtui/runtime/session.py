@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
-from etcdtui.model.cluster import BackupState, ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import BackupState, ClusterState, EndpointRow
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.text import sanitize
@@ -30,8 +30,8 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.engine.runner import Progress
     from etcdtui.ops.engine.store import PlanStore
-    from etcdtui.providers.base import Logged, Provider
-    from etcdtui.runtime.actions import Changes
+    from etcdtui.providers.base import HasLogs, Provider
+    from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.alerts import Alerts
     from etcdtui.runtime.backups import Backups
     from etcdtui.runtime.facts import FactsWatcher
@@ -46,7 +46,7 @@ FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
 PENDING_WAIT = 15.0
 """Seconds to wait for members whose state is pending, because inspecting an overloaded host is slow."""
-ELECTION = 5.0
+ELECTION_GRACE_PERIOD = 5.0
 """Seconds that voters may disagree about the leader before the timeline reports it."""
 
 
@@ -94,7 +94,7 @@ class Session:
         self._store = store
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
-        """The profile's settings for scheduled snapshots and alerts; see `attend`."""
+        """The profile's settings for scheduled snapshots and alerts; see `start_background_tasks`."""
         self._attending: list[Alerts | Backups | FactsWatcher] = []
         self._facts_watcher: FactsWatcher | None = None
         self._opened_at = time.time()
@@ -102,9 +102,9 @@ class Session:
         """The stored history of the cluster; None unless `keep_history` was called."""
         self._planned: PlannedWork | None = None
         self._reading: Poller | None = None
-        self._changes: Changes | None = None
+        self._changes: ActionService | None = None
         self._pace = (refresh, timeout)
-        self._latest = ClusterSnapshot(name=provider.name, refresh=refresh)
+        self._latest = ClusterState(name=provider.name, refresh=refresh)
         self._published = self._latest
         self._agreed = self._latest
         """The state whose leader and quorum were last compared for the timeline."""
@@ -115,7 +115,7 @@ class Session:
         self._reported_interrupted = False
         self._began = time.monotonic()
         self._events: deque[Event] = deque(maxlen=MAX_EVENTS)
-        self._watchers: list[Callable[[ClusterSnapshot], None]] = []
+        self._watchers: list[Callable[[ClusterState], None]] = []
         self._listeners: list[Callable[[Event], None]] = []
         self._lock = threading.RLock()
 
@@ -178,11 +178,11 @@ class Session:
     # -- state and events ------------------------------------------------------------------
 
     @property
-    def logs(self) -> Logged | None:
+    def logs(self) -> HasLogs | None:
         """Return the provider if it can read logs."""
-        from etcdtui.providers.base import Logged
+        from etcdtui.providers.base import HasLogs
 
-        return self.provider if isinstance(self.provider, Logged) else None
+        return self.provider if isinstance(self.provider, HasLogs) else None
 
     @property
     def audit(self) -> AuditLog:
@@ -194,11 +194,11 @@ class Session:
             self._audit = AuditLog(paths.audit_file())
         return self._audit
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         """Return the latest cluster state. It is empty before the first poll."""
         return self._latest
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
@@ -207,7 +207,7 @@ class Session:
         self._keep_latest(snapshot)
         return snapshot
 
-    def _keep_latest(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
+    def _keep_latest(self, snapshot: ClusterState) -> ClusterState:
         """Store a snapshot unless a newer one exists. Return it with the planned work marked."""
         if self._planned is not None:
             snapshot = self._planned.mark(snapshot)
@@ -240,7 +240,7 @@ class Session:
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
 
-        def record(snapshot: ClusterSnapshot) -> None:
+        def record(snapshot: ClusterState) -> None:
             # The state is incomplete until all endpoints have been polled.
             if self._opened:
                 history.record(snapshot)
@@ -253,7 +253,7 @@ class Session:
         self.subscribe(record)
         self.subscribe_events(history.note)
 
-    def attend(self, tell: Callable[[str], None] | None = None) -> None:
+    def start_background_tasks(self, tell: Callable[[str], None] | None = None) -> None:
         """Start the background tasks: certificate and settings checks, backup monitoring and alerts.
 
         Later calls do nothing.
@@ -299,10 +299,10 @@ class Session:
         Raises ProviderError if the Prometheus query fails.
         """
         if self.prometheus:
-            from etcdtui.providers.base import Described
+            from etcdtui.providers.base import DetectsSettings
             from etcdtui.runtime.prometheus import Prometheus
 
-            settings = self.provider.profile_keys() if isinstance(self.provider, Described) else {}
+            settings = self.provider.profile_keys() if isinstance(self.provider, DetectsSettings) else {}
             namespace = str(settings.get("namespace", ""))
             return Prometheus(self.prometheus, namespace).charts(self.snapshot(), row, until, seconds, count)
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}
@@ -338,7 +338,7 @@ class Session:
         self._poller.paused = value
         self._poller.changed()
 
-    def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
         """Call `callback` in another thread with each new state. Return a function that unsubscribes."""
         return self._join(self._watchers, callback)
 
@@ -365,7 +365,7 @@ class Session:
     def note(self, severity: Severity, text: str, kind: str = "action") -> None:
         self._publish([Event(time.time(), kind, severity, sanitize(text))])
 
-    def _arrived(self, snapshot: ClusterSnapshot) -> None:
+    def _arrived(self, snapshot: ClusterState) -> None:
         snapshot = self._keep_latest(snapshot)
         old, self._published = self._published, snapshot
         with self._lock:
@@ -378,7 +378,7 @@ class Session:
             # For example, a stored plan is unreadable. Report it in the timeline and keep polling.
             self.note(Severity.CRITICAL, str(error), "provider")
 
-    def _comment(self, old: ClusterSnapshot, snapshot: ClusterSnapshot) -> None:
+    def _comment(self, old: ClusterState, snapshot: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""
         if len(snapshot.answers) < len(old.answers):
             self._remember(snapshot)
@@ -397,7 +397,7 @@ class Session:
             self._reported_interrupted = True
             self._tell_interrupted()
 
-    def _last_agreed(self, snapshot: ClusterSnapshot) -> ClusterSnapshot:
+    def _last_agreed(self, snapshot: ClusterState) -> ClusterState:
         """Return the state to compare leader and quorum with. During an election it is `snapshot` itself."""
         if _is_planned_outage(snapshot):
             return snapshot
@@ -405,13 +405,16 @@ class Session:
             self._disagree_since = None
         elif self._disagree_since is None:
             self._disagree_since = snapshot.taken_at
-        if self._disagree_since is not None and snapshot.taken_at - self._disagree_since < ELECTION:
+        if (
+            self._disagree_since is not None
+            and snapshot.taken_at - self._disagree_since < ELECTION_GRACE_PERIOD
+        ):
             return snapshot
         agreed, self._agreed = self._agreed, snapshot
         return agreed
 
     @staticmethod
-    def _remember(snapshot: ClusterSnapshot) -> None:
+    def _remember(snapshot: ClusterState) -> None:
         """Store the latest state of the members' data, which is checked before they are started again."""
         if snapshot.cluster_id is not None:
             from etcdtui.ops.engine.last_seen import remember
@@ -438,7 +441,7 @@ class Session:
         """Whether the cluster has responded, or `FIRST_ANSWER_WAIT` has passed."""
         return bool(self._latest.answers) or self._waited_long()
 
-    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+    def can_judge(self, snapshot: ClusterState) -> bool:
         """Return whether missing data can be blamed on the cluster. False while still connecting."""
         if _is_planned_outage(snapshot):
             return False
@@ -483,7 +486,7 @@ class Session:
 
     def check_health(
         self,
-        snapshot: ClusterSnapshot | None = None,
+        snapshot: ClusterState | None = None,
         timeout: float | None = None,
         told: Callable[[EndpointHealth], object] = bool,
     ) -> HealthReport:
@@ -533,20 +536,20 @@ class Session:
 
         return self.plan_remedies([compare_data(self)], self.snapshot())[0]
 
-    def plan_remedies(self, findings: Sequence[Finding], snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def plan_remedies(self, findings: Sequence[Finding], snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return the findings, each with the first remedy that can be planned now, or with none."""
         if not any(finding.remedies for finding in findings):
             return tuple(findings)
         return self._remedy_planner(snapshot).choose_all(findings)
 
     def watch_remedies(self) -> None:
-        """Keep `ClusterSnapshot.refused_remedies` up to date from now on. Call it once."""
+        """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""
 
         def publish(refused: frozenset[str]) -> None:
             self._poller.refused_remedies = refused
             self._poller.changed()
 
-        def update(snapshot: ClusterSnapshot) -> None:
+        def update(snapshot: ClusterState) -> None:
             if self._remedies is None:
                 # Imported here, in the poller's thread, so that the first frame does not wait for it.
                 from etcdtui.runtime.remedies import RemedyWatcher
@@ -556,7 +559,7 @@ class Session:
 
         self.subscribe(update)
 
-    def _remedy_planner(self, snapshot: ClusterSnapshot) -> RemedyPlanner:
+    def _remedy_planner(self, snapshot: ClusterState) -> RemedyPlanner:
         from etcdtui.runtime.remedies import RemedyPlanner
 
         return RemedyPlanner(snapshot, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
@@ -564,35 +567,35 @@ class Session:
     # -- actions ---------------------------------------------------------------------------
 
     @property
-    def changes(self) -> Changes:
+    def changes(self) -> ActionService:
         """Return the actions of this session."""
         if self._changes is None:
             # Imported lazily, so that startup does not load the code that only changes need.
-            from etcdtui.runtime.actions import Changes
+            from etcdtui.runtime.actions import ActionService
 
-            service = Changes(self, self._change_lock, self._store)
+            service = ActionService(self, self._change_lock, self._store)
             with self._lock:
                 self._changes = self._changes or service
         return self._changes
 
     def actions(self) -> tuple[Action, ...]:
-        """See `Changes.actions`."""
+        """See `ActionService.actions`."""
         return self.changes.actions()
 
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
-        """See `Changes.prepare`."""
+        """See `ActionService.prepare`."""
         return self.changes.prepare(action_id, row, options)
 
     def prompts(
         self, action_id: str, row: EndpointRow | None = None, typed: Mapping[str, str] | None = None
     ) -> tuple[Prompt, ...]:
-        """See `Changes.prompts`."""
+        """See `ActionService.prompts`."""
         return self.changes.prompts(action_id, row, typed)
 
     def verdicts(self, plan: Plan) -> tuple[Verdict, ...]:
-        """See `Changes.verdicts`."""
+        """See `ActionService.verdicts`."""
         return self.changes.verdicts(plan)
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
@@ -600,15 +603,15 @@ class Session:
         return () if self.read_only else self.changes.interrupted()
 
     def resume(self, plan: InterruptedPlan) -> Plan:
-        """See `Changes.resume`."""
+        """See `ActionService.resume`."""
         return self.changes.resume(plan)
 
     def undo(self, plan: InterruptedPlan) -> Plan:
-        """See `Changes.undo`."""
+        """See `ActionService.undo`."""
         return self.changes.undo(plan)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
-        """See `Changes.dismiss`."""
+        """See `ActionService.dismiss`."""
         self.changes.dismiss(plan)
 
     def execute(
@@ -619,11 +622,11 @@ class Session:
         progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        """See `Changes.execute`."""
+        """See `ActionService.execute`."""
         return self.changes.execute(plan, override=override, progress=progress, cancel=cancel)
 
 
-def _is_planned_outage(snapshot: ClusterSnapshot) -> bool:
+def _is_planned_outage(snapshot: ClusterState) -> bool:
     """Return whether a running plan is the only reason why the cluster has no quorum."""
     return snapshot.as_planned and not (snapshot.members_known and quorum_status(snapshot).has_quorum)
 

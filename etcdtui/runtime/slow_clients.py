@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.kubernetes_keys import ROOTS
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
@@ -104,7 +104,7 @@ def top_groups(lines: Iterable[str], count: int) -> list[Group]:
     return largest[:count] if client is None or client in largest[:count] else [*largest[: count - 1], client]
 
 
-def resolve(session: OpenCluster, snapshot: ClusterSnapshot, addresses: set[str]) -> dict[str, str]:
+def resolve(session: OpenCluster, snapshot: ClusterState, addresses: set[str]) -> dict[str, str]:
     """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
     names = dict.fromkeys(("127.0.0.1", "::1"), "the member's own host, or a tunnel")
     for member in snapshot.members:

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from etcdtui.runtime.session import Session
 
-MANY = 100
+HIGH_WRITE_RATE = 100
 """Write rate per second that triggers a warning if more than half of the writes go to one prefix."""
 _ALL = b"\0"
 
@@ -51,7 +51,7 @@ def find_most_written(session: Session, seconds: float) -> Finding:
     rate = f"{total / took:.0f} writes a second"
     if not most:
         return Finding("writes", Severity.OK, f"{rate}, and no prefix gets more than half of them")
-    severity = Severity.WARNING if total / took >= MANY else Severity.OK
+    severity = Severity.WARNING if total / took >= HIGH_WRITE_RATE else Severity.OK
     share = f"{writes[most] * 100 // total} % are below {sanitize(most, 100)}"
     return Finding("writes", severity, f"{rate}: {share}, {si_bytes(round(sizes[most] / took))}/s")
 

@@ -21,7 +21,7 @@ from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.footer import footer_line
-from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective, keymap_problems, shown
+from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
 from etcdtui.ui.memory import remembered
 from etcdtui.ui.past import Past
 from etcdtui.ui.screens.main import MainScreen
@@ -81,7 +81,7 @@ class EtcdtuiApp(AppActions):
             raise UsageError(f"keymap: {problems[0]}", "`etcdtui config check` shows the line number")
         super().__init__()
         self.settings = settings
-        self.keys = effective(keymap)
+        self.keys = effective_keys(keymap)
         self.fleet = cache(fleet) if fleet is not None else None
         self.from_list = from_list
         self.opened = []
@@ -150,7 +150,9 @@ class EtcdtuiApp(AppActions):
             )
 
         def key_of(remedy: str) -> str:
-            return shown(self.bound.get(remedy) or self.keys.get(remedy, "")) or shown(self.keys["health"])
+            return format_key(self.bound.get(remedy) or self.keys.get(remedy, "")) or format_key(
+                self.keys["health"]
+            )
 
         main = MainScreen(self.session.snapshot(), self.session.read_only, keys, key_of, demo=self._demo)
         main.choice = remembered(self.settings)
@@ -161,11 +163,11 @@ class EtcdtuiApp(AppActions):
         self.call_after_refresh(self._begin)
 
     def _begin(self) -> None:
-        from etcdtui.runtime.allocator import share_memory
+        from etcdtui.runtime.allocator import use_single_malloc_arena
 
         if not self.is_headless:
             # This affects only threads that start later.
-            share_memory()
+            use_single_malloc_arena()
 
         gc.enable()
         # Frozen objects are never freed, so collect the startup garbage first.
@@ -199,7 +201,7 @@ class EtcdtuiApp(AppActions):
         self._early = session.events()
         self.main.timeline.add(self._early)
         self.main.show(session.snapshot())
-        run(self, self._start_reading, lambda _: None, self._failed, "etcdtui-start")
+        run(self, self._start_polling, lambda _: None, self._failed, "etcdtui-start")
 
     def open_cluster(self, session: Session) -> None:
         """Switch to another cluster and close the cluster list."""
@@ -213,12 +215,12 @@ class EtcdtuiApp(AppActions):
             self.main.turn_to(session.snapshot(), session.read_only)
             self._subscribe()
 
-    def _start_reading(self) -> None:
+    def _start_polling(self) -> None:
         session = self.session
         session.read_metrics(METRICS_INTERVAL)
         if session.history is None:
             session.keep_history()
-            session.attend()
+            session.start_background_tasks()
             session.watch_remedies()
         session.start()
 
@@ -295,7 +297,7 @@ class EtcdtuiApp(AppActions):
     def _offer_interrupted(self, plans: Sequence[InterruptedPlan]) -> None:
         # Show only a notice. A panel that opened automatically would capture keys meant for something else.
         if plans:
-            count, key = plural(len(plans), "interrupted operation"), shown(self.keys["unfinished"])
+            count, key = plural(len(plans), "interrupted operation"), format_key(self.keys["unfinished"])
             self.say(f"{count}, last: {plans[-1].title}. {key}: resume, undo or dismiss", "warning")
 
     def on_event_happened(self, message: EventHappened) -> None:

@@ -13,7 +13,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize
 from etcdtui.ui.console import Console
 from etcdtui.ui.flow import ActionFlow
-from etcdtui.ui.keymap import shown
+from etcdtui.ui.keymap import format_key
 from etcdtui.ui.past import Past
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.main import MainScreen
@@ -165,7 +165,7 @@ class AppActions(Console):
 
     def action_health(self) -> None:
         """Open the health check and run it."""
-        from etcdtui.ui.screens.reports import HealthScreen, known_already
+        from etcdtui.ui.screens.reports import HealthScreen, preliminary_report
 
         is_live = self.past.at is None
 
@@ -184,14 +184,16 @@ class AppActions(Console):
         def compare() -> None:
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
 
-        cached_report = known_already(self.main.snapshot, checked=is_live)
+        cached_report = preliminary_report(self.main.snapshot, checked=is_live)
         screen = HealthScreen(cached_report, start, compare, self.remedies(), self.bound)
         self.push_screen(screen, fix)
 
     def remedies(self) -> dict[str, str]:
         """Return the title and key of every available action, by ID."""
-        keys = {a.id: shown(self.bound[a.id]) for a in self.actions if self.bound.get(a.id)}
-        return {a.id: f"{a.title} ({keys.get(a.id) or shown(self.keys['palette'])})" for a in self.actions}
+        keys = {a.id: format_key(self.bound[a.id]) for a in self.actions if self.bound.get(a.id)}
+        return {
+            a.id: f"{a.title} ({keys.get(a.id) or format_key(self.keys['palette'])})" for a in self.actions
+        }
 
     def action_details(self) -> None:
         """Open the details of the selected member."""
@@ -325,7 +327,7 @@ class AppActions(Console):
 
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
             problem = summary.finding or summary.condition.value
-            self.say(f"{summary.name}: {problem}. {shown(self.keys['clusters'])}: clusters", "error")
+            self.say(f"{summary.name}: {problem}. {format_key(self.keys['clusters'])}: clusters", "error")
 
     def open_cluster(self, session: Session) -> None:
         """Switch the console to another cluster."""
@@ -410,10 +412,10 @@ class AppActions(Console):
 
     def action_own(self, number: int) -> None:
         """Run one of the user's custom commands in the terminal."""
-        from etcdtui.ui.own_commands import begin
+        from etcdtui.ui.own_commands import start_own_command
 
         if self.child is None or self.child.done():
-            self.child = begin(self, self.settings.commands[number])
+            self.child = start_own_command(self, self.settings.commands[number])
 
     def action_copy_value(self) -> None:
         """Open a list of values to copy, from the selected member or the timeline."""

@@ -27,5 +27,5 @@ class BrowserApp(EtcdtuiApp):
                 text, title="Damaged file", severity="warning", timeout=WARNING_DURATION, markup=False
             )
 
-    def _start_reading(self) -> None:
+    def _start_polling(self) -> None:
         self.session.start()

@@ -8,7 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from etcdtui.errors import EtcdtuiError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
@@ -258,16 +258,16 @@ class ActionFlow:
 
         run(self._app, work, lambda result: self._finished(panel, result, before), failed, "etcdtui-run")
 
-    def _finished(self, panel: ProgressPanel, result: Result, before: ClusterSnapshot) -> None:
+    def _finished(self, panel: ProgressPanel, result: Result, before: ClusterState) -> None:
         self._busy = False
         self.running = None
         if str(result.outcome) == "done" and self._app.screen is panel:
-            from etcdtui.ui.results import told
+            from etcdtui.ui.results import result_message
 
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
             panel.dismiss(None)
-            text = told(result, before, self._session.snapshot())
+            text = result_message(result, before, self._session.snapshot())
             self._app.call_later(self._app.tell, f"{result.plan.title}: Done", text)
         else:
             panel.finish(result)

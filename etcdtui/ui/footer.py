@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from etcdtui.model.text import sanitize
-from etcdtui.ui.keymap import KEYS, shown
+from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.spans import Line, Span, width_of
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ def footer_line(
 
     def entry(key: str, text: str, action: str) -> Line:
         # The binding has no key if the user assigned its only key to something else.
-        label = shown(key)
+        label = format_key(key)
         return (Span(f" {label}", "key", action), Span(f" {text} ", "", action)) if label else ()
 
     own = {k.id: entry(keys[k.id], FOOTER_LABELS[k.id], k.action) for k in KEYS if k.footer}

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
@@ -36,7 +36,7 @@ class Headline(NamedTuple):
 
 
 @lru_cache(maxsize=2)
-def headline(snapshot: ClusterSnapshot, interrupted: str = "", *, demo: bool = False) -> Headline | None:
+def headline(snapshot: ClusterState, interrupted: str = "", *, demo: bool = False) -> Headline | None:
     """Return the worst problem; None if there is none or too little is known about the cluster.
 
     Args:
@@ -51,7 +51,7 @@ def headline(snapshot: ClusterSnapshot, interrupted: str = "", *, demo: bool = F
     return worst
 
 
-def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
+def _worst(snapshot: ClusterState, *, demo: bool) -> Headline | None:
     quorum = quorum_status(snapshot)
     if snapshot.as_planned and not (quorum.known and quorum.has_quorum):
         return None
@@ -82,7 +82,7 @@ def _worst(snapshot: ClusterSnapshot, *, demo: bool) -> Headline | None:
     return Headline(sanitize(text), worst.severity, worst.remedy, worst.row, healthy=True)
 
 
-def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
+def _stopped_nodes_headline(snapshot: ClusterState) -> Headline | None:
     """Return a headline for the stopped nodes when no member responds; None if no node has stopped."""
     ended = [row for row in snapshot.rows if row.node is not None and row.node.run_state.has_ended]
     ended = [row for row in ended if row.activity is None] or ended
@@ -94,7 +94,7 @@ def _stopped_nodes_headline(snapshot: ClusterSnapshot) -> Headline | None:
     )
 
 
-def _problems(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+def _problems(snapshot: ClusterState) -> tuple[Finding, ...]:
     # Imported late, because the first frame has no findings yet.
     from etcdtui.model.findings import findings
     from etcdtui.model.findings.rules import ranked
@@ -103,7 +103,7 @@ def _problems(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
 
 
 def _headline_with_remedy(
-    snapshot: ClusterSnapshot, down: Sequence[EndpointRow], text: str, severity: Severity
+    snapshot: ClusterState, down: Sequence[EndpointRow], text: str, severity: Severity
 ) -> Headline:
     """Return a headline with the most urgent remedy for the quorum or for the members that are down."""
     keys = {row.key for row in down}

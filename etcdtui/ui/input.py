@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 GUARDED_PANEL_DELAY = 0.3
 """Seconds without input before a guarded panel accepts input. A panel cannot be read faster than this."""
-DRAWN_WAIT = 2.0
+CURSOR_QUERY_TIMEOUT = 2.0
 """Seconds to wait for the terminal to confirm that it has drawn a panel, before querying it again."""
 _MESSAGE_ROUNDS = 2
 """Passes over the widgets on a key's path. Two are needed: a message handler may post another message."""
@@ -184,19 +184,19 @@ class InputApp(App[ReturnType]):
         self._hidden = panel
         # Query row 2, because a reply for row 1 looks like the escape sequence of a function key.
         self._column = self._column % 8 + 2
-        self._ask(self._column)
+        self._query_cursor(self._column)
 
-    def _ask(self, column: int) -> None:
+    def _query_cursor(self, column: int) -> None:
         if isinstance(self._driver, Terminal):
             self._driver.ask_cursor(2, column)
-            self.set_timer(DRAWN_WAIT, lambda: self._unanswered(column))
+            self.set_timer(CURSOR_QUERY_TIMEOUT, lambda: self._on_query_timeout(column))
         elif self._hidden is not None:
             self._hidden.allow()
 
-    def _unanswered(self, column: int) -> None:
+    def _on_query_timeout(self, column: int) -> None:
         if column == self._column and self._hidden is not None:
             if self._terminal_answers:
-                self._ask(column)
+                self._query_cursor(column)
             else:
                 self._drawn()
 

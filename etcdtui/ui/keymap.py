@@ -80,7 +80,7 @@ _KEY_SYMBOLS = {
 }  # fmt: skip
 
 
-def shown(keys: str) -> str:
+def format_key(keys: str) -> str:
     """Format the first key of a binding for display, for example ``^p``, ``?`` or ``G``."""
     first = keys.split(",")[0].strip()
     if first == UNBOUND:
@@ -91,7 +91,7 @@ def shown(keys: str) -> str:
     return prefix + name
 
 
-def effective(keymap: Mapping[str, str]) -> dict[str, str]:
+def effective_keys(keymap: Mapping[str, str]) -> dict[str, str]:
     """Return the keys by binding ID, with the keymap's overrides applied to the defaults."""
     return {key.id: keymap.get(key.id, key.keys) for key in KEYS}
 
@@ -111,7 +111,7 @@ def keymap_problems(keymap: Mapping[str, str], action_ids: Iterable[str] | None 
         elif not keys.strip():
             problems.append(f"{name}: expected a key such as 'f5' or 'ctrl+k'")
     taken: dict[str, str] = {}
-    for name, keys in {**effective(keymap), **keymap}.items():
+    for name, keys in {**effective_keys(keymap), **keymap}.items():
         for key in (k.strip() for k in keys.split(",") if k.strip() not in ("", UNBOUND)):
             if key in taken:
                 problems.append(f"{name}: key '{key}' is already bound to {taken[key]}")

@@ -10,14 +10,14 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.log_line import stamp_of
 
 if TYPE_CHECKING:
-    from etcdtui.providers.base import Logged
+    from etcdtui.providers.base import HasLogs
 
-RING = 20_000
+MAX_LOG_LINES = 20_000
 """Older lines are dropped."""
-TAIL = 500
+TAIL_LINES = 500
 """The number of existing lines shown when the log is opened."""
 GAP = "-- lines missing: the log grew faster than it was read --"
-MAX_HISTORY_LINES = RING // 2
+MAX_HISTORY_LINES = MAX_LOG_LINES // 2
 """The number of lines loaded from a given time. Half the buffer, so new lines do not evict them at once."""
 
 
@@ -37,13 +37,13 @@ class LogFeed:
         previous: whether to read the log of the previous run, if the source has it.
     """
 
-    def __init__(self, source: Logged, node: str, moment: str = "", *, previous: bool = False) -> None:
+    def __init__(self, source: HasLogs, node: str, moment: str = "", *, previous: bool = False) -> None:
         self._source = source
         self._node = node
         self.moment = moment
         self.has_previous = isinstance(source, HasPrevious)
         self.previous = previous and self.has_previous
-        self._lines: deque[str] = deque(maxlen=RING)
+        self._lines: deque[str] = deque(maxlen=MAX_LOG_LINES)
         self._lock = threading.Lock()
         self._closed = False
         self.error = ""
@@ -63,7 +63,7 @@ class LogFeed:
     def take(self) -> list[str]:
         """Return the lines received since the last call."""
         with self._lock:
-            lines, self._lines = self._lines, deque(maxlen=RING)
+            lines, self._lines = self._lines, deque(maxlen=MAX_LOG_LINES)
         return list(lines)
 
     def close(self) -> None:
@@ -75,7 +75,7 @@ class LogFeed:
             if self.previous:
                 self._read_previous()
                 return
-            before = self._before()
+            before = self._existing_lines()
             with self._lock:
                 self._lines.extend(before)
             self._follow(before)
@@ -93,9 +93,9 @@ class LogFeed:
             self._lines.extend(lines)
         self.error = "end of previous run" if lines else "no previous run"
 
-    def _before(self) -> list[str]:
+    def _existing_lines(self) -> list[str]:
         if not self.moment:
-            return list(self._source.log_tail(self._node, TAIL))
+            return list(self._source.log_tail(self._node, TAIL_LINES))
         lines = list(self._source.log_from(self._node, self.moment, MAX_HISTORY_LINES))
         if len(lines) == MAX_HISTORY_LINES:
             lines.append(f"-- first {MAX_HISTORY_LINES} lines since {self.moment}; later ones are omitted --")
@@ -103,11 +103,11 @@ class LogFeed:
 
     def _follow(self, before: list[str]) -> None:
         """Follow the log without repeating or losing lines."""
-        shown, reached = Counter(before[-TAIL:]), not self.moment
-        stream = self._source.log_follow(self._node, lambda: self._closed, TAIL)
+        shown, reached = Counter(before[-TAIL_LINES:]), not self.moment
+        stream = self._source.log_follow(self._node, lambda: self._closed, TAIL_LINES)
         for number, line in enumerate(stream):
-            reached = reached or number >= TAIL or stamp_of(line) >= self.moment
-            skip = number < TAIL and (shown[line] > 0 or not reached)
+            reached = reached or number >= TAIL_LINES or stamp_of(line) >= self.moment
+            skip = number < TAIL_LINES and (shown[line] > 0 or not reached)
             gap = [GAP] if number == 0 and before and not skip else []
             if skip:
                 shown[line] -= 1

@@ -19,7 +19,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import UsageError
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Described
+from etcdtui.providers.base import DetectsSettings
 
 if TYPE_CHECKING:
     from textual.app import App
@@ -47,7 +47,7 @@ _DEFAULT_SIGNALS = (signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGPIP
 """Signals that are reset to their default action in the command, regardless of the console's handlers."""
 
 
-def values_of(row: EndpointRow | None, cluster: str, namespace: str) -> dict[str, str]:
+def placeholder_values(row: EndpointRow | None, cluster: str, namespace: str) -> dict[str, str]:
     """Return the placeholder values for the selected row. Some values may be empty."""
     values = {"cluster": cluster, "namespace": namespace}
     if row is not None:
@@ -80,17 +80,17 @@ def expand(command: OwnCommand, values: Mapping[str, str]) -> list[str]:
     return [re.sub(r"\{(\w+)\}", value, part) for part in command.run]
 
 
-def begin(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
+def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
     """Run a command for the selected row. Returns the task, or None if the command is refused."""
     session = app.session
     if session.read_only and not command.read_only:
         app.say(f"{command.name} is not available in read-only mode", "warning")
         return None
     namespace = ""
-    if any("{namespace}" in part for part in command.run) and isinstance(session.provider, Described):
+    if any("{namespace}" in part for part in command.run) and isinstance(session.provider, DetectsSettings):
         namespace = str(session.provider.profile_keys().get("namespace", ""))
     try:
-        argv = expand(command, values_of(app.main.selected, session.profile, namespace))
+        argv = expand(command, placeholder_values(app.main.selected, session.profile, namespace))
     except UsageError as error:
         app.say(str(error), "error")
         return None

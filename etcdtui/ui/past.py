@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import duration
 from etcdtui.ui.threads import run
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
 _Choose = Callable[["History", float], float | None]
-_Moment = tuple[float, ClusterSnapshot, tuple[Event, ...]]
+_Moment = tuple[float, ClusterState, tuple[Event, ...]]
 """Time, snapshot and the events up to that time. A snapshot without rows means the live view."""
 
 
@@ -67,7 +67,7 @@ class Past:
             if at is None:
                 return None
             if at >= time.time() - 1:
-                return time.time(), ClusterSnapshot(""), ()
+                return time.time(), ClusterState(""), ()
             snapshot = history.moment(at)
             return None if snapshot is None else (at, snapshot, history.events(at))
 

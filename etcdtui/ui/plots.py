@@ -47,7 +47,7 @@ def fit_to_data(
     return stretched, covered
 
 
-def small(values: Values) -> str:
+def compact_chart(values: Values) -> str:
     """Return a sparkline, or a flat line if the values barely change and the bars would form a block."""
     known = [value for value in values if value is not None]
     if not known or min(known) < max(known) * 3 / 4:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 
-from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterState, EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import (
     QuorumStatus,
@@ -21,8 +21,8 @@ from etcdtui.model.quorum import (
 )
 from etcdtui.model.tables import (
     MEMBER_TITLES,
-    NODE,
     NODE_COLUMN,
+    NODE_COLUMN_PREFIX,
     Cell,
     Column,
     ColumnLayout,
@@ -69,7 +69,7 @@ MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
 )
 
 
-def _status_tone(snapshot: ClusterSnapshot, row: EndpointRow, key: str, text: str) -> str:
+def _status_tone(snapshot: ClusterState, row: EndpointRow, key: str, text: str) -> str:
     if row.activity is not None and key != "name":
         return "learner" if key == "state" else "dim"
     if key == "state":
@@ -90,7 +90,7 @@ def _status_tone(snapshot: ClusterSnapshot, row: EndpointRow, key: str, text: st
     return ""
 
 
-def status_sheet(snapshot: ClusterSnapshot) -> tuple[tuple[Column, ...], Sheet]:
+def status_sheet(snapshot: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
     """Return all columns and cells of the endpoint table."""
     columns = status_columns(snapshot)
     rows = []
@@ -102,7 +102,7 @@ def status_sheet(snapshot: ClusterSnapshot) -> tuple[tuple[Column, ...], Sheet]:
     return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
 
 
-def member_sheet(snapshot: ClusterSnapshot) -> Sheet:
+def member_sheet(snapshot: ClusterState) -> Sheet:
     """Return the cells of the member list."""
     styles = ("dim", "", "strong", "", "", "dim", "")
     rows = []
@@ -117,7 +117,7 @@ def member_sheet(snapshot: ClusterSnapshot) -> Sheet:
     return Sheet(tuple(c.key for c in MEMBER_COLUMNS), tuple(rows))
 
 
-def _identity(snapshot: ClusterSnapshot) -> Line:
+def _identity(snapshot: ClusterState) -> Line:
     versions = sorted({sanitize(s.version) for s in snapshot.answers})
     parts: list[Sequence[Span]] = [[Span(f" {sanitize(snapshot.name, 24)} ", "badge")]]
     if snapshot.cluster_id is not None:
@@ -139,7 +139,7 @@ def _identity(snapshot: ClusterSnapshot) -> Line:
     return (*first, Span(" "), *joined(rest, DOT))
 
 
-def _voter_markers(snapshot: ClusterSnapshot, well: str = "ok") -> Line:
+def _voter_markers(snapshot: ClusterState, well: str = "ok") -> Line:
     """Return a status marker for each voter and learner.
 
     Args:
@@ -160,7 +160,7 @@ def _voter_markers(snapshot: ClusterSnapshot, well: str = "ok") -> Line:
     return tuple(markers)
 
 
-def _unknown_line(snapshot: ClusterSnapshot, width: int) -> Line:
+def _unknown_line(snapshot: ClusterState, width: int) -> Line:
     """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
     now, markers = quorum_status(snapshot), _voter_markers(snapshot)
     tail: Line = (DOT, Span("c", "key", "app.health"))
@@ -210,7 +210,7 @@ MIN_PROBLEM_WIDTH = 34
 """Width in cells that is reserved for the problem text before less urgent details are added."""
 
 
-def _problem_line(snapshot: ClusterSnapshot, worst: Headline, key: str, width: int) -> Line:
+def _problem_line(snapshot: ClusterState, worst: Headline, key: str, width: int) -> Line:
     """Return the most severe problem with the key that fixes it, plus other details if they fit."""
     now, rejected = quorum_status(snapshot), worst.severity is Severity.CRITICAL and not worst.healthy
     action = f"app.perform('{worst.remedy}','{worst.row}')" if worst.remedy else "app.health"
@@ -239,7 +239,7 @@ def _problem_line(snapshot: ClusterSnapshot, worst: Headline, key: str, width: i
     return (*lead, Span(text, tone), *tail, *((Span("  "), *fact) if fact else ()))
 
 
-def _planned_line(snapshot: ClusterSnapshot) -> Line:
+def _planned_line(snapshot: ClusterState) -> Line:
     """Return the header's line for a cluster whose members a plan is stopping, starting or adding."""
     now = quorum_status(snapshot)
     serves = f"{now.healthy} of {now.voters} voters healthy" if now.has_quorum else "no writes meanwhile"
@@ -247,7 +247,7 @@ def _planned_line(snapshot: ClusterSnapshot) -> Line:
     return (*_voter_markers(snapshot), activities, DOT, Span(serves, "strong"))
 
 
-def _problems(snapshot: ClusterSnapshot) -> Line:
+def _problems(snapshot: ClusterState) -> Line:
     spans: list[Span] = []
     if snapshot.alarms is None and snapshot.answers:
         spans.append(Span("Alarms unknown ", "warn"))
@@ -259,7 +259,7 @@ def _problems(snapshot: ClusterSnapshot) -> Line:
 
 
 def header_lines(
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     read_only: bool,
     width: int,
     outdated: float = 0,
@@ -319,7 +319,7 @@ def _notes(text: str) -> Iterator[str]:
         yield rest.partition(",")[0]
 
 
-def _loss(snapshot: ClusterSnapshot, row: EndpointRow) -> Span:
+def _loss(snapshot: ClusterState, row: EndpointRow) -> Span:
     if row.activity is not None:
         return Span(f"{sanitize(row.name, 40)} is {row.activity_text} as planned", "learner")
     text = sanitize(loss_sentence(snapshot, row))
@@ -331,7 +331,7 @@ def _loss(snapshot: ClusterSnapshot, row: EndpointRow) -> Span:
     return Span(text, "ok" if after.failure_tolerance else "warn")
 
 
-def _condition(snapshot: ClusterSnapshot, row: EndpointRow) -> Line:
+def _condition(snapshot: ClusterState, row: EndpointRow) -> Line:
     reading = row.reading
     sign, style = row.state_text, STATE_STYLES[row.state]
     if row.activity is not None:
@@ -365,7 +365,7 @@ def _node(row: EndpointRow) -> list[Sequence[Span]]:
 
 
 def detail_lines(
-    snapshot: ClusterSnapshot, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
+    snapshot: ClusterState, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
 ) -> list[Line]:
     """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
     if row is None:
@@ -373,7 +373,7 @@ def detail_lines(
     rest: list[Sequence[Span]] = []
     for column in hidden:
         text = column.text(snapshot, row)
-        shown = column.key in COLUMNS_IN_DETAILS or column.key.startswith(NODE)
+        shown = column.key in COLUMNS_IN_DETAILS or column.key.startswith(NODE_COLUMN_PREFIX)
         if not shown and text not in ("", "-"):
             rest.append([Span(f"{column.title} ", "dim"), Span(text)])
     known = row.member is not None or row.reading.status is not None
@@ -422,7 +422,7 @@ MIN_WIDTH = 10
 """Minimum width of a truncated column, in cells."""
 RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
 """Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
-ERRORS_FIRST, ERRORS_WIDTH = 2, 32
+ERRORS_WIDEN_RANK, ERRORS_WIDTH = 2, 32
 """The errors column grows to `ERRORS_WIDTH` cells before any column above this rank is added."""
 GAPS = (3, 2)
 """Preferred gaps between columns, in cells. The gap is 1 if neither fits."""
@@ -450,7 +450,7 @@ def title_lines(title: str, width: int) -> list[str]:
     return lines
 
 
-def natural(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
+def preferred_width(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
     """Return the preferred width of a column for these values."""
     widest = max((cell_len(t) for t in texts), default=0)
     floor = column.width if column.key in FIXED_WIDTH_COLUMNS else 0
@@ -475,12 +475,12 @@ def fit(
     Args:
         lines: maximum number of lines for a column title.
     """
-    wants = {c.key: natural(c, texts[c.key], lines) for c in columns}
+    wants = {c.key: preferred_width(c, texts[c.key], lines) for c in columns}
     given: dict[str, int] = {}
     left = room + 1
     for column in sorted(columns, key=lambda c: RANKS.get(c.key, c.rank)):
         want = wants[column.key]
-        if column.rank > ERRORS_FIRST and given.get("errors") == MIN_WIDTH:
+        if column.rank > ERRORS_WIDEN_RANK and given.get("errors") == MIN_WIDTH:
             more = max(0, min(left, ERRORS_WIDTH, wants["errors"]) - MIN_WIDTH)
             given["errors"] += more
             left -= more
@@ -498,8 +498,8 @@ def fit(
     return _slots(columns, given, room)
 
 
-def everything(
+def all_column_slots(
     columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], lines: int = 2
 ) -> tuple[Slot, ...]:
     """Return all columns at their preferred width, for horizontal scrolling."""
-    return _slots(columns, {c.key: natural(c, texts[c.key], lines) for c in columns}, None)
+    return _slots(columns, {c.key: preferred_width(c, texts[c.key], lines) for c in columns}, None)

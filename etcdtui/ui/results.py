@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.plan import Result
 
@@ -10,14 +10,14 @@ _SHRINKING_ACTIONS = ("defrag", "defrag-member", "free-space")
 """IDs of the actions that shrink databases."""
 
 
-def told(result: Result, before: ClusterSnapshot, after: ClusterSnapshot) -> str:
+def result_message(result: Result, before: ClusterState, after: ClusterState) -> str:
     """Return the result message of a successfully finished plan."""
-    if result.plan.action in _SHRINKING_ACTIONS and (sizes := shrunk(before, after)):
+    if result.plan.action in _SHRINKING_ACTIONS and (sizes := describe_shrinkage(before, after)):
         return sizes
     return sanitize(result.message)
 
 
-def shrunk(before: ClusterSnapshot, after: ClusterSnapshot) -> str:
+def describe_shrinkage(before: ClusterState, after: ClusterState) -> str:
     """Describe the size change of each database that has shrunk. Empty if none has."""
     old = {row.member_id: status.db_size for row, status in before.answering}
     members: dict[str, list[str]] = {}

@@ -30,7 +30,7 @@ from textual.drivers._writer_thread import WriterThread
 from textual.drivers.linux_driver import LinuxDriver
 
 from etcdtui.paths import discard_unwritable
-from etcdtui.runtime.console_signals import at_last
+from etcdtui.runtime.console_signals import on_forced_exit
 from etcdtui.ui.frame import Frame
 from etcdtui.ui.keyboard import ASK_BACKGROUND, KeyParser
 
@@ -114,7 +114,7 @@ class Terminal(LinuxDriver):
         self._frame = Frame()
         # Without a handler, the signal would not interrupt a write.
         signal.signal(signal.SIGURG, lambda *_: None)
-        at_last(self._restore)
+        on_forced_exit(self._restore)
 
     def draw_again(self) -> None:
         """Redraw the whole screen, including unchanged cells."""

@@ -131,10 +131,10 @@ def load(file: Path) -> ThemeSpec:
         raise ConfigError(str(file), mark.line + 1 if mark else None, "", f"not YAML: {problem}") from None
     if not isinstance(data, dict):
         raise ConfigError(str(file), 1, "", "expected keys such as 'primary: \"#5fa8d3\"'")
-    return _checked(file, text, data)
+    return _validate(file, text, data)
 
 
-def _checked(file: Path, text: str, data: Mapping[Any, Any]) -> ThemeSpec:
+def _validate(file: Path, text: str, data: Mapping[Any, Any]) -> ThemeSpec:
     def wrong(key: str, expected: str) -> ConfigError:
         return ConfigError(str(file), _line_of(text, key.split(".")[-1]), key, expected)
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from textual.message import Message
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.paths import save_crash
 
@@ -25,7 +25,7 @@ class SnapshotReady(Message, bubble=False):
         source: the session that sent it. The console may have switched to another session since.
     """
 
-    def __init__(self, source: object, snapshot: ClusterSnapshot) -> None:
+    def __init__(self, source: object, snapshot: ClusterState) -> None:
         super().__init__()
         self.source = source
         self.snapshot = snapshot

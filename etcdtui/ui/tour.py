@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.ui.spans import Line, Span
 
 KILL, START = "kill-node", "start-node"
 
 
-def tour(snapshot: ClusterSnapshot, selected: EndpointRow | None, key_of: Callable[[str], str]) -> Line:
+def tour(snapshot: ClusterState, selected: EndpointRow | None, key_of: Callable[[str], str]) -> Line:
     """Return the next hint; empty if there is no leader or the kill and start actions have no keys.
 
     Args:

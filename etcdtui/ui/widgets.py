@@ -234,7 +234,7 @@ def strip_of(widget: Widget, line: Line, width: int) -> Strip:
     return Strip(segments).adjust_cell_length(width, base)
 
 
-APART = 16
+MIN_SKIPPED_CELLS = 16
 """Changes closer than this many cells are repainted together, because moving the cursor also costs output."""
 
 
@@ -246,7 +246,7 @@ def differences(old: Line, new: Line) -> list[tuple[int, int]]:
     pairs = zip_longest(_cells(old), _cells(new), fillvalue=(" ", "", ""))
     ranges: list[tuple[int, int]] = []
     for x in (x for x, (one, two) in enumerate(pairs) if one != two):
-        if ranges and x - ranges[-1][1] < APART:
+        if ranges and x - ranges[-1][1] < MIN_SKIPPED_CELLS:
             ranges[-1] = (ranges[-1][0], x + 1)
         else:
             ranges.append((x, x + 1))
@@ -294,7 +294,7 @@ GLYPH = {
 }
 """The symbol and color of each severity."""
 MAX_EVENTS = 1000
-LATE = 30
+MAX_EVENT_DELAY = 30
 """Seconds by which an event (from Kubernetes, for example) may arrive late. More means a clock change."""
 _INDENT = len(" 00:00:00 ● ")
 
@@ -312,7 +312,7 @@ def event_lines(event: Event, width: int) -> list[Line]:
 def index_of(event: Event, events: Sequence[Event]) -> int:
     """Return the position at which to insert an event, which may be older than the latest events."""
     index = len(events)
-    while index and 0 < int(events[index - 1].wall_time) - int(event.wall_time) <= LATE:
+    while index and 0 < int(events[index - 1].wall_time) - int(event.wall_time) <= MAX_EVENT_DELAY:
         index -= 1
     return index
 

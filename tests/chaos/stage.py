@@ -18,7 +18,7 @@ from typing import Any, Protocol
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.providers.base import HasNodes, Logged, Provider
+from etcdtui.providers.base import HasLogs, HasNodes, Provider
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
 from tests.providers.local.support import QUICK, wait_until
@@ -240,7 +240,7 @@ class Stage:
         found = []
         for node in self.provider.nodes():
             found.append(f"{node.name} {node.run_state} {node.detail}")
-            if node.run_state is not RunState.RUNNING and isinstance(self.provider, Logged):
+            if node.run_state is not RunState.RUNNING and isinstance(self.provider, HasLogs):
                 with contextlib.suppress(ProviderError):
                     found += self.provider.log_tail(node.name, 6)
         return found

@@ -9,7 +9,7 @@ import pytest
 
 from tests.chaos.operations import OPERATIONS
 from tests.chaos.trial import Fault, Point, attempt
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.writer import ELECTIONS
 
@@ -32,4 +32,4 @@ def test_no_writes_are_lost_after_a_fault(
     assert outcome.hit, "the plan ended before the fault came"
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0), outcome
     # An election can take longer on a busy machine.
-    assert outcome.without_quorum < patience(ELECTIONS)
+    assert outcome.without_quorum < scaled_timeout(ELECTIONS)

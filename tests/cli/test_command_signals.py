@@ -218,7 +218,7 @@ def test_signal_is_deferred_inside_held_back() -> None:
     built = False
     handled = command_signals.handling(command_signals.stop_at_once)
     with handled, pytest.raises(command_signals.Stopped, match="deadline reached"):
-        with command_signals.held_back():
+        with command_signals.deferred_signals():
             signal.raise_signal(command_signals.DEADLINE)
             built = True
         pytest.fail("it is handled at the end")

@@ -15,7 +15,7 @@ import pytest
 
 from etcdtui.cli.parser import SHELLS, build_parser
 from tests.cli.command import Cli
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing
 
 
@@ -108,7 +108,7 @@ def in_zsh(program: str, environ: dict[str, str]) -> str:
     argv = ["setsid", "--ctty", "--wait", program, "-f"]
     process = subprocess.Popen(argv, stdin=slave, stdout=slave, stderr=slave, env=environ)
     os.close(slave)
-    shown, deadline = b"", time.monotonic() + patience(20)
+    shown, deadline = b"", time.monotonic() + scaled_timeout(20)
     os.write(terminal, b"autoload -U compinit; compinit -D; source <(etcdtui completion zsh); echo re''ady\n")
     while b"ready" not in shown and time.monotonic() < deadline:
         shown += os.read(terminal, 4096)
@@ -117,7 +117,7 @@ def in_zsh(program: str, environ: dict[str, str]) -> str:
     while b"prod" not in shown and time.monotonic() < deadline:
         shown += os.read(terminal, 4096)
     os.close(terminal)
-    process.wait(patience(20))
+    process.wait(scaled_timeout(20))
     return shown.decode(errors="replace")
 
 

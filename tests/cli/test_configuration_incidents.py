@@ -31,7 +31,7 @@ PEER_TLS = ("--peer-cert-file=peer.pem", "--peer-key-file=peer-key.pem", "--peer
 
 @pytest.fixture(autouse=True)
 def no_grace_period(monkeypatch):
-    monkeypatch.setattr(metrics, "SETTLED", 0.0)
+    monkeypatch.setattr(metrics, "PEER_CONNECT_GRACE", 0.0)
 
 
 class Stage:
@@ -169,7 +169,7 @@ def test_open_session_notices_a_certificate_that_its_connection_never_sees(secur
         def messages():
             return " ".join(finding.message for finding in findings(session.snapshot()))
 
-        session.attend()
+        session.start_background_tasks()
         session.start()
         wait_until(
             lambda: "3 certificates valid" in messages() and session.snapshot().answers, "a first read"

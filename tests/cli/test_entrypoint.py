@@ -24,7 +24,7 @@ from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import UsageError
 from tests.cli.command import Cli, one_line
 from tests.support.etcd import running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 def test_table_borders_match_etcdctl() -> None:
@@ -113,7 +113,7 @@ def test_sigint_exits_with_130(tmp_path: Path, cli: Cli) -> None:
         try:
             wait_connected(process.pid, int(cluster.urls[0].rsplit(":", 1)[1]))
             process.send_signal(signal.SIGINT)
-            _, err = process.communicate(timeout=patience(30))
+            _, err = process.communicate(timeout=scaled_timeout(30))
         finally:
             process.kill()
             cluster.procs[0].thaw()
@@ -123,7 +123,7 @@ def test_sigint_exits_with_130(tmp_path: Path, cli: Cli) -> None:
 def wait_connected(pid: int, port: int) -> None:
     """Wait until the process has a TCP connection to the port."""
     process = psutil.Process(pid)
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while time.monotonic() < deadline:
         if any(c.raddr and c.raddr.port == port for c in process.net_connections("tcp")):
             return
@@ -153,7 +153,7 @@ def test_confirmation_prompt_defaults_to_no(demo: Cli) -> None:
     while b"[y/N]" not in seen:
         seen += os.read(master, 4096)
     os.write(master, b"\n")
-    assert process.wait(patience(30)) == 2
+    assert process.wait(scaled_timeout(30)) == 2
     os.close(master)
     assert demo("status", "demo").returncode == 0
 

@@ -31,7 +31,7 @@ pytestmark = pytest.mark.usefixtures("patched_etcd")
 @pytest.fixture(autouse=True)
 def no_settling_time(monkeypatch):
     """The members are known to be connected, although they have only just started."""
-    monkeypatch.setattr(metrics, "SETTLED", 0.0)
+    monkeypatch.setattr(metrics, "PEER_CONNECT_GRACE", 0.0)
 
 
 def test_every_row_of_the_table_has_a_scenario():
@@ -316,7 +316,7 @@ def test_alarm_outlives_its_member(demo):
 @pytest.mark.slow
 def test_flood_of_writes(cli, tmp_path, monkeypatch):
     # The write rate depends on the machine.
-    monkeypatch.setattr("etcdtui.runtime.writes.MANY", 1)
+    monkeypatch.setattr("etcdtui.runtime.writes.HIGH_WRITE_RATE", 1)
     with running(tmp_path / "c", 1) as cluster, contextlib.ExitStack() as writer:
         writer.enter_context(Writer(cluster.urls, pause=0))
         resolve_incident(

@@ -20,7 +20,7 @@ import pytest
 
 from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd
 
 
@@ -63,7 +63,7 @@ class Console:
 
     def wait_healthy(self) -> list[int]:
         """Wait until ``etcdtui status`` reports a healthy cluster, and return the nodes' pids."""
-        deadline = time.monotonic() + patience(40)
+        deadline = time.monotonic() + scaled_timeout(40)
         while time.monotonic() < deadline:
             done = self.cli("status", "demo")
             if done.returncode == 0:
@@ -73,8 +73,8 @@ class Console:
 
     def ended(self) -> int:
         """Wait for the console to exit, read its remaining output, and return the exit code."""
-        code = self.process.wait(patience(30))
-        self._reader.join(patience(10))
+        code = self.process.wait(scaled_timeout(30))
+        self._reader.join(scaled_timeout(10))
         return code
 
     def hang_up(self) -> None:
@@ -85,7 +85,7 @@ class Console:
     def close(self) -> None:
         if self.process.poll() is None:
             self.process.kill()
-            self.process.wait(patience(10))
+            self.process.wait(scaled_timeout(10))
         self.cli("demo", "--stop")
 
 
@@ -135,7 +135,7 @@ def test_console_is_drawn_on_the_terminal_when_stderr_is_redirected(cli: Cli, tm
 def test_signal_during_startup_leaves_no_node_running(cli: Cli) -> None:
     console = Console(cli)
     try:
-        deadline = time.monotonic() + patience(20)
+        deadline = time.monotonic() + scaled_timeout(20)
         while not list(cli.demo.glob("*.run.json")) and time.monotonic() < deadline:
             time.sleep(0.002)
         os.kill(console.pid, signal.SIGTERM)

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from tests.cli.command import Cli, one_line
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 def _stored(cli: Cli) -> list[list[str]]:
@@ -42,13 +42,13 @@ def kill_when(cli: Cli, test: Callable[[list[str]], bool], *args: str) -> None:
             env=cli.environ(),
         )
         try:
-            deadline = time.monotonic() + patience(30)
+            deadline = time.monotonic() + scaled_timeout(30)
             while not _met(cli, test) and process.poll() is None:
                 assert time.monotonic() < deadline
                 time.sleep(0.002)
         finally:
             process.send_signal(signal.SIGKILL)
-            process.wait(patience(10))
+            process.wait(scaled_timeout(10))
         if _met(cli, test):
             return
         for left in json.loads(cli("plans", "demo", "-o", "json").stdout):

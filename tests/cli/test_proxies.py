@@ -43,7 +43,7 @@ def test_quorum_is_confirmed_until_it_is_really_lost(cli, tmp_path, kind):
 
 
 def test_dead_member_behind_a_load_balancer_is_found_through_its_peers(cli, tmp_path, monkeypatch):
-    monkeypatch.setattr(metrics, "SETTLED", 0.0)
+    monkeypatch.setattr(metrics, "PEER_CONNECT_GRACE", 0.0)
     with behind("gateway", tmp_path / "c") as (cluster, url):
         cluster.procs[2].kill()
         expected = ["n3 is down: its peers are not connected to it"]

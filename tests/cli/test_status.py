@@ -12,13 +12,13 @@ import pytest
 
 from etcdtui.cli import session as cli_session
 from etcdtui.cli.verdict import problems
-from etcdtui.model.cluster import ClusterSnapshot, Reading, State
+from etcdtui.model.cluster import ClusterState, Reading, State
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli, one_line
 from tests.cli.test_command_signals import ended, started
 from tests.model.build import down, node, snapshot, up
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 
 COLUMNS = {
@@ -114,7 +114,7 @@ def test_health_respects_its_timeout(tmp_path: Path, cli: Cli) -> None:
     report = json.loads(done.stdout)
     assert [each["health"] for each in report] == [False] * 3
     # The defaults would be etcdctl's: 2 s to connect and 5 s to read.
-    assert max(each["took"] for each in report) < patience(1.9)
+    assert max(each["took"] for each in report) < scaled_timeout(1.9)
 
 
 def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> None:
@@ -271,7 +271,7 @@ class HangingMember:
     def sleep(self, seconds: float) -> None:
         self.now += seconds
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         self.looks.append(timeout)
         self.now += min(timeout, 1.5)
         return snapshot([up(1), up(2), down(3)], nodes=[node(1), node(2), node(3)])
@@ -290,7 +290,7 @@ class BusyHosts(HangingMember):
 
     examined = 5.0
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         self.looks.append(timeout)
         self.now += 1
         if self.now > self.examined:

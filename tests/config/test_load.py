@@ -26,7 +26,7 @@ from etcdtui.config.profiles import (
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ConfigError
 from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan
-from etcdtui.model.choice import KNOWN
+from etcdtui.model.choice import STATUS_COLUMN_KEYS
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "config.example.yaml"
 
@@ -122,7 +122,8 @@ def test_all_profiles_are_typed(tmp_path: Path) -> None:
         ("ui:\n  them: x\n", "config.yaml:2: ui.them: unknown key; did you mean theme?"),
         (
             "ui:\n  columns: [name, quta]\n",
-            "config.yaml:2: ui.columns: unknown column 'quta'; expected one of " + ", ".join(sorted(KNOWN)),
+            "config.yaml:2: ui.columns: unknown column 'quta'; expected one of "
+            + ", ".join(sorted(STATUS_COLUMN_KEYS)),
         ),
         (
             "ui:\n  commands:\n    x:\n      run: [ssh, '{hots}']\n",

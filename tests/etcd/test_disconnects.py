@@ -23,7 +23,7 @@ from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, free_ports, joining, make_cluster, running
 from tests.support.gate import Gate
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT
 from tests.support.tools import CURRENT, OLD, OLD_TOO
@@ -51,7 +51,7 @@ class Bell:
 
 def _status_again(etcd: EtcdWriter, within: float) -> None:
     """Retry Status until the endpoint responds, for at most `within` seconds."""
-    deadline = time.monotonic() + patience(within)
+    deadline = time.monotonic() + scaled_timeout(within)
     while True:
         try:
             etcd.status(1)
@@ -73,7 +73,7 @@ def test_kill_and_restart_are_detected(tmp_path: Path, version: str, connect: Co
             bell.rung.clear()
             proc.kill()
             # No request is running and a keepalive would take 13 s, so only the socket can reveal the loss.
-            assert bell.rung.wait(patience(10)), "the lost connection was never reported"
+            assert bell.rung.wait(scaled_timeout(10)), "the lost connection was never reported"
             _refused(etcd)
             proc.start()
             _status_again(etcd, 30)
@@ -124,7 +124,7 @@ def test_silently_dropped_connection_is_abandoned(cluster: EtcdCluster) -> None:
         _answers_steadily(etcd, bell)
         gate.forget()
         _status_again(etcd, 30)
-        assert bell.rung.wait(patience(10))
+        assert bell.rung.wait(scaled_timeout(10))
         _answers_steadily(etcd, bell)
         gate.cut()
         wait_until(lambda: bell.count > 1, "the end of the next connection is noticed")
@@ -161,8 +161,8 @@ def test_graceful_stop_is_detected_and_not_delayed(
         _answers_steadily(etcd, bell)
         proc.signal(signal.SIGTERM)
         assert proc.process is not None
-        proc.process.wait(patience(8))
-        assert bell.rung.wait(patience(10))
+        proc.process.wait(scaled_timeout(8))
+        assert bell.rung.wait(scaled_timeout(10))
 
 
 def test_kill_is_detected_with_a_separate_http_port(tmp_path: Path, connect: Connect) -> None:
@@ -176,7 +176,7 @@ def test_kill_is_detected_with_a_separate_http_port(tmp_path: Path, connect: Con
         etcd.on_disconnect(bell)
         _answers_steadily(etcd, bell)
         cluster.procs[0].kill()
-        assert bell.rung.wait(patience(10))
+        assert bell.rung.wait(scaled_timeout(10))
     finally:
         cluster.close()
 
@@ -193,7 +193,7 @@ def test_disconnect_of_a_learner_is_detected(tmp_path: Path, connect: Connect) -
         assert etcd.status(20).is_learner
         _answers_steadily(etcd, bell)
         proc.kill()
-        assert bell.rung.wait(patience(10))
+        assert bell.rung.wait(scaled_timeout(10))
         proc.start()
         _status_again(etcd, 30)
         assert bell.count == 1
@@ -208,7 +208,7 @@ def test_freeze_is_a_deadline_and_not_a_lost_connection(cluster: EtcdCluster, co
         began = time.monotonic()
         with pytest.raises(DeadlineExceeded, match=r"no answer within 0\.5 s: frozen, overloaded or cut off"):
             etcd.status(0.5)
-        assert 0.45 < time.monotonic() - began < patience(5)
+        assert 0.45 < time.monotonic() - began < scaled_timeout(5)
     finally:
         cluster.procs[1].thaw()
     assert etcd.status(5).member_id
@@ -224,7 +224,7 @@ def test_closing_is_no_disconnect(cluster: EtcdCluster) -> None:
     wait_until(lambda: _watched(url), "its connection is watched")
     began = time.monotonic()
     etcd.close()
-    assert time.monotonic() - began < patience(3)
+    assert time.monotonic() - began < scaled_timeout(3)
     wait_until(lambda: not _watched(url), "the idle connection ends")
     assert not bell.count
 
@@ -253,10 +253,10 @@ def test_close_does_not_wait_for_a_running_callback(tmp_path: Path) -> None:
         etcd.status(20)
         with lock:
             cluster.procs[0].kill()
-            assert bell.rung.wait(patience(10))
+            assert bell.rung.wait(scaled_timeout(10))
             closing = threading.Thread(target=etcd.close, daemon=True)
             closing.start()
-            closing.join(patience(10))
+            closing.join(scaled_timeout(10))
             assert not closing.is_alive()
 
 
@@ -279,7 +279,7 @@ def test_dialling_never_blocks_nor_raises() -> None:
     ends = [
         dial(Target(f"http://{a}", a)) for a in ("203.0.113.9:2379", "nohost.invalid:1", "[::1]:1", "junk:x")
     ]
-    assert time.monotonic() - began < patience(3)
+    assert time.monotonic() - began < scaled_timeout(3)
     with pytest.raises(Unreachable, match=r"host name of nohost.invalid:1 cannot be resolved \(check"):
         ends[1].status(30)
     with pytest.raises(Unreachable, match="junk:x is not host:port"):

@@ -14,7 +14,7 @@ import pytest
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.model import metrics
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 @contextlib.contextmanager
@@ -54,7 +54,7 @@ def test_endless_response_times_out(answer: Callable[[socket.socket], None]) -> 
         began = time.monotonic()
         with pytest.raises((OSError, HTTPException, ValueError)):
             MetricsConnection(Target(f"http://{address}", address)).read(1)
-        assert time.monotonic() - began < patience(3)
+        assert time.monotonic() - began < scaled_timeout(3)
 
 
 def test_values_that_overflow_are_ignored() -> None:

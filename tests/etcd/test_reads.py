@@ -21,7 +21,7 @@ from etcdtui.model.cluster import EndpointStatus
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, Proc, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 def _both(
@@ -144,7 +144,7 @@ def test_open_watch_does_not_delay_member_shutdown(tmp_path: Path, version: str,
         began = time.monotonic()
         one.procs[0].signal(signal.SIGTERM)
         wait_until(lambda: not one.procs[0].alive(), "the member has stopped")
-        assert time.monotonic() - began < patience(4), "etcd waits 5 s and more for a call"
+        assert time.monotonic() - began < scaled_timeout(4), "etcd waits 5 s and more for a call"
         with pytest.raises(Unreachable):
             next(reports)
 

@@ -14,7 +14,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.local.ports import port_of
 from tests.support.etcd import running
 from tests.support.gate import Gate
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 @pytest.fixture
@@ -36,7 +36,7 @@ def test_snapshot_survives_a_graceful_goaway(member, connect):
     chunks = etcd.snapshot(60)
     first = next(chunks)
     member.process.send_signal(signal.SIGTERM)
-    assert stopping.wait(patience(20))
+    assert stopping.wait(scaled_timeout(20))
     data = first + b"".join(chunks)
     assert len(data) > 40_000_000
     assert hashlib.sha256(data[:-32]).digest() == data[-32:]

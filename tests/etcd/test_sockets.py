@@ -16,7 +16,7 @@ import pytest
 
 from etcdtui.etcd import sockets
 from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 CONSOLE = "from etcdtui.etcd.sockets import make_directory as m; print(m(), flush=True); input()"
 
@@ -27,7 +27,7 @@ def place(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     with tempfile.TemporaryDirectory(dir="/tmp") as made:
         monkeypatch.setenv("TMPDIR", made)
         monkeypatch.setattr("tempfile.tempdir", made)
-        monkeypatch.setattr(sockets, "_LOOK", 0.05)
+        monkeypatch.setattr(sockets, "_SOCKET_CHECK_INTERVAL", 0.05)
         yield Path(made)
 
 
@@ -42,7 +42,7 @@ def test_only_directories_of_exited_consoles_are_deleted(place: Path) -> None:
         ours = make_directory()
         assert theirs.exists()
         other.kill()
-        other.wait(patience(10))
+        other.wait(scaled_timeout(10))
         assert make_directory() != ours
         assert ours.exists()
         assert not theirs.exists()
@@ -53,7 +53,7 @@ def test_deleted_socket_is_recreated() -> None:
     listener = Listener(directory / "0.sock", lambda near: near.close())
     for delete, path in ((shutil.rmtree, directory), (os.unlink, listener.path)):
         delete(path)
-        deadline = time.monotonic() + patience(30)
+        deadline = time.monotonic() + scaled_timeout(30)
         while not _listens(listener.path):
             assert time.monotonic() < deadline
             time.sleep(0.01)
@@ -83,7 +83,7 @@ def test_directory_recreated_by_another_user_gets_no_connection() -> None:
         theirs.listen()
         assert _listens(listener.path) and not _listens(dialed)
     shutil.rmtree(directory)
-    deadline = time.monotonic() + patience(30)
+    deadline = time.monotonic() + scaled_timeout(30)
     while not _listens(dialed):
         assert time.monotonic() < deadline
         time.sleep(0.01)

@@ -18,7 +18,7 @@ from etcdtui.model.cluster import Alarm
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 
@@ -138,7 +138,7 @@ def test_write_to_a_frozen_member_raises_deadline_exceeded(cluster: EtcdCluster,
 
 
 def _until_promoted(etcd: EtcdWriter, member_id: int) -> None:
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         try:
             return etcd.member_promote(member_id, 10)
@@ -181,7 +181,7 @@ def test_learner_joins_waits_and_is_promoted(tmp_path: Path, version: str, conne
 
 def _unless_timed_out(call: Callable[[], None]) -> None:
     """Retry a call on timeouts and leader changes, which can happen briefly on a busy machine."""
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         try:
             return call()
@@ -192,7 +192,7 @@ def _unless_timed_out(call: Callable[[], None]) -> None:
 
 
 def _until_answers(etcd: EtcdWriter) -> None:
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         try:
             etcd.status(1)
@@ -205,7 +205,7 @@ def _until_answers(etcd: EtcdWriter) -> None:
 
 def _until_removed(etcd: EtcdWriter, member_id: int) -> None:
     """Retry the removal, because strict-reconfig-check requires peers to have been connected for 5 s."""
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         try:
             return etcd.member_remove(member_id, 10)

@@ -8,7 +8,7 @@ from typing import Any
 
 from etcdtui.model.cluster import (
     Alarm,
-    ClusterSnapshot,
+    ClusterState,
     EndpointStatus,
     Member,
     Node,
@@ -55,14 +55,14 @@ def snapshot(
     nodes: Sequence[Node] = (),
     alarms: Sequence[Alarm] = (),
     **fields: Any,
-) -> ClusterSnapshot:
+) -> ClusterState:
     """Build a snapshot.
 
     The i-th reading (from 1) belongs to member i at `url(i)`. By default all are voters.
     """
     members = tuple(member(i + 1) for i in range(len(readings))) if members is None else tuple(members)
     by_url = {url(i + 1): reading for i, reading in enumerate(readings)}
-    base = ClusterSnapshot(
+    base = ClusterState(
         "demo",
         join_rows(members, nodes, by_url),
         members,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, Member, Reading, State
+from etcdtui.model.cluster import ClusterState, Member, Reading, State
 from etcdtui.model.findings.availability import advertised
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.topology import join_rows
@@ -14,9 +14,9 @@ from tests.model.build import down, member, up
 LOCAL = "http://localhost:2379"
 
 
-def of(members: list[Member], readings: dict[str, Reading]) -> ClusterSnapshot:
+def of(members: list[Member], readings: dict[str, Reading]) -> ClusterState:
     """Build a snapshot from readings keyed by endpoint."""
-    return ClusterSnapshot("c", join_rows(members, [], readings), tuple(members), members_known=True)
+    return ClusterState("c", join_rows(members, [], readings), tuple(members), members_known=True)
 
 
 def local(number: int, machine: int) -> Member:

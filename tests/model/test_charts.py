@@ -22,4 +22,4 @@ def test_small_differences_are_drawn_flat(values: list[float | None], drawn: str
 
 def test_size_change_is_significant_only_if_the_table_would_show_it() -> None:
     size = next(chart for chart in CHARTS if chart.key == "size")
-    assert size.tells(33_000, 36_000) and not size.tells(1_300_000, 1_300_400)
+    assert size.is_significant_change(33_000, 36_000) and not size.is_significant_change(1_300_000, 1_300_400)

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.model.cluster import (
     Alarm,
-    ClusterSnapshot,
+    ClusterState,
     EndpointStatus,
     Member,
     Node,
@@ -38,7 +38,7 @@ def status(n: int, **changes: Any) -> EndpointStatus:
 
 def snapshot(
     size: int = 3, changes: dict[int, dict[str, Any]] | None = None, down: tuple[int, ...] = (), **kw: Any
-) -> ClusterSnapshot:
+) -> ClusterState:
     """Return a cluster of `size` voters with n1 as leader. `changes` overrides statuses by member number."""
     members = [Member(n, f"n{n}", (f"http://h{n}:2380",), (f"http://h{n}:2379",)) for n in range(1, size + 1)]
     members += kw.pop("also", [])
@@ -48,16 +48,16 @@ def snapshot(
         reading = Reading(State.DOWN, answer, "refused") if n in down else Reading(None, answer, "")
         readings[f"http://h{n}:2379"] = reading
     kw.setdefault("alarms", ())
-    return ClusterSnapshot(
+    return ClusterState(
         "test", join_rows(members, (), readings), tuple(members), kw.pop("members_known", True), **kw
     )
 
 
-def of(snap: ClusterSnapshot, name: str) -> list[Finding]:
+def of(snap: ClusterState, name: str) -> list[Finding]:
     return [f for f in findings(snap) if f.check == name]
 
 
-def one(snap: ClusterSnapshot, name: str) -> tuple[Severity, str]:
+def one(snap: ClusterState, name: str) -> tuple[Severity, str]:
     found = of(snap, name)
     assert len(found) == 1, found
     return found[0].severity, found[0].message
@@ -186,7 +186,7 @@ def test_node_without_a_member_is_reported() -> None:
     nodes = [Node(f"n{n}", RunState.RUNNING, peer_urls=(f"http://h{n}:2380",)) for n in (1, 2, 3)]
     readings = {row.endpoint: row.reading for row in base.rows}
 
-    def with_nodes(*listed: Node) -> ClusterSnapshot:
+    def with_nodes(*listed: Node) -> ClusterState:
         return dataclasses.replace(base, nodes=listed, rows=join_rows(base.members, listed, readings))
 
     assert one(with_nodes(*nodes), "nodes") == (Severity.OK, "a member runs on each of 3 nodes")

@@ -10,7 +10,7 @@ from etcdtui.model.upgrade import upgrade_notes
 from etcdtui.model.versions import (
     Version,
     first_fixed,
-    forces_soundly,
+    force_new_cluster_is_safe,
     known_defect,
     known_issues,
     learner_fault,
@@ -95,4 +95,4 @@ def test_members_join_as_learners_only_where_that_is_safe() -> None:
 
 def test_force_new_cluster_is_safe_only_in_fixed_versions() -> None:
     sound = {"3.4.45": False, "3.5.24": False, "3.5.25": True, "3.6.5": False, "3.6.6": True, "3.7.0": True}
-    assert {text: forces_soundly(Version(map(int, text.split(".")))) for text in sound} == sound
+    assert {text: force_new_cluster_is_safe(Version(map(int, text.split(".")))) for text in sound} == sound

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model import membership
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.membership import Prediction
 from etcdtui.model.quorum import loss_sentence, transferee, unhealthy_reason
 from tests.model import build
@@ -26,7 +26,7 @@ def seen(
     learner: str = "",
     leader: int = 1,
     version: str = "3.5.1",
-) -> ClusterSnapshot:
+) -> ClusterState:
     """Return a cluster with voters 1, 2, ..., then unstarted voters, then an optional learner."""
     seats = [Seat(n, n) for n in range(1, voters + 1)]
     for n in down:
@@ -39,7 +39,7 @@ def seen(
     return World(seats, version, leader).snapshot()
 
 
-def since(snapshot: ClusterSnapshot, ages: dict[int, float]) -> ClusterSnapshot:
+def since(snapshot: ClusterState, ages: dict[int, float]) -> ClusterState:
     """Return the state in which these members, by ID, have been responding for this many seconds."""
     rows = tuple(
         replace(row, reading=replace(row.reading, answering_since=snapshot.taken_at - ages[row.member_id]))
@@ -50,23 +50,23 @@ def since(snapshot: ClusterSnapshot, ages: dict[int, float]) -> ClusterSnapshot:
     return replace(snapshot, rows=rows)
 
 
-def add(snapshot: ClusterSnapshot) -> Prediction:
+def add(snapshot: ClusterState) -> Prediction:
     return membership.predict_add(snapshot, learner=True, peer_urls=NEW)
 
 
-def add_voter(snapshot: ClusterSnapshot) -> Prediction:
+def add_voter(snapshot: ClusterState) -> Prediction:
     return membership.predict_add(snapshot, learner=False, peer_urls=NEW)
 
 
-def remove(member: int) -> Callable[[ClusterSnapshot], Prediction]:
+def remove(member: int) -> Callable[[ClusterState], Prediction]:
     return lambda snapshot: membership.predict_remove(snapshot, member)
 
 
-def promote(snapshot: ClusterSnapshot) -> Prediction:
+def promote(snapshot: ClusterState) -> Prediction:
     return membership.predict_promote(snapshot, 9)
 
 
-def update(snapshot: ClusterSnapshot, *urls: str) -> Prediction:
+def update(snapshot: ClusterState, *urls: str) -> Prediction:
     return membership.predict_update(snapshot, 2, urls or NEW)
 
 
@@ -122,8 +122,8 @@ UNHEALTHY = membership.UNHEALTHY
     ],
 )  # fmt: skip
 def test_refusals_are_predicted(
-    predict: Callable[[ClusterSnapshot], Prediction],
-    snapshot: ClusterSnapshot,
+    predict: Callable[[ClusterState], Prediction],
+    snapshot: ClusterState,
     message: str,
     explanation: str,
 ) -> None:
@@ -154,7 +154,7 @@ def test_etcd_counts_a_member_as_connected_after_five_seconds(ages: dict[int, fl
     assert remove(5)(since(seen(5), {2: 0.0})).wait == 0.0
 
 
-def at(snapshot: ClusterSnapshot, indexes: dict[int, int]) -> ClusterSnapshot:
+def at(snapshot: ClusterState, indexes: dict[int, int]) -> ClusterState:
     """Return the state with these raft indexes, by member ID."""
     rows = []
     for row in snapshot.rows:
@@ -215,7 +215,7 @@ UP, DOWN = build.up, build.down
         (build.snapshot([], nodes=[build.node(4)]), 0, "n4 is not a member: quorum does not depend on it"),
     ],
 )  # fmt: skip
-def test_effect_of_a_member_failure_is_described(snapshot: ClusterSnapshot, row: int, sentence: str) -> None:
+def test_effect_of_a_member_failure_is_described(snapshot: ClusterState, row: int, sentence: str) -> None:
     assert loss_sentence(snapshot, snapshot.rows[row]) == sentence
 
 

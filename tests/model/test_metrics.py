@@ -12,7 +12,7 @@ import pytest
 from etcdtui.model import metrics
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.metrics import performance
-from etcdtui.model.measures import MINUTE, QUARTER, Measures
+from etcdtui.model.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.metrics import Period, Scrape, Series, keep, measure, parse
 from tests.support.etcd import running
 from tests.support.tools import binaries, release
@@ -91,7 +91,7 @@ def test_number_of_retained_scrapes_is_bounded() -> None:
     for second in range(0, 3600, 5):
         kept = keep(kept, Scrape(second, {}))
     assert len(kept) < 40
-    assert kept[-1].at - kept[0].at == pytest.approx(QUARTER, abs=MINUTE)
+    assert kept[-1].at - kept[0].at == pytest.approx(TREND_WINDOW, abs=RATE_WINDOW)
 
 
 @pytest.mark.parametrize(("up_for", "found"), [(300, True), (10, False)])

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointStatus, Member, Node, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Reading, RunState, State
 from etcdtui.model.quorum import (
     TRANSFER_LAG,
     QuorumStatus,
@@ -54,9 +54,9 @@ def down(last: Reading | None = None) -> Reading:
 
 def snapshot(
     listed: tuple[Member, ...], readings: dict[str, Reading], nodes: tuple[Node, ...] = ()
-) -> ClusterSnapshot:
+) -> ClusterState:
     rows = join_rows(listed, nodes, readings)
-    return ClusterSnapshot("lab", rows, listed, bool(listed), nodes=nodes, taken_at=1.0)
+    return ClusterState("lab", rows, listed, bool(listed), nodes=nodes, taken_at=1.0)
 
 
 @pytest.mark.parametrize(("voters", "quorum"), [(0, 0), (1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (7, 4)])

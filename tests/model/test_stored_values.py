@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from etcdtui.model.kubernetes_objects import decode, last_write, rfc3339, yaml_lines
 from etcdtui.model.stored_values import compare, describe
-from etcdtui.model.wire import MOST_FIELDS
+from etcdtui.model.wire import MAX_PROTOBUF_FIELDS
 from tests.etcd.test_newer_fields import number, text
 
 
@@ -110,7 +110,7 @@ def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:
 HOSTILE = {
     "nested": stored(b"v1", b"Pod", b"\x12\x02" * 3000),
     "deep": b"".join([b"k8s\0", text(2, text(9, text(9, text(9, b"\n\0")))) * 5]),
-    "many fields": stored(b"v1", b"Pod", metadata(b"x") + number(50, 1) * (MOST_FIELDS + 1)),
+    "many fields": stored(b"v1", b"Pod", metadata(b"x") + number(50, 1) * (MAX_PROTOBUF_FIELDS + 1)),
     "cut off": POD[:-3],
     "JSON of another kind": b'{"apiVersion": 1, "kind": [], "metadata": "x"}',
     "deep JSON": b'{"apiVersion":1,"kind":1,"a":' + b"[" * 100_000,

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.upgrade import (
     Gate,
@@ -25,7 +25,7 @@ from etcdtui.model.versions import Version, parse_version
 from tests.ops.worlds import simple
 
 
-def running(*texts: str, db_size: int = 20480, quota: int | None = None) -> ClusterSnapshot:
+def running(*texts: str, db_size: int = 20480, quota: int | None = None) -> ClusterState:
     """Return a cluster whose members run these versions. An empty version means that the member is down."""
     down = tuple(n for n, text in enumerate(texts, 1) if not text)
     snapshot = simple(len(texts), down)

@@ -13,7 +13,7 @@ from functools import cache
 from random import Random
 
 from etcdtui.model.cluster import (
-    ClusterSnapshot,
+    ClusterState,
     EndpointRow,
     EndpointStatus,
     Member,
@@ -137,7 +137,7 @@ class World:
         elif self.leader not in able:
             self.leader = rng.choice(able)
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         rows, members, nodes = [], [], []
         for seat in self.seats:
             member = _member(seat.id, seat.number, seat.learner, seat.started)
@@ -153,7 +153,7 @@ class World:
         for number, run in self.idle.items():
             nodes.append(_node(number, run))
             rows.append(EndpointRow("", Reading(reason="no member runs here"), None, nodes[-1]))
-        return ClusterSnapshot("lab", tuple(rows), tuple(members), True, nodes=tuple(nodes), taken_at=NOW)
+        return ClusterState("lab", tuple(rows), tuple(members), True, nodes=tuple(nodes), taken_at=NOW)
 
     # -- step effects ----------------------------------------------------------------------
 

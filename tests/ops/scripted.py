@@ -23,7 +23,7 @@ import pytest
 from etcdtui.errors import Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, Reading, RunState
+from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
 from etcdtui.ops.engine import lock, lock_owner, plan_log, runner
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Step
@@ -226,15 +226,15 @@ class Cluster(GrowingProvider):
     def provider(self) -> Cluster:
         return self
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         return self._latest
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         self._happen("fresh")
         self._latest = self._read()
         return self._latest
 
-    def _read(self) -> ClusterSnapshot:
+    def _read(self) -> ClusterState:
         now, seen = self.clock.now, self.world.snapshot()
         rows = tuple(replace(row, reading=self._dated(row.endpoint, row.reading)) for row in seen.rows)
         return replace(seen, **{"rows": rows, "taken_at": now, **self.fields})

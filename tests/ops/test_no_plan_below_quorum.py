@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import EtcdtuiError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_of
 from etcdtui.ops.engine import guards, resume, store
 from etcdtui.ops.engine.action import Request, Scope
@@ -40,7 +40,7 @@ def options(kind: str, rng: Random) -> dict[str, Any]:
     return {"peer_urls": "http://10.9.9.9:2380"} if kind == "update-peer-urls" else {}
 
 
-def planned(kind: str, snapshot: ClusterSnapshot, rng: Random) -> Plan:
+def planned(kind: str, snapshot: ClusterState, rng: Random) -> Plan:
     action = BY_ID[kind]
     rows = snapshot.rows
     if kind == "promote":
@@ -57,7 +57,7 @@ def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
     Args:
         until: index of the step before which the plan is interrupted.
     """
-    snapshot: ClusterSnapshot | None = None
+    snapshot: ClusterState | None = None
     for index, step in enumerate(plan.steps[:until]):
         if index and rng.random() < 0.04:
             disturb(world, rng)

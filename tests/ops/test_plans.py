@@ -9,7 +9,7 @@ from typing import cast
 import pytest
 
 from etcdtui.errors import NotOffered, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Reading, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.executors import EXECUTORS
@@ -36,7 +36,7 @@ class Bare:
     close = PlanningProvider.close
 
 
-def make(action: str, snapshot: ClusterSnapshot, name: str = "") -> Plan:
+def make(action: str, snapshot: ClusterState, name: str = "") -> Plan:
     row = snapshot.row_of_node(name) if name else None
     return BY_ID[action].plan(Request(snapshot, PlanningProvider(), row, {}, "p1"))
 
@@ -120,7 +120,7 @@ def test_action_on_a_node_in_the_wrong_state_is_a_usage_error(
 @pytest.mark.parametrize("action", ["start-all", "stop-all"])
 def test_start_all_and_stop_all_require_nodes(action: str) -> None:
     with pytest.raises(UsageError, match="no nodes are known"):
-        make(action, ClusterSnapshot("lab"))
+        make(action, ClusterState("lab"))
 
 
 @pytest.mark.parametrize("action", [a.id for a in ACTIONS if a.scope is Scope.NODE and a.group == "node"])
@@ -145,7 +145,7 @@ def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
     with pytest.raises(UsageError, match="needs a member"):
         action.plan(Request(shot, PlanningProvider()))
     with pytest.raises(UsageError, match="no leader to transfer"):
-        action.plan(Request(ClusterSnapshot("lab"), PlanningProvider(), other))
+        action.plan(Request(ClusterState("lab"), PlanningProvider(), other))
 
 
 def test_review_warns_when_the_target_is_the_leader() -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.data_checks import StartCheck, check_votes
 from etcdtui.ops.engine.guards import review
@@ -37,7 +37,7 @@ def disks(*indexes: int, term: int = 5) -> dict[str, StoredData]:
     return {f"n{n}": disk(n, index, term if n == last else 5) for n, index in enumerate(indexes, 1)}
 
 
-def planned(snapshot: ClusterSnapshot, provider: Disks) -> Plan:
+def planned(snapshot: ClusterState, provider: Disks) -> Plan:
     return plan_start_all(Request(snapshot, provider, None, {}, "p1"))
 
 
@@ -45,7 +45,7 @@ def order(plan: Plan) -> list[str | None]:
     return [step.args.get("node") for step in plan.steps]
 
 
-def refusals(plan: Plan, snapshot: ClusterSnapshot) -> list[str]:
+def refusals(plan: Plan, snapshot: ClusterState) -> list[str]:
     return [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok and verdict.overridable]
 
 
@@ -84,7 +84,7 @@ def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
     ],
 )  # fmt: skip
 def test_node_with_the_newest_data_is_started_first(
-    snapshot: ClusterSnapshot, held: dict[str, StoredData], steps: list[str | None], says: str
+    snapshot: ClusterState, held: dict[str, StoredData], steps: list[str | None], says: str
 ) -> None:
     site = Disks(**held)
     plan = planned(snapshot, site)
@@ -153,7 +153,7 @@ def test_data_of_a_removed_member_is_ignored() -> None:
     ],
 )
 def test_starting_one_node_cannot_elect_a_leader_with_stale_data(
-    snapshot: ClusterSnapshot, held: dict[str, StoredData], name: str, problem: str
+    snapshot: ClusterState, held: dict[str, StoredData], name: str, problem: str
 ) -> None:
     found = check_votes(Disks(**held), snapshot, StartCheck(name, held[name]))
     assert bool(found.problem) == bool(problem)

@@ -10,7 +10,7 @@ from typing import NoReturn
 from hypothesis import strategies as st
 
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot, EndpointStatus, Member, Node, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Reading, RunState, State
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.topology import join_rows
 from etcdtui.providers.orchestrated import Orchestrated
@@ -97,13 +97,13 @@ def member(number: int, *, learner: bool = False) -> Member:
 
 def picture(
     members: tuple[Member, ...], nodes: tuple[Node, ...], readings: dict[str, Reading], *, known: bool = True
-) -> ClusterSnapshot:
+) -> ClusterState:
     listed = members if known else ()
     rows = join_rows(listed, nodes, readings)
-    return ClusterSnapshot("lab", rows, listed, known, nodes=nodes, taken_at=NOW)
+    return ClusterState("lab", rows, listed, known, nodes=nodes, taken_at=NOW)
 
 
-def simple(count: int = 3, down: tuple[int, ...] = (), leader: int = 1) -> ClusterSnapshot:
+def simple(count: int = 3, down: tuple[int, ...] = (), leader: int = 1) -> ClusterState:
     """Return a cluster of `count` voters, with those in `down` stopped.
 
     Without a quorum there is no leader.
@@ -127,7 +127,7 @@ class World:
     voting: frozenset[int]
     """Voters that are running and connected to the leader. Only these really count for quorum."""
     voters: int
-    snapshot: ClusterSnapshot
+    snapshot: ClusterState
 
     @property
     def quorum(self) -> int:
@@ -189,7 +189,7 @@ def worlds(draw: st.DrawFn) -> World:
     return World(voting, voters, snapshot)
 
 
-def _stale(snapshot: ClusterSnapshot, numbers: list[int], leader: int) -> ClusterSnapshot:
+def _stale(snapshot: ClusterState, numbers: list[int], leader: int) -> ClusterState:
     """Return a stale snapshot from a minute ago, when all members were healthy."""
     readings = {url(n): replace(answer(n, leader), read_at=NOW - 60) for n in numbers}
     rows = join_rows(snapshot.members, snapshot.nodes, readings)

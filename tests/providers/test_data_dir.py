@@ -14,7 +14,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.data_dir import LocalFiles, ShellFiles, StoredData, inspect
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 
@@ -26,7 +26,7 @@ def _held(cluster: EtcdCluster, number: int) -> StoredData:
     api.close()
     proc.signal(number)
     assert proc.process is not None
-    proc.process.wait(patience(20))
+    proc.process.wait(scaled_timeout(20))
     held = inspect("n1", LocalFiles(proc.data_dir))
     assert held == inspect("n1", ShellFiles(str(proc.data_dir), subprocess.check_output))
     assert (held.cluster_id, held.member_id) == (status.cluster_id, status.member_id)

@@ -12,7 +12,7 @@ import yaml
 from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.providers import discovery
 from tests.support.etcd import free_ports, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 KUBECONFIG = """
 contexts:
@@ -37,7 +37,7 @@ def found(
 
     discovery.search(known, tell, environ, log_in=log_in)
     for _ in range(count):
-        assert arrived.acquire(timeout=patience(20))
+        assert arrived.acquire(timeout=scaled_timeout(20))
     return names, "; ".join(sorted(notes))
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.errors import EtcdError, ProviderError, UsageError
 from etcdtui.etcd.access import Credentials
-from etcdtui.providers.base import HasNodes, Killable, Logged, Provider, StartStop
+from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartStop
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.tls import load_tls
 from tests.support.etcd import running
@@ -19,7 +19,7 @@ from tests.support.tools import OLD_TOO
 def test_provider_has_no_node_capabilities() -> None:
     provider = EndpointsProvider("prod", ["a:2379", "http://a:2379", "https://b:2379"])
     assert isinstance(provider, Provider)
-    assert not any(isinstance(provider, protocol) for protocol in (HasNodes, StartStop, Killable, Logged))
+    assert not any(isinstance(provider, protocol) for protocol in (HasNodes, StartStop, Killable, HasLogs))
     assert (provider.name, provider.kind) == ("prod", "endpoints")
     assert provider.seeds() == ("http://a:2379", "https://b:2379")
     provider.close()

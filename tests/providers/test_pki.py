@@ -12,7 +12,7 @@ from cryptography import x509
 
 from etcdtui.errors import ProviderError
 from etcdtui.providers.pki import Names, PkiStore, utc_now
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 SERVER = Names("m1", ("10.0.0.1", "m1.example.net", "::1"), server=True)
 
@@ -59,7 +59,7 @@ def test_concurrent_requests_share_one_ca(tmp_path: Path) -> None:
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(patience(20))
+        thread.join(scaled_timeout(20))
     ca = x509.load_pem_x509_certificate((tmp_path / "ca.pem").read_bytes())
     for number in range(4):
         cert = x509.load_pem_x509_certificate((tmp_path / f"m{number}.pem").read_bytes())

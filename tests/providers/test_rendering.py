@@ -24,7 +24,7 @@ from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.pki import Names, PkiStore
 from tests.support.etcd import free_ports
 from tests.support.kube import wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd as etcd_binary
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "config.example.yaml"
@@ -36,7 +36,7 @@ def running() -> Iterator[list[subprocess.Popen[bytes]]]:
     yield processes
     for process in processes:
         process.kill()
-        process.wait(patience(10))
+        process.wait(scaled_timeout(10))
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def _certificates(store: PkiStore, plan: HostsBootstrap, member: MemberPlan) -> 
 
 
 def _await_healthy(version: str, words: list[str]) -> None:
-    deadline = time.monotonic() + patience(40)
+    deadline = time.monotonic() + scaled_timeout(40)
     ctl = str(etcd_binary(version, "etcdctl"))
     while True:
         done = subprocess.run(

@@ -14,7 +14,7 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 PREFIXES = (b"", b"/a/", b"/a/1", b"\xff", b"/none/")
 
@@ -61,7 +61,7 @@ def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
         api.close()
         cluster.procs[0].signal(15)
         assert cluster.procs[0].process is not None
-        cluster.procs[0].process.wait(patience(30))
+        cluster.procs[0].process.wait(scaled_timeout(30))
         stopped = SnapshotFile(directory)
         assert list(stopped.keys(b"")) == list(expected)
         stopped.close()

@@ -9,7 +9,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.providers.data_dir import StoredData
-from etcdtui.providers.sole_member import Means, SoleMember, choose
+from etcdtui.providers.sole_member import RecoveryTools, SoleMember, choose
 
 TOKEN = "lab"
 URLS = tuple((f"http://10.0.0.{number}:2380",) for number in (1, 2, 3))
@@ -18,16 +18,16 @@ AS_FOUNDED = StoredData(
     "/data", cluster_id(each for each, _ in PEERS), PEERS[0][0], 2, 9, 5, members=3, peers=PEERS
 )
 REPLACED = replace(AS_FOUNDED, peers=(*PEERS[:2], (0xBAD, URLS[2])))
-MEANS = Means("/usr/bin/etcd", "3.6.17", "/usr/bin/etcdutl", copies=9)
+MEANS = RecoveryTools("/usr/bin/etcd", "3.6.17", "/usr/bin/etcdutl", copies=9)
 OLD = replace(MEANS, version="3.5.24")
 
 
-def chosen(held: StoredData, means: Means) -> SoleMember:
+def chosen(held: StoredData, means: RecoveryTools) -> SoleMember:
     return choose("host", "n1", held, TOKEN, "new", means)
 
 
 @pytest.mark.parametrize("means", [MEANS, OLD])
-def test_cluster_with_its_original_members_keeps_its_id(means: Means) -> None:
+def test_cluster_with_its_original_members_keeps_its_id(means: RecoveryTools) -> None:
     found = chosen(AS_FOUNDED, means)
     assert (found.founds, found.token, found.tool) == (None, TOKEN, "/usr/bin/etcdutl")
     given = found.flags[found.flags.index("--initial-cluster") + 1]

@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 from etcdtui.config.profiles import EndpointsProfile, OnFinding, UiSettings
-from etcdtui.model.cluster import Alarm, ClusterSnapshot
+from etcdtui.model.cluster import Alarm, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.runtime import alerts
 from etcdtui.runtime.alerts import Alerts, failed_deliveries, record_file
@@ -25,7 +25,7 @@ from etcdtui.runtime.fleet import Fleet
 from tests.model.build import down, snapshot, up
 from tests.providers.local.support import wait_until
 from tests.support.etcd import free_ports
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 HEALTHY = snapshot([up(1), up(2), up(3)], alarms=())
 FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])
@@ -37,21 +37,21 @@ class Watched:
     profile = "prod"
 
     def __init__(self) -> None:
-        self.watchers: list[Callable[[ClusterSnapshot], None]] = []
+        self.watchers: list[Callable[[ClusterState], None]] = []
         self.notes: list[str] = []
         self.at = 100.0
 
-    def can_judge(self, snapshot: ClusterSnapshot) -> bool:
+    def can_judge(self, snapshot: ClusterState) -> bool:
         return True
 
-    def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
         self.watchers.append(callback)
         return lambda: self.watchers.remove(callback)
 
     def note(self, severity: Severity, text: str) -> None:
         self.notes.append(text)
 
-    def read(self, shot: ClusterSnapshot, times: int = 1) -> None:
+    def read(self, shot: ClusterState, times: int = 1) -> None:
         for _ in range(times):
             self.at += shot.refresh
             for watcher in list(self.watchers):
@@ -112,7 +112,7 @@ def test_cluster_in_the_background_sends_alerts(tmp_path: Path) -> None:
     )
     try:
         fleet.start()
-        deadline = time.monotonic() + patience(30)
+        deadline = time.monotonic() + scaled_timeout(30)
         while not told(file):
             assert time.monotonic() < deadline
             time.sleep(0.02)
@@ -169,7 +169,7 @@ def test_webhook_is_retried_until_it_accepts(
     watched = Watched()
     alert = Alerts(watched, OnFinding(url=f"{url}/hook/token"))
     watched.read(FULL, 3)
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while len(posted) < 2:
         assert time.monotonic() < deadline
         time.sleep(0.01)

@@ -14,7 +14,7 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.model.cluster import BackupState, ClusterSnapshot
+from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.ops.backups import claims
@@ -27,7 +27,7 @@ from tests.model.build import down, snapshot, up
 from tests.ops.backups.conftest import SavedMember, fake_s3, names
 from tests.ops.maintenance.conftest import saved
 from tests.support.fake_s3 import error
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 __all__ = ["fake_s3", "saved"]
 HOUR = 3600.0
@@ -38,15 +38,15 @@ class FakeSession:
 
     profile = "prod"
 
-    def __init__(self, whole: bytes, cluster: ClusterSnapshot | None = None) -> None:
+    def __init__(self, whole: bytes, cluster: ClusterState | None = None) -> None:
         self.member, self.state = SavedMember(whole), list[BackupState]()
         self.cluster = cluster or snapshot([up(1)], wall_time=time.time())
         self.known = threading.Event()
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         return self.cluster
 
-    def fresh(self, _timeout: float) -> ClusterSnapshot:
+    def fresh(self, _timeout: float) -> ClusterState:
         return self.cluster
 
     def reader(self, _url: str) -> SavedMember:
@@ -85,9 +85,9 @@ def test_one_of_two_recorders_saves_and_a_console_knows(start: Any, saved: Path,
     whole = saved.read_bytes()
     recorders, console = [FakeSession(whole), FakeSession(whole)], FakeSession(whole)
     lines = [start(item, tmp_path / "kept") for item in recorders]
-    assert all(item.known.wait(patience(20)) for item in recorders)
+    assert all(item.known.wait(scaled_timeout(20)) for item in recorders)
     start(console, tmp_path / "kept", saves=False)
-    assert console.known.wait(patience(20))
+    assert console.known.wait(scaled_timeout(20))
     assert len(SnapshotStore.at(str(tmp_path / "kept")).listing().saved) == 1
     assert sum(line.startswith("snapshot saved: ") for line in (*lines[0], *lines[1])) == 1
     state = console.state[0]
@@ -109,7 +109,7 @@ def test_overdue_snapshot_is_saved_at_startup(start: Any, saved: Path, tmp_path:
             record.write_text(json.dumps({**json.loads(record.read_text()), "time": time.time() - age}))
         session = FakeSession(saved.read_bytes())
         start(session, tmp_path)
-        assert session.known.wait(patience(20))
+        assert session.known.wait(scaled_timeout(20))
         return len(SnapshotStore.at(str(tmp_path)).listing().saved)
 
     assert saved_after() == 1
@@ -123,7 +123,7 @@ def test_failed_save_is_logged_and_becomes_a_finding(start: Any, saved: Path, tm
     (tmp_path / "file").write_text("in the way")
     session = FakeSession(saved.read_bytes())
     lines = start(session, tmp_path / "file")
-    assert session.known.wait(patience(20))
+    assert session.known.wait(scaled_timeout(20))
     assert lines[0].startswith(f"no snapshot was saved: {tmp_path}/file: ")
     state = last_state("prod", HOUR)
     assert state is not None and state.saved_at is None
@@ -134,7 +134,7 @@ def test_failed_save_is_logged_and_becomes_a_finding(start: Any, saved: Path, tm
 def test_nothing_is_saved_without_quorum(start: Any, saved: Path, tmp_path: Path) -> None:
     session = FakeSession(saved.read_bytes(), snapshot([up(1), down(2), down(3)]))
     lines = start(session, tmp_path / "kept")
-    assert session.known.wait(patience(20))
+    assert session.known.wait(scaled_timeout(20))
     assert "quorum lost" in lines[0]
     assert not SnapshotStore.at(str(tmp_path / "kept")).listing().saved
 
@@ -150,7 +150,7 @@ def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.M
                 assert ours and not theirs
     assert not storage.sizes()
     storage.create("c1.saving", b"of a machine that lost its power")
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         with second.held() as theirs:
             if theirs:
@@ -160,7 +160,7 @@ def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.M
 
 
 def wait_for_line(lines: list[str], text: str, count: int = 1) -> None:
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while sum(text in line for line in lines) < count:
         assert time.monotonic() < deadline, lines
         time.sleep(0.01)
@@ -228,7 +228,7 @@ def test_claim_of_a_killed_local_recorder_is_taken_over_at_once(start, saved, tm
     subprocess.run([sys.executable, "-c", _DIE_WHILE_SAVING, tmp_path, claim.name], check=True)
     assert claim.exists()
     lines = start(session, tmp_path)
-    assert session.known.wait(patience(20))
+    assert session.known.wait(scaled_timeout(20))
     assert lines[0].startswith("snapshot saved: ")
 
 
@@ -236,6 +236,6 @@ def test_waiting_for_another_host_is_reported(start, saved, tmp_path) -> None:
     session = FakeSession(saved.read_bytes())
     (tmp_path / f"{session.cluster.cluster_id:x}.saving").write_text("backup-2 0123456789abcdef 1")
     lines = start(session, tmp_path)
-    assert session.known.wait(patience(20))
+    assert session.known.wait(scaled_timeout(20))
     assert lines[0].startswith("waiting for the snapshot of the recorder on backup-2; taking over if")
     assert not names(SnapshotStore.at(tmp_path))

@@ -6,11 +6,11 @@ import signal
 import subprocess
 import sys
 
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 PROGRAM = """
 import time
-from etcdtui.runtime.console_signals import at_last, handle_signals, on_request
+from etcdtui.runtime.console_signals import on_forced_exit, handle_signals, on_request
 
 with handle_signals():
     on_request(lambda: None)
@@ -28,7 +28,7 @@ def test_cleanup_callbacks_run_even_if_the_main_thread_hangs() -> None:
         assert process.stdout.readline() == "running\n"
         process.send_signal(signal.SIGTERM)
         try:
-            assert process.wait(patience(30)) == 128 + signal.SIGTERM
+            assert process.wait(scaled_timeout(30)) == 128 + signal.SIGTERM
         finally:
             process.kill()
         assert process.stdout.read() == "released\n"

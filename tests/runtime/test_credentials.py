@@ -14,7 +14,7 @@ from etcdtui.config.remote import HostTls, KubeProfile
 from etcdtui.etcd.access import Credentials, Login, Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.bootstrap import KubeBootstrap
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.factory import open_for_console, open_provider
@@ -54,7 +54,7 @@ def count(member: Proc, text: str) -> int:
     return member.log.read_text(errors="replace").count(text)
 
 
-def reason(snapshot: ClusterSnapshot) -> str:
+def reason(snapshot: ClusterState) -> str:
     return snapshot.rows[0].reading.reason
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.model.cluster import EndpointStatus, Member, Reading
 from etcdtui.runtime import cross_checks
-from etcdtui.runtime.readings import Known
+from etcdtui.runtime.readings import PollerState
 
 
 class Cluster:
@@ -40,7 +40,7 @@ class Cluster:
     def poll(self):
         order = self.rng.sample((1, 2, 3), 3)
         readings = {str(member): Reading(None, self.status(member), read_at=0.0) for member in order}
-        return Known(readings, tuple(Member(member) for member in order), members_known=True)
+        return PollerState(readings, tuple(Member(member) for member in order), members_known=True)
 
 
 def test_busy_healthy_members_never_look_diverged():

@@ -15,12 +15,12 @@ from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError
 from etcdtui.etcd.access import Credentials, Login, Target
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.rpc import dial
-from etcdtui.model.cluster import ClusterSnapshot, Member, Reading, State
+from etcdtui.model.cluster import ClusterState, Member, Reading, State
 from etcdtui.model.health import HealthReport
 from etcdtui.model.topology import join_rows
 from etcdtui.runtime.health import LEARNER_NOTE, check
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.tools import etcd as etcd_binary
 
@@ -35,7 +35,7 @@ class Console:
             url: dial(Target(url, url.split("://")[1], None, Login(user))) for url in cluster.urls
         }
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         readings: dict[str, Reading] = {}
         members: tuple[Member, ...] = ()
         for url, end in self.ends.items():
@@ -45,7 +45,7 @@ class Console:
             except EtcdError as exc:
                 if url not in readings:
                     readings[url] = Reading(State.DOWN, None, str(exc))
-        return ClusterSnapshot("test", join_rows(members, (), readings), members, bool(members))
+        return ClusterState("test", join_rows(members, (), readings), members, bool(members))
 
     def check(self, dial_timeout: float = 0.2) -> HealthReport:
         return check(self.snapshot(), self.ends.__getitem__, dial_timeout=dial_timeout, wall_time=12.0)
@@ -105,7 +105,7 @@ def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) ->
         began = time.monotonic()
         report = ours.check()
         # The endpoints are checked in parallel, so their timeouts do not add up.
-        assert time.monotonic() - began < patience(12)
+        assert time.monotonic() - began < scaled_timeout(12)
         told = etcdctl_health(cluster, version)
         assert verdicts(report) == {url: ok for url, (ok, _) in told.items()}
         assert set(verdicts(report).values()) == {False}
@@ -162,7 +162,7 @@ def test_learner_is_not_reported_as_unhealthy(tmp_path: Path, version: str) -> N
 
 
 def _until_answers(end: EtcdWriter) -> None:
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         try:
             end.status(1)
@@ -214,7 +214,7 @@ def test_provider_error_makes_the_endpoint_unhealthy(tmp_path: Path, version: st
         raise ProviderError("the jump host is gone")
 
     rows = join_rows((), (), {"http://a:2379": Reading(State.DOWN, None, "x")})
-    report = check(ClusterSnapshot("test", rows), no_way, wall_time=0)
+    report = check(ClusterState("test", rows), no_way, wall_time=0)
     assert issubclass(ProviderError, EtcdtuiError)
     assert [(e.health, e.error) for e in report.endpoints] == [(False, "the jump host is gone")]
     assert not report.healthy

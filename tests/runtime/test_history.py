@@ -14,11 +14,11 @@ import pytest
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.charts import sparkline
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.measures import Measures
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.history import QUIET, History
+from etcdtui.runtime.history import UNCHANGED_RECORD_INTERVAL, History
 from tests.providers.local.support import wait_until
 from tests.support.consoles import session_on
 from tests.support.etcd import running
@@ -28,7 +28,7 @@ from tests.ui.scripted import healthy, leader_killed
 NOW = 1_790_000_000.0
 
 
-def at(snapshot: ClusterSnapshot, second: float, fsync: float | None = None) -> ClusterSnapshot:
+def at(snapshot: ClusterState, second: float, fsync: float | None = None) -> ClusterState:
     measures = {row.endpoint: Measures(second, fsync=fsync) for row in snapshot.rows}
     return replace(snapshot, wall_time=NOW + second, taken_at=second, measures=measures)
 
@@ -56,7 +56,7 @@ def test_any_point_in_time_returns_the_state_at_that_time(history: History) -> N
         assert (found.rows, found.members, found.alarms) == (wanted.rows, wanted.members, wanted.alarms)
     assert history.moment(NOW - 1) is None
     # Only the two changes are stored, plus a periodic snapshot while nothing changes.
-    assert count(history) <= 2 + 60 / QUIET + 1
+    assert count(history) <= 2 + 60 / UNCHANGED_RECORD_INTERVAL + 1
 
 
 def test_consoles_share_the_history_without_duplicates(history: History) -> None:
@@ -75,7 +75,7 @@ def test_consoles_share_the_history_without_duplicates(history: History) -> None
         thread.join()
     history.note(replace(told, wall_time=NOW + 1))
     assert history.events(NOW + 10) == (told,)
-    assert count(history) <= 2 * 200 / QUIET
+    assert count(history) <= 2 * 200 / UNCHANGED_RECORD_INTERVAL
     assert history.file.stat().st_mode & 0o077 == 0
 
 
@@ -92,8 +92,8 @@ def test_chart_shows_the_maximum_of_each_bucket(history: History) -> None:
 def test_retention_keeps_recent_records_despite_a_clock_jump(
     history: History, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("etcdtui.runtime.history.KEPT", 600.0)
-    monkeypatch.setattr("etcdtui.runtime.history._TIDY", 0.0)
+    monkeypatch.setattr("etcdtui.runtime.history.HISTORY_RETENTION_PERIOD", 600.0)
+    monkeypatch.setattr("etcdtui.runtime.history._PRUNE_INTERVAL", 0.0)
     for second in range(0, 600, 10):
         history.record(at(healthy(), second))
     # A record written while the clock was a year ahead must not expire the others.
@@ -160,7 +160,7 @@ def test_history_of_a_real_cluster_is_read_back(tmp_path: Path, monkeypatch: pyt
             assert down(next(history.changes(0, time.time()))) == 0
 
 
-def down(snapshot: ClusterSnapshot | None) -> int:
+def down(snapshot: ClusterState | None) -> int:
     return sum(row.state is State.DOWN for row in snapshot.rows) if snapshot is not None else 0
 
 

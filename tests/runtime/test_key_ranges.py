@@ -65,8 +65,13 @@ def test_every_key_is_counted_under_its_prefix(keys: list[bytes], prefix: bytes,
     wanted: Counter[bytes] = Counter()
     for key in {key for key in keys if key.startswith(prefix)}:
         wanted[child_of(key, prefix) or key] += 1
-    small: dict[str, Any] = {"_FEW": few, "_MANY": few, "_SAMPLE": few, "COUNTED": 2 * few}
-    cursor: dict[str, Any] = {"_AHEAD": few, "_LOOKED_AT": few, "COUNTED": 2 * few}
+    small: dict[str, Any] = {
+        "_MIN_PAGE_KEYS": few,
+        "_MAX_PAGE_KEYS": few,
+        "_SAMPLE": few,
+        "SHORT_RANGE_KEYS": 2 * few,
+    }
+    cursor: dict[str, Any] = {"_PREFETCH_KEYS": few, "_SAMPLED_KEYS": few, "SHORT_RANGE_KEYS": 2 * few}
     with patch.multiple(runtime_keys, **small), patch.multiple(key_cursor, **cursor):
         reader = Memory(keys)
         for _ in range(2):
@@ -123,7 +128,7 @@ def kept(kind: str) -> list[bytes]:
 @pytest.mark.parametrize("kind", KINDS)
 def test_search_reads_two_ranges_at_a_time(kind: str) -> None:
     """Without concurrent writes, each key is visited once and in order, for any key distribution."""
-    with patch.object(Memory, "others_write", False), patch.object(runtime_keys, "_NAMES", 1000):
+    with patch.object(Memory, "others_write", False), patch.object(runtime_keys, "_MAX_KEYS_ONLY", 1000):
         reader = Memory(kept(kind))
         found = [entry.key for each in reader.search(b"", b"") for entry in each.entries]
         assert found == reader.stored
@@ -164,7 +169,7 @@ def test_browsing_counts_few_keys_at_once() -> None:
         assert len(reader.answers) < 600 and sum(reader.answers) < 3 * total, reader.answers
         return sum(count > 4 * short for count in reader.answers)
 
-    with patch.object(runtime_keys, "COUNTED", 2 * short):
+    with patch.object(runtime_keys, "SHORT_RANGE_KEYS", 2 * short):
         # One request covers all keys, followed by one for each large prefix.
         assert counted(reader.entries(b"")) == 1
         assert counted(reader.entries(b"/registry/")) <= 5

@@ -120,7 +120,7 @@ def test_search_and_space_report_cover_all_keys(session: Session) -> None:
 def test_search_uses_smaller_pages_while_other_clients_write(
     session: Session, api: EtcdWriter, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(keys, "_WRITING", 600.0)
+    monkeypatch.setattr(keys, "_WRITE_ACTIVITY_WINDOW", 600.0)
     reader = Calls(session)
     list(reader.search(b"/registry/", b"nothing"))
     alone = max(len(page.keys) for page in reader.answers)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.factory import open_provider
@@ -84,7 +84,7 @@ def test_poller_recovers_from_broken_links_and_keeps_the_lock_order(
     urls = [f"http://127.0.0.1:{first.port}" for first, _ in gates]
     watch = Watch()
 
-    def all_answer(shot: ClusterSnapshot) -> bool:
+    def all_answer(shot: ClusterState) -> bool:
         return len(shot.members) == 3 and len({s.member_id for s in shot.answers}) == 3
 
     with watched_locks() as locks, way(urls, tmp_path) as (provider, drop):  # type: ignore[attr-defined]

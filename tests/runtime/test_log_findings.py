@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.runtime.log_findings import HOUR, complaints, log_findings
@@ -93,6 +93,6 @@ FAULT = ["fatal error: fault", "", "goroutine 9 [running]:", "go.etcd.io/bbolt.(
 )
 def test_only_an_error_of_the_last_start_explains_a_stopped_member(lines, expected):
     row = EndpointRow("http://n1:2379", node=Node("n1", RunState.STOPPED))
-    findings = list(log_findings(ClusterSnapshot("c", (row,), wall_time=NOW), row, lines))
+    findings = list(log_findings(ClusterState("c", (row,), wall_time=NOW), row, lines))
     assert [finding.check for finding in findings] == [check for check, _ in expected]
     assert all(text in finding.message for finding, (_, text) in zip(findings, expected, strict=True))

@@ -10,24 +10,24 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model import membership
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import Prediction
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import Poller
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, free_ports, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 VERSIONS = OLD_TOO
 
 
-def preflight(cluster: EtcdCluster, enough: Callable[[ClusterSnapshot], bool]) -> ClusterSnapshot:
+def preflight(cluster: EtcdCluster, enough: Callable[[ClusterState], bool]) -> ClusterState:
     """Poll until a snapshot satisfies `enough`, and return it."""
     poller = Poller(EndpointsProvider("test", cluster.urls), Watch(), refresh=0.2, timeout=1.0)
     poller.start()
     try:
-        deadline = time.monotonic() + patience(20)
+        deadline = time.monotonic() + scaled_timeout(20)
         while time.monotonic() < deadline:
             shot = poller.fresh(5)
             if shot.members_known and shot.leader_id is not None and enough(shot):

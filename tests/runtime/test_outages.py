@@ -15,9 +15,9 @@ import pytest
 from etcdtui.errors import NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.etcdctl import CtlReader, Ran
+from etcdtui.etcd.etcdctl import CtlReader, EtcdctlResult
 from etcdtui.etcd.rpc.metrics import status_without_leader
-from etcdtui.model.cluster import ClusterSnapshot, EndpointStatus, State
+from etcdtui.model.cluster import ClusterState, EndpointStatus, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider, target
@@ -26,7 +26,7 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
 from tests.support.etcd import make_cluster, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT
 from tests.support.tools import GUARDED, etcd
@@ -67,13 +67,13 @@ def test_member_without_quorum_is_alive_although_login_fails(tmp_path: Path, ver
             dead.status(2)
 
 
-def as_root(argv: Sequence[str], _stdin: str, timeout: float) -> Ran:
+def as_root(argv: Sequence[str], _stdin: str, timeout: float) -> EtcdctlResult:
     """Run the real etcdctl as root, which has to log in first."""
     command = [str(etcd("3.5", "etcdctl")), "--user=root", *argv]
     done = subprocess.run(
         command, input="pw\n", capture_output=True, text=True, timeout=10 * timeout, check=False
     )
-    return Ran(done.returncode, done.stdout, done.stderr)
+    return EtcdctlResult(done.returncode, done.stdout, done.stderr)
 
 
 def test_status_from_metrics_needs_a_leaderless_member_with_a_trusted_certificate(tmp_path: Path) -> None:
@@ -128,14 +128,14 @@ def test_voters_are_unknown_with_a_wrong_password(tmp_path: Path) -> None:
             assert quorum_status(shot).sentence() == "voters unknown"
 
 
-def another_leads(name: str) -> Callable[[ClusterSnapshot], bool]:
+def another_leads(name: str) -> Callable[[ClusterState], bool]:
     return lambda shot: bool(shot.leader_id) and shot.label(shot.leader_id) != name
 
 
 def test_election_is_not_reported_as_leader_or_quorum_loss(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(sessions, "ELECTION", 60)
+    monkeypatch.setattr(sessions, "ELECTION_GRACE_PERIOD", 60)
     cluster = make_cluster(tmp_path, 3)
     with contextlib.closing(cluster), watching(EndpointsProvider("test", cluster.urls)) as (session, watch):
         # The console is open while the members elect their first leader.
@@ -146,7 +146,7 @@ def test_election_is_not_reported_as_leader_or_quorum_loss(
             leader.signal(signal.SIGTERM)
             watch.until(another_leads(leader.name), since=began)
             assert leader.process is not None
-            leader.process.wait(patience(30))
+            leader.process.wait(scaled_timeout(30))
             leader.start()
             cluster.wait_healthy()
             watch.until(settled(3), since=time.monotonic())

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.events import Severity, between
 from etcdtui.model.findings import findings
 from etcdtui.model.fleet import Condition, summarize
@@ -20,7 +20,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines
 from tests.model import build
 from tests.providers.local.support import wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd
 
 RUN_STATES = {
@@ -47,7 +47,7 @@ class Watched:
             self.file.mark(earlier, StepStatus.DONE)
         self.file.mark(index, StepStatus.RUNNING)
 
-    def poll(self, nodes: str) -> ClusterSnapshot:
+    def poll(self, nodes: str) -> ClusterState:
         now, numbered = next(self._clock), list(enumerate(nodes, 1))
         readings = [
             build.up(n, int(letter == "u"), now) if letter in "ul" else build.down(n, at=now)
@@ -57,7 +57,7 @@ class Watched:
         return self.work.mark(replace(polled, taken_at=now))
 
 
-def problems(snapshot: ClusterSnapshot) -> str:
+def problems(snapshot: ClusterState) -> str:
     return "; ".join(
         finding.message
         for finding in findings(snapshot)
@@ -65,7 +65,7 @@ def problems(snapshot: ClusterSnapshot) -> str:
     )
 
 
-def header(snapshot: ClusterSnapshot) -> str:
+def header(snapshot: ClusterState) -> str:
     return "".join(span.text for span in header_lines(snapshot, False, 120, tour=())[1])
 
 
@@ -157,8 +157,10 @@ def test_launch_of_a_local_cluster_is_not_an_outage(tmp_path: Path) -> None:
 def test_real_plans_raise_no_warning_in_another_session(tmp_path: Path) -> None:
     """The watching session stands for a recorder: it knows the plans only from their files."""
     provider = open_demo(tmp_path / "demo", nodes=1, binary=etcd())
-    actor, watcher = (Session(provider, profile="demo", refresh=0.1, timeout=patience(5)) for _ in range(2))
-    polls: list[ClusterSnapshot] = []
+    actor, watcher = (
+        Session(provider, profile="demo", refresh=0.1, timeout=scaled_timeout(5)) for _ in range(2)
+    )
+    polls: list[ClusterState] = []
     try:
         watcher.watch_plans()
         for session in (actor, watcher):

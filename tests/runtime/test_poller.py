@@ -17,7 +17,7 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import TOO_BUSY, Poller
@@ -25,7 +25,7 @@ from etcdtui.runtime.worker import spawn
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled, state_of
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 
@@ -165,7 +165,7 @@ def test_hanging_request_does_not_delay_other_members(cluster: EtcdCluster) -> N
         since = time.monotonic() + 0.2
         try:
 
-            def others_read(shot: ClusterSnapshot) -> bool:
+            def others_read(shot: ClusterState) -> bool:
                 # The frozen member's request hangs for a minute. The others must be polled after it started.
                 late = [r.reading.answered_at or 0 for r in shot.rows if r.name != frozen.name]
                 return len(late) == 2 and min(late) > since
@@ -220,7 +220,7 @@ def test_member_list_is_not_reread_while_the_cluster_is_idle(tmp_path: Path) -> 
     with running(tmp_path, 1) as cluster, polling(cluster.urls, refresh=0.1) as (_, watch):
         watch.until(settled(1))
 
-        def rested(_: ClusterSnapshot) -> bool:
+        def rested(_: ClusterState) -> bool:
             # Ten snapshots share the same object, so the member list was not read again.
             last = [shot.members for _, shot in watch.seen[-10:]]
             return len(last) == 10 and all(members is last[0] for members in last)
@@ -251,5 +251,5 @@ def test_close_does_not_wait_for_an_unresponsive_member(tmp_path: Path) -> None:
         poller.refresh_now()
         began = time.monotonic()
         poller.close()
-        assert time.monotonic() - began < patience(5)
+        assert time.monotonic() - began < scaled_timeout(5)
         cluster.procs[0].thaw()

@@ -20,7 +20,7 @@ from etcdtui.runtime.prometheus import Prometheus
 from tests.providers.local.support import wait_until
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import EtcdCluster, free_ports, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing
 from tests.support.writer import Writer
 
@@ -43,7 +43,7 @@ def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
         yield f"http://127.0.0.1:{port}"
     finally:
         process.kill()
-        process.wait(patience(10))
+        process.wait(scaled_timeout(10))
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 from etcdtui.ui.finding_lines import finding_lines
 from etcdtui.ui.headline import headline
 from tests.ops.test_remedies import Endpoints
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.scripted import IDS, healthy
 
 
@@ -27,7 +27,7 @@ def test_header_drops_a_remedy_that_the_planner_refuses():
     corrupt = replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),))
     for state in (healthy(), corrupt, replace(corrupt, seq=99)):
         watcher.update(state)
-    shown = replace(corrupt, refused_remedies=refused.get(timeout=patience(10)))
+    shown = replace(corrupt, refused_remedies=refused.get(timeout=scaled_timeout(10)))
     watcher.close()
     assert planned == [corrupt]
     assert (headline(corrupt).remedy, headline(shown).remedy) == ("replace-member", "")

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import GuardRefused, PlanStale, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.events import Event
 from etcdtui.model.quorum import quorum_status
 from etcdtui.ops.engine.audit import AuditLog
@@ -27,7 +27,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd
 
 QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
@@ -55,7 +55,7 @@ def opened(provider: object, root: Path, **options: object) -> Iterator[tuple[Se
         session.close()
 
 
-def ready(count: int) -> Callable[[ClusterSnapshot], bool]:
+def ready(count: int) -> Callable[[ClusterState], bool]:
     """Return a condition that is true once all members respond and all nodes are listed."""
     return lambda shot: settled(count)(shot) and len(shot.nodes) == count
 
@@ -74,7 +74,7 @@ def local(tmp_path: Path) -> Iterator[LocalProvider]:
         provider.shutdown(everything=True)
 
 
-def row_named(shot: ClusterSnapshot, name: str) -> Any:
+def row_named(shot: ClusterState, name: str) -> Any:
     row = shot.find(name)
     assert row is not None
     return row
@@ -128,7 +128,7 @@ def test_election_after_killing_the_leader_appears_in_the_timeline(
         result = session.execute(session.prepare("kill-node", leader))
         assert result.outcome is Outcome.DONE, result.message
 
-        def ended(shot: ClusterSnapshot) -> bool:
+        def ended(shot: ClusterState) -> bool:
             row = row_named(shot, leader.name)
             return row.state is State.DOWN and row.node.run_state.value in ("failed", "stopped")
 
@@ -268,7 +268,7 @@ def watched(url: str) -> Iterator[None]:
         yield
     finally:
         watcher.kill()
-        watcher.wait(patience(10))
+        watcher.wait(scaled_timeout(10))
 
 
 def test_unreadable_plan_store_is_reported_and_polling_continues(

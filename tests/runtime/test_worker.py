@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.runtime.worker import Worker
 from tests.providers.local.support import wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 @pytest.fixture(autouse=True)
@@ -29,7 +29,7 @@ def test_no_wake_is_lost() -> None:
     worker = Worker(lambda: None, pytest.fail, done=lambda _: done.release())
     for number in range(5000):
         worker.wake(again=True)
-        assert done.acquire(timeout=patience(20)), f"wake {number} was lost"
+        assert done.acquire(timeout=scaled_timeout(20)), f"wake {number} was lost"
     worker.close()
 
 

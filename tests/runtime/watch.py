@@ -6,27 +6,27 @@ import threading
 import time
 from collections.abc import Callable
 
-from etcdtui.model.cluster import ClusterSnapshot, State
-from tests.support.patience import patience
+from etcdtui.model.cluster import ClusterState, State
+from tests.support.patience import scaled_timeout
 
 
 class Watch:
     """Collects snapshots and lets a test wait for the first one that satisfies a condition."""
 
     def __init__(self) -> None:
-        self.seen: list[tuple[float, ClusterSnapshot]] = []
+        self.seen: list[tuple[float, ClusterState]] = []
         self._cv = threading.Condition()
 
-    def __call__(self, snapshot: ClusterSnapshot) -> None:
+    def __call__(self, snapshot: ClusterState) -> None:
         with self._cv:
             self.seen.append((time.monotonic(), snapshot))
             self._cv.notify_all()
 
     def until(
-        self, test: Callable[[ClusterSnapshot], bool], timeout: float = 25, since: float = 0
-    ) -> tuple[float, ClusterSnapshot]:
+        self, test: Callable[[ClusterState], bool], timeout: float = 25, since: float = 0
+    ) -> tuple[float, ClusterState]:
         """Wait for the first matching snapshot published after `since`. Returns its time and the snapshot."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         with self._cv:
             while True:
                 for at, snapshot in self.seen:
@@ -42,10 +42,10 @@ class Watch:
                 self._cv.wait(left)
 
 
-def settled(count: int) -> Callable[[ClusterSnapshot], bool]:
+def settled(count: int) -> Callable[[ClusterState], bool]:
     """Return a condition that is true when all `count` members respond and agree on a leader."""
 
-    def test(snapshot: ClusterSnapshot) -> bool:
+    def test(snapshot: ClusterState) -> bool:
         leaders = {s.leader for s in snapshot.answers}
         return (
             snapshot.members_known
@@ -58,6 +58,6 @@ def settled(count: int) -> Callable[[ClusterSnapshot], bool]:
     return test
 
 
-def state_of(name: str, state: State) -> Callable[[ClusterSnapshot], bool]:
+def state_of(name: str, state: State) -> Callable[[ClusterState], bool]:
     """Return a condition that is true when the named row is in this state."""
     return lambda s: any(r.name == name and r.state is state for r in s.rows)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
 from tests.support.consoles import cluster, console, do, done, prepare, ready
@@ -44,7 +44,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path):
         assert plan.title.endswith(" from n1 (complete)")
         done(session.execute(plan))
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
-        assert session.fresh(3).answers[0].revision > BUMP
+        assert session.fresh(3).answers[0].revision > REVISION_BUMP
         assert (provider.archived("n1", plan.id) / "member/snap/db").read_bytes() == damaged
 
 

@@ -21,7 +21,7 @@ printf '%s\\n' "$said" | sed "s#{home}/\\.ssh/#$HOME/.ssh/#g"
 """
 
 
-def at_home(uid: int) -> pwd.struct_passwd:
+def getpwuid_with_test_home(uid: int) -> pwd.struct_passwd:
     """Replace `pwd.getpwuid` in tests: return the passwd entry with ``HOME`` as its home directory."""
     *start, _, shell = _getpwuid(uid)
     return pwd.struct_passwd((*start, os.environ["HOME"], shell))
@@ -38,6 +38,6 @@ def path_with_ssh(home: Path) -> str:
 
 def environment(home: Path) -> dict[str, str]:
     """Return environment variables that make an etcdtui subprocess use `home` as the home directory."""
-    text = "import pwd\nfrom tests.support.account import at_home\npwd.getpwuid = at_home\n"
+    text = "import pwd\nfrom tests.support.account import getpwuid_with_test_home\npwd.getpwuid = getpwuid_with_test_home\n"
     (home / "sitecustomize.py").write_text(text)
     return {"HOME": str(home), "PYTHONPATH": f"{home}{os.pathsep}{_ROOT}", "PATH": path_with_ssh(home)}

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.engine.runner import Progress, StepPhase, _Ended
+from etcdtui.ops.engine.runner import Progress, StepPhase, _PlanStopped
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.base import Provider
 from etcdtui.providers.local.demo import open_demo
@@ -69,7 +69,7 @@ def session_on(provider: Provider, root: Path, **options: Any) -> Iterator[Sessi
         session.close()
 
 
-def ready(session: Session, count: int = 3, answering: int | None = None) -> ClusterSnapshot:
+def ready(session: Session, count: int = 3, answering: int | None = None) -> ClusterState:
     """Wait until the cluster has `count` members and `answering` of them (default: all) agree on a leader."""
     shot = session.snapshot()
 
@@ -85,7 +85,7 @@ def ready(session: Session, count: int = 3, answering: int | None = None) -> Clu
     return shot
 
 
-def leads(session: Session) -> ClusterSnapshot:
+def leads(session: Session) -> ClusterState:
     """Wait until the session's snapshot has a leader, even if other members are down."""
     wait_until(
         lambda: session.snapshot().members_known and session.snapshot().leader_id is not None, "a leader"
@@ -133,7 +133,7 @@ def cut_off(session: Session, plan: Plan, steps: int, override: str | None = Non
 
     def watch(report: Progress) -> None:
         if (report.phase, report.step_index) == ("guard", steps):
-            raise _Ended(Outcome.CANCELLED, f"cancelled before step {steps + 1}")
+            raise _PlanStopped(Outcome.CANCELLED, f"cancelled before step {steps + 1}")
 
     result = session.execute(plan, override=override, progress=watch)
     assert result.outcome is Outcome.CANCELLED, result.message

@@ -17,13 +17,13 @@ from http.client import HTTPException
 from pathlib import Path
 
 from etcdtui.providers.local.ports import is_taken
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.tools import etcd as etcd_binary
 
 _WORKERS = int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))
 _WORKER = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:]) % _WORKERS
-_RANGE = range(10000 + _WORKER, 20000, _WORKERS)
+_WORKER_PORTS = range(10000 + _WORKER, 20000, _WORKERS)
 """This xdist worker's ports. They are below the ephemeral range, where an outgoing connection could take a
 port before etcd binds it, and outside the local provider's range. Workers do not share ports, so the port of
 a killed member is not given to another worker's cluster.
@@ -32,7 +32,7 @@ _used_ports: set[int] = set()
 _DEMO_PORTS_PER_WORKER = 12000 // _WORKERS
 
 
-def for_demos() -> str:
+def demo_port_range() -> str:
     """Return this worker's port range for local clusters, in the format of ``ETCDTUI_PORTS``."""
     first = 20000 + _WORKER * _DEMO_PORTS_PER_WORKER
     return f"{first}-{first + _DEMO_PORTS_PER_WORKER - 1}"
@@ -41,7 +41,7 @@ def for_demos() -> str:
 def free_ports(count: int) -> list[int]:
     """Return random free loopback ports, preferring ports that were not returned before."""
     chosen: list[int] = []
-    for port in sorted(random.sample(_RANGE, len(_RANGE)), key=_used_ports.__contains__):
+    for port in sorted(random.sample(_WORKER_PORTS, len(_WORKER_PORTS)), key=_used_ports.__contains__):
         if len(chosen) == count:
             break
         if not is_taken(port):
@@ -109,7 +109,7 @@ class Proc:
         if self.alive():
             assert self.process is not None
             self.process.kill()
-            self.process.wait(patience(10))
+            self.process.wait(scaled_timeout(10))
 
     def freeze(self) -> None:
         """Send SIGSTOP and wait until every thread has stopped."""
@@ -123,7 +123,7 @@ def freeze(pid: int) -> None:
     """Send SIGSTOP and wait until every thread has stopped, since signal delivery is asynchronous."""
     os.kill(pid, signal.SIGSTOP)
     tasks = Path(f"/proc/{pid}/task")
-    deadline = time.monotonic() + patience(10)
+    deadline = time.monotonic() + scaled_timeout(10)
     while tasks.is_dir() and time.monotonic() < deadline:
         # A thread may exit between listing the tasks and reading their state.
         with contextlib.suppress(OSError):
@@ -137,7 +137,7 @@ def etcdctl(urls: Sequence[str], *args: str, version: str = CURRENT) -> str:
     """Run the real etcdctl against these endpoints and return its stdout. Raises CalledProcessError."""
     argv = [str(etcd_binary(version, "etcdctl")), "--endpoints", ",".join(urls), *args]
     env = {**{k: v for k, v in os.environ.items() if not k.startswith("ETCD")}, "ETCDCTL_API": "3"}
-    limit = patience(30)
+    limit = scaled_timeout(30)
     try:
         return subprocess.run(argv, capture_output=True, text=True, timeout=limit, env=env, check=True).stdout
     except subprocess.CalledProcessError as error:
@@ -191,7 +191,7 @@ class EtcdCluster:
         linearizable read, so every member is checked twice.
         """
         wanted = len(self.procs) if count is None else count
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         while time.monotonic() < deadline:
             if all(sum(self._healthy(p) for p in self.procs) >= wanted for _ in range(2)):
                 return
@@ -221,7 +221,7 @@ class EtcdCluster:
 
     def leader(self, timeout: float = 20) -> Proc:
         """Return the leader's process according to etcdctl, waiting for any election to finish."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         while time.monotonic() < deadline:
             alive = {p.client_url: p for p in self.procs if p.alive()}
             found = json.loads(self.etcdctl("endpoint", "status", "-w", "json", endpoints=list(alive)))
@@ -245,11 +245,11 @@ class EtcdCluster:
         change_members(run, *args)
 
 
-REFUSED = ("unhealthy cluster", "no leader")
+NOT_APPLIED_ERRORS = ("unhealthy cluster", "no leader")
 """Errors after which the change was not applied. etcd rejects membership changes for 5 s after a peer
 connection breaks, and it briefly counts a killed member as active.
 """
-UNKNOWN = ("deadline exceeded", "request timed out", "leader changed", "code = Unavailable")
+UNKNOWN_OUTCOME_ERRORS = ("deadline exceeded", "request timed out", "leader changed", "code = Unavailable")
 """Errors after which the change may have been applied: the proposal or its response was lost."""
 ALREADY_APPLIED_ERRORS = ("member not found", "Peer URLs already exists")
 """Errors from retrying a removal or addition that was already applied."""
@@ -261,7 +261,7 @@ def change_members(run: Callable[..., str], *args: str, timeout: float = 30) -> 
     Args:
         run: runs etcdctl against the current members.
     """
-    deadline, unknown = time.monotonic() + patience(timeout), False
+    deadline, unknown = time.monotonic() + scaled_timeout(timeout), False
     while True:
         try:
             run("member", *args)
@@ -271,9 +271,11 @@ def change_members(run: Callable[..., str], *args: str, timeout: float = 30) -> 
                 unknown and _stderr_contains(error, *ALREADY_APPLIED_ERRORS)
             ):
                 return
-            if time.monotonic() > deadline or not _stderr_contains(error, *REFUSED, *UNKNOWN):
+            if time.monotonic() > deadline or not _stderr_contains(
+                error, *NOT_APPLIED_ERRORS, *UNKNOWN_OUTCOME_ERRORS
+            ):
                 raise
-            unknown = unknown or _stderr_contains(error, *UNKNOWN)
+            unknown = unknown or _stderr_contains(error, *UNKNOWN_OUTCOME_ERRORS)
             time.sleep(0.2)
         else:
             return

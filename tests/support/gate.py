@@ -67,13 +67,13 @@ class Gate:
         """Close all open connections, but keep accepting new ones."""
         with self._lock:
             for each in list(self._peers):
-                self._end(each)
+                self._close_pair(each)
 
     def forget(self) -> None:
         """Stop forwarding on open connections without closing them, like a NAT router that lost its state."""
         with self._lock:
             for each in self._peers:
-                self._listen(each, 0)
+                self._set_events(each, 0)
             self._forgotten += self._peers
             self._peers.clear()
 
@@ -92,14 +92,14 @@ class Gate:
         while not self._closed:
             with self._lock:
                 if listening is not self._listener:
-                    listening = self._watch(listening)
+                    listening = self._register_listener(listening)
             for key, events in self._selector.select(0.05):
                 with self._lock:
                     self._serve(key.fileobj, events)  # type: ignore[arg-type]
             while self._silent and not self._closed:
                 threading.Event().wait(0.02)
 
-    def _watch(self, before: socket.socket | None) -> socket.socket | None:
+    def _register_listener(self, before: socket.socket | None) -> socket.socket | None:
         """Register the current listener with the selector in place of the previous one."""
         if before is not None:
             with contextlib.suppress(KeyError, ValueError):
@@ -113,14 +113,14 @@ class Gate:
         if ready is self._listener:
             # The listener may have been closed since select() returned, or the upstream connect may fail.
             with contextlib.suppress(OSError):
-                self._take(ready.accept()[0])
+                self._connect_upstream(ready.accept()[0])
         elif ready in self._peers:
             try:
-                self._carry(ready, events)
+                self._forward(ready, events)
             except OSError:
-                self._end(ready)
+                self._close_pair(ready)
 
-    def _take(self, near: socket.socket) -> None:
+    def _connect_upstream(self, near: socket.socket) -> None:
         try:
             far = socket.create_connection(self._address)
         except OSError:
@@ -130,15 +130,15 @@ class Gate:
         for each in (near, far):
             each.setblocking(False)
             self._unsent[each] = b""
-            self._listen(each, selectors.EVENT_READ)
+            self._set_events(each, selectors.EVENT_READ)
 
-    def _carry(self, one: socket.socket, events: int) -> None:
+    def _forward(self, one: socket.socket, events: int) -> None:
         """Forward data without blocking, so that a slow reader stalls only its own connection."""
         other = self._peers[one]
         if events & selectors.EVENT_READ:
             self._unsent[other] = one.recv(CHUNK)
             if not self._unsent[other]:
-                self._end(one)
+                self._close_pair(one)
                 return
         for each in (one, other):
             if data := self._unsent[each]:
@@ -146,9 +146,9 @@ class Gate:
                     self._unsent[each] = data[each.send(data) :]
         for each, its in ((one, other), (other, one)):
             hears = 0 if self._unsent[its] else selectors.EVENT_READ
-            self._listen(each, hears | (selectors.EVENT_WRITE if self._unsent[each] else 0))
+            self._set_events(each, hears | (selectors.EVENT_WRITE if self._unsent[each] else 0))
 
-    def _listen(self, one: socket.socket, events: int) -> None:
+    def _set_events(self, one: socket.socket, events: int) -> None:
         """Set the events that the selector watches on a socket."""
         known = self._selector.get_map().get(one)
         if known is not None and known.events != events:
@@ -156,12 +156,12 @@ class Gate:
         if events and (known is None or known.events != events):
             self._selector.register(one, events)
 
-    def _end(self, one: socket.socket) -> None:
+    def _close_pair(self, one: socket.socket) -> None:
         other = self._peers.pop(one, None)
         if other is not None:
             self._peers.pop(other, None)
             for each in (one, other):
-                self._listen(each, 0)
+                self._set_events(each, 0)
                 del self._unsent[each]
                 each.close()
 

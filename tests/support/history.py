@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.runtime.history import History
 
@@ -10,7 +10,7 @@ from etcdtui.runtime.history import History
 class Written(History):
     """A `History` whose methods return only after the data is written."""
 
-    def record(self, snapshot: ClusterSnapshot) -> None:
+    def record(self, snapshot: ClusterState) -> None:
         super().record(snapshot)
         self._work.join()
 

@@ -23,7 +23,7 @@ import pytest
 import yaml
 
 from tests.labs.kube import images, settings
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing, release
 
 MANIFESTS = Path(settings.__file__).with_name("manifests")
@@ -194,7 +194,7 @@ class Place:
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 30, pause: float = 0.1) -> None:
     """Poll until `condition` is true. Raises TimeoutError."""
-    deadline = time.monotonic() + patience(timeout)
+    deadline = time.monotonic() + scaled_timeout(timeout)
     while not condition():
         if time.monotonic() > deadline:
             raise TimeoutError(f"{what}: not within {timeout} s")

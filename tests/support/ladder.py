@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from etcdtui.runtime.session import Session
 from tests.support.consoles import do, done
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import release
 from tests.support.writer import ELECTIONS, Writer
 
@@ -15,7 +15,9 @@ UPGRADE_PATH = ("3.5", "3.6", "3.7", "3.6", "3.5")
 """The versions that a 3.4 cluster moves through, in order."""
 
 
-def climb(session: Session, steps: Sequence[str] = UPGRADE_PATH, override: str | None = None) -> None:
+def follow_upgrade_path(
+    session: Session, steps: Sequence[str] = UPGRADE_PATH, override: str | None = None
+) -> None:
     """Upgrade or downgrade to each version in `steps`, and assert that all members run it."""
     for minor in steps:
         runs = {status.version for status in session.fresh(20).answers}
@@ -27,10 +29,10 @@ def climb(session: Session, steps: Sequence[str] = UPGRADE_PATH, override: str |
         assert {status.version for status in session.fresh(20).answers} == {release(minor)}
 
 
-def see_nothing_lost(writer: Writer, urls: Sequence[str] | None = None) -> None:
+def assert_no_writes_lost(writer: Writer, urls: Sequence[str] | None = None) -> None:
     """Assert that every member has every acknowledged write, and that writes paused only for elections."""
     tally = writer.verify(urls)
     print(f"{tally.acknowledged} writes, longest gap {tally.longest_gap:.2f} s")
     assert tally.lost == ()
-    assert tally.acknowledged > 100 / patience(1)
-    assert tally.longest_gap < patience(ELECTIONS)
+    assert tally.acknowledged > 100 / scaled_timeout(1)
+    assert tally.longest_gap < scaled_timeout(ELECTIONS)

@@ -26,9 +26,9 @@ class Links:
         self.cluster = cluster
         self._cut: set[frozenset[str]] = set()
         self._open: list[tuple[frozenset[str], socket.socket]] = []
-        self.servers = [self._before(proc) for proc in cluster.procs]
+        self.servers = [self._start_proxy(proc) for proc in cluster.procs]
 
-    def _before(self, proc: Proc) -> _Server:
+    def _start_proxy(self, proc: Proc) -> _Server:
         (port,) = free_ports(1)
         proc.argv[proc.argv.index("--listen-peer-urls") + 1] = f"http://127.0.0.1:{port}"
         links = self
@@ -36,13 +36,13 @@ class Links:
         class Handler(socketserver.BaseRequestHandler):
             def handle(self) -> None:
                 with contextlib.suppress(OSError, ValueError), self.request as near:
-                    links._carry(near, port, proc.name)
+                    links._forward(near, port, proc.name)
 
         server = _Server(("127.0.0.1", int(proc.peer_url.rpartition(":")[2])), Handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         return server
 
-    def _carry(self, near: socket.socket, port: int, name: str) -> None:
+    def _forward(self, near: socket.socket, port: int, name: str) -> None:
         link = frozenset((self._owner(near), name))
         self._open.append((link, near))
         if link in self._cut:

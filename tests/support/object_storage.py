@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.etcd import free_ports
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 NOWHERE = {
     "AWS_ENDPOINT_URL": "http://127.0.0.1:1",
@@ -82,7 +82,7 @@ class ObjectStorage:
                 socket.create_connection(("127.0.0.1", self.port), 1).close()
                 return
             except OSError:
-                assert time.monotonic() < began + patience(30) and self.process.poll() is None
+                assert time.monotonic() < began + scaled_timeout(30) and self.process.poll() is None
                 time.sleep(0.02)
 
     def kill(self) -> None:

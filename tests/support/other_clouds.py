@@ -30,7 +30,7 @@ import pytest
 
 from tests.support.etcd import free_ports
 from tests.support.object_storage import BUCKET, NOWHERE, SECRET, ObjectStorage
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 _ACCOUNT = "devstoreaccount1"
 _KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="
@@ -42,7 +42,7 @@ def _send(request: Request, not_yet: tuple[int, ...] = (503,)) -> None:
     began = time.monotonic()
     while True:
         try:
-            urlopen(request, timeout=patience(10)).close()
+            urlopen(request, timeout=scaled_timeout(10)).close()
             return
         except (OSError, HTTPException) as error:
             # A starting server rejects a request without reading all of it. A client that reads the response
@@ -52,7 +52,7 @@ def _send(request: Request, not_yet: tuple[int, ...] = (503,)) -> None:
                     # An earlier attempt succeeded, but its response was lost.
                     return
                 raise
-            if time.monotonic() > began + patience(30):
+            if time.monotonic() > began + scaled_timeout(30):
                 raise
             time.sleep(0.05)
 

@@ -12,7 +12,7 @@ LATEST = 20.0
 """The maximum slowdown factor, so that a hanging test still times out."""
 
 
-class Lateness:
+class CpuSlowdown:
     """Measures how many times slower the main thread recently ran than on an idle machine.
 
     The kernel counts the time that the thread was runnable but not running. Unlike the load average, this
@@ -36,10 +36,10 @@ class Lateness:
             return self._factor
 
 
-_LATENESS = Lateness()
+_LATENESS = CpuSlowdown()
 
 
-def patience(seconds: float) -> float:
+def scaled_timeout(seconds: float) -> float:
     """Scale a timeout for an idle machine by the current slowdown."""
     # A test that only waits for other processes yields no new measurement, so also use the load average.
     return seconds * max(_LATENESS.factor(), os.getloadavg()[0] / (os.cpu_count() or 1))

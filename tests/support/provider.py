@@ -14,7 +14,7 @@ import psutil
 from etcdtui.errors import EtcdError, NodeError, NotPermitted, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
 from etcdtui.model.topology import join_rows
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.providers.base import HasNodes, Provider
@@ -127,12 +127,12 @@ class DirectContext:
     read_timeout: float = READ_TIMEOUT
     """The timeout of each request. Tests with a frozen member lower it, because every poll waits for it."""
     _apis: dict[str, EtcdWriter] = field(default_factory=dict)
-    _latest: ClusterSnapshot = field(default_factory=lambda: ClusterSnapshot("lab"))
+    _latest: ClusterState = field(default_factory=lambda: ClusterState("lab"))
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         return self._latest
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         urls = list(
             dict.fromkeys([*self.provider.seeds(), *(r.endpoint for r in self._latest.rows if r.endpoint)])
         )
@@ -140,7 +140,7 @@ class DirectContext:
             readings = dict(zip(urls, pool.map(self._read, urls), strict=True))
         members, error = self._members(readings)
         nodes = self.provider.nodes() if isinstance(self.provider, HasNodes) else ()
-        self._latest = ClusterSnapshot(
+        self._latest = ClusterState(
             name=self.provider.name,
             rows=join_rows(members or self._latest.members, nodes, readings),
             members=members or self._latest.members,

@@ -18,7 +18,7 @@ import psutil
 
 from etcdtui.config.remote import SshProfile
 from tests.support.etcd import free_ports
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing
 
 USER = pwd.getpwuid(os.getuid()).pw_name
@@ -118,7 +118,7 @@ class Sshd:
         with (self.root / "log").open("ab") as log:
             argv = [programs(), "-D", "-e", "-f", str(config)]
             self.process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stderr=log, stdout=log)
-        deadline = time.monotonic() + patience(10)
+        deadline = time.monotonic() + scaled_timeout(10)
         addresses = 1 + self.more.count("ListenAddress")
         while (self.root / "log").read_text().count("listening on") < addresses:
             if time.monotonic() > deadline or self.process.poll() is not None:
@@ -136,7 +136,7 @@ class Sshd:
         if self.process is None:
             return
         _end(psutil.Process(self.process.pid))
-        self.process.wait(patience(10))
+        self.process.wait(scaled_timeout(10))
         self.process = None
         (self.root / "log").replace(self.root / "log.before")
 

@@ -20,7 +20,7 @@ import psutil
 
 from etcdtui.etcd.sockets import PREFIX
 from tests.support import tools
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 SIZES = ((80, 24), (120, 36), (200, 50))
 
@@ -76,7 +76,7 @@ class Console:
 
     def wait_for(self, pattern: str, timeout: float = 30) -> None:
         """Wait until the screen matches. The raw output may never match: only changed cells are written."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         while self.lacking([re.compile(pattern)]):
             assert time.monotonic() < deadline, f"{pattern!r} is not shown:\n{self.picture}"
             time.sleep(0.1)
@@ -112,7 +112,7 @@ class Console:
 
     def exit_code(self) -> int:
         """Wait for the process, which outlives its terminal. Return its exit code or negated signal."""
-        deadline = time.monotonic() + patience(10)
+        deadline = time.monotonic() + scaled_timeout(10)
         # tmux can miss a SIGCHLD. Running another child makes it reap all of them.
         asked = ("run-shell", "true", ";", "display-message", "-p", "#{pane_dead_status}-#{pane_dead_signal}")
         while not (code := self._tmux(*asked).strip().rstrip("-")):

@@ -14,7 +14,7 @@ from typing import NoReturn
 import pytest
 
 from etcdtui.model.versions import Version, known_issues, parse_version, version_key
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.releases import BUILT, FOLDER, USUAL
 
 OLD = "3.4"
@@ -33,7 +33,7 @@ def _version(binary: Path) -> str:
     ask = "--version" if binary.name == "etcd" else "version"
     env = {**os.environ, "ETCDCTL_API": "3"}
     done = subprocess.run(
-        [binary, ask], capture_output=True, text=True, timeout=patience(30), env=env, check=False
+        [binary, ask], capture_output=True, text=True, timeout=scaled_timeout(30), env=env, check=False
     )
     found = re.search(r"(?:etcd|etcdctl|etcdutl)\s+[Vv]ersion:\s*(\d+\.\d+\.\d+)", done.stdout)
     return found.group(1) if found else ""

@@ -14,7 +14,7 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 PREFIX = b"writer/"
 PUT_TIMEOUT = 1.0
@@ -105,14 +105,14 @@ class Writer:
         """Wait until `more` additional writes are acknowledged. Raises TimeoutError."""
         with self._progress:
             goal = self.count + more
-            if not self._progress.wait_for(lambda: self.count >= goal, patience(timeout)):
+            if not self._progress.wait_for(lambda: self.count >= goal, scaled_timeout(timeout)):
                 raise TimeoutError(f"{more} writes not acknowledged in {timeout:g} s: {self.errors[-3:]}")
 
     def stop(self) -> None:
         """Stop writing. Idempotent."""
         self._stop.set()
         if self._thread.ident is not None:
-            self._thread.join(patience(10))
+            self._thread.join(scaled_timeout(10))
         for api in self._apis.values():
             api.close()
         self._apis.clear()
@@ -134,7 +134,7 @@ class Writer:
 
     def _read(self, url: str, timeout: float) -> dict[bytes, bytes]:
         """Return an endpoint's keys and values. Like etcd's own client, retry reads during an election."""
-        api, deadline = self._reach(url), time.monotonic() + patience(timeout)
+        api, deadline = self._reach(url), time.monotonic() + scaled_timeout(timeout)
         try:
             while True:
                 try:

@@ -9,14 +9,14 @@ import time
 from dataclasses import replace
 
 from etcdtui.config.profiles import OwnCommand, UiSettings
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.runtime.console_signals import handle_signals
 from etcdtui.ui.app import EtcdtuiApp, run_console
 from tests.ui.scripted import SCENES, ScriptedSession, interrupted
 
 
-def bumped(old: ClusterSnapshot, by: int) -> ClusterSnapshot:
+def bumped(old: ClusterState, by: int) -> ClusterState:
     """Return the snapshot with the first member's raft index increased."""
     first, *rest = old.rows
     assert first.reading.status is not None

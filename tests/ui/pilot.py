@@ -10,7 +10,7 @@ from typing import Any
 from textual.pilot import Pilot
 
 from etcdtui.ui.app import EtcdtuiApp
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.scripted import ScriptedSession
 
 SIZES = [(80, 24), (120, 36), (200, 50)]
@@ -39,7 +39,7 @@ async def console(
 
 async def until(pilot: Pilot[int], condition: Callable[[], object], timeout: float = 20) -> None:
     """Run the console until the condition is true."""
-    deadline = time.monotonic() + patience(timeout)
+    deadline = time.monotonic() + scaled_timeout(timeout)
     while not condition():
         if time.monotonic() > deadline:
             raise TimeoutError(f"not in {timeout}s:\n{screen_text(pilot.app)}")  # type: ignore[arg-type]

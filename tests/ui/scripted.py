@@ -13,7 +13,7 @@ from typing import Any
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import (
     Alarm,
-    ClusterSnapshot,
+    ClusterState,
     EndpointRow,
     EndpointStatus,
     Member,
@@ -31,11 +31,11 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.ops.engine.store import Owner, StepState, StepStatus, StoredPlan
-from etcdtui.providers.base import Logged
+from etcdtui.providers.base import HasLogs
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 CLUSTER = 0xCDF818194E3A8C32
 IDS = (0x8211F1D0F64F3269, 0x91BC3C398FB3C146, 0xFD422379FDA50E48, 0xA8266ECF031671F3, 0x6E3BD23AE5F1EAE0)
@@ -61,7 +61,7 @@ class Ep:
     applied: int | None = None
 
 
-def snapshot(eps: Sequence[Ep], *, known: bool = True, name: str = "demo", **fields: Any) -> ClusterSnapshot:
+def snapshot(eps: Sequence[Ep], *, known: bool = True, name: str = "demo", **fields: Any) -> ClusterState:
     """Build a cluster snapshot from these endpoints."""
     leader = next((IDS[i] for i, e in enumerate(eps) if e.state is State.LEADER), 0)
     rows = []
@@ -86,34 +86,34 @@ def snapshot(eps: Sequence[Ep], *, known: bool = True, name: str = "demo", **fie
         rows.append(EndpointRow(url, reading, member if known else None, node))
     members = tuple(r.member for r in rows if r.member) if known else ()
     values: dict[str, Any] = {"alarms": (), "taken_at": 100.2, "wall_time": NOW}
-    return ClusterSnapshot(name, tuple(rows), members, known, **{**values, **fields})
+    return ClusterState(name, tuple(rows), members, known, **{**values, **fields})
 
 
 REFUSED = "connection refused: nothing listens on 127.0.0.1:12379"
 
 
-def healthy(n: int = 3, **fields: Any) -> ClusterSnapshot:
+def healthy(n: int = 3, **fields: Any) -> ClusterState:
     """Return a healthy cluster with n1 as the leader."""
     return snapshot([Ep(f"n{i + 1}", State.LEADER if i == 0 else State.FOLLOWER) for i in range(n)], **fields)
 
 
-def leader_killed() -> ClusterSnapshot:
+def leader_killed() -> ClusterState:
     dead = Ep("n1", State.DOWN, reason=REFUSED, run=RunState.FAILED)
     return snapshot([dead, Ep("n2", State.LEADER, term=5), Ep("n3", term=5)])
 
 
-def quorum_lost() -> ClusterSnapshot:
+def quorum_lost() -> ClusterState:
     dead = [Ep(n, State.DOWN, reason=REFUSED, run=RunState.FAILED) for n in ("n1", "n2")]
     return snapshot([*dead, Ep("n3", leaderless=True, errors=("etcdserver: no leader",))])
 
 
-def with_learner() -> ClusterSnapshot:
+def with_learner() -> ClusterState:
     return snapshot(
         [Ep("n1", State.LEADER), Ep("n2"), Ep("n3"), Ep("n4", State.LEARNER, learner=True, index=1200)]
     )
 
 
-def nospace() -> ClusterSnapshot:
+def nospace() -> ClusterState:
     errors = (f"memberID:{IDS[0]} alarm:NOSPACE ",)
     eps = [
         Ep("n1", State.LEADER, errors=errors, size=2147483648),
@@ -123,14 +123,14 @@ def nospace() -> ClusterSnapshot:
     return snapshot(eps, alarms=(Alarm(IDS[0], "NOSPACE"),))
 
 
-def frozen() -> ClusterSnapshot:
+def frozen() -> ClusterState:
     cold = Ep(
         "n2", State.DOWN, reason="no answer within 1.5s: the process may be frozen", run=RunState.FROZEN
     )
     return snapshot([Ep("n1", State.LEADER), cold, Ep("n3")])
 
 
-def not_permitted() -> ClusterSnapshot:
+def not_permitted() -> ClusterState:
     reason = "permission denied: Status needs the root role"
     eps = [Ep(f"n{i}", State.NOT_PERMITTED, reason=reason, seen=False) for i in (1, 2, 3)]
     return snapshot(
@@ -138,12 +138,12 @@ def not_permitted() -> ClusterSnapshot:
     )
 
 
-def before_first() -> ClusterSnapshot:
+def before_first() -> ClusterState:
     rows = tuple(EndpointRow(f"http://127.0.0.1:{p}") for p in (12379, 12381, 12383))
-    return ClusterSnapshot("demo", rows, taken_at=100.0, wall_time=NOW)
+    return ClusterState("demo", rows, taken_at=100.0, wall_time=NOW)
 
 
-def newer() -> ClusterSnapshot:
+def newer() -> ClusterState:
     """Return a 3.6 cluster that fills all sixteen columns."""
     base = healthy(3)
     rows = []
@@ -155,7 +155,7 @@ def newer() -> ClusterSnapshot:
     return replace(base, rows=tuple(rows))
 
 
-SCENES: Mapping[str, Callable[[], ClusterSnapshot]] = {
+SCENES: Mapping[str, Callable[[], ClusterState]] = {
     "healthy": healthy, "five": lambda: healthy(5), "leader_killed": leader_killed,
     "quorum_lost": quorum_lost, "learner": with_learner, "nospace": nospace, "frozen": frozen,
     "not_permitted": not_permitted,    "before_first": before_first, "newer": newer,
@@ -221,7 +221,7 @@ class ScriptedAudit(AuditLog):
 class ScriptedSession(Session):
     """A session that never contacts etcd."""
 
-    first: ClusterSnapshot
+    first: ClusterState
     read_only: bool = False
     profile: str = "demo"
     refresh: float = 1.0
@@ -233,14 +233,14 @@ class ScriptedSession(Session):
     """The audit log records."""
     report: HealthReport | None = None
     left: tuple[InterruptedPlan, ...] = ()
-    logs: Logged | None = None
+    logs: HasLogs | None = None
     history: History | None = None
     prometheus: str = ""
     waited: bool = False
 
     def __post_init__(self) -> None:
         self._latest = self.first
-        self._watchers: list[Callable[[ClusterSnapshot], None]] = []
+        self._watchers: list[Callable[[ClusterState], None]] = []
         self._listeners: list[Callable[[Event], None]] = []
         self._events = deque[Event]()
         self.started = threading.Event()
@@ -270,13 +270,13 @@ class ScriptedSession(Session):
     def watch_remedies(self) -> None:
         """All remedies count as possible."""
 
-    def attend(self, tell: Callable[[str], None] | None = None) -> None:
+    def start_background_tasks(self, tell: Callable[[str], None] | None = None) -> None:
         """Do nothing: the profile has no background tasks."""
 
     def start(self) -> None:
         self.started.set()
 
-    def subscribe(self, callback: Callable[[ClusterSnapshot], None]) -> Callable[[], None]:
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
         self._watchers.append(callback)
         return lambda: self._watchers.remove(callback)
 
@@ -284,13 +284,13 @@ class ScriptedSession(Session):
         self._listeners.append(callback)
         return lambda: self._listeners.remove(callback)
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         return self._latest
 
     def events(self) -> tuple[Event, ...]:
         return tuple(self._events)
 
-    def feed(self, new: ClusterSnapshot) -> None:
+    def feed(self, new: ClusterState) -> None:
         """Publish a new snapshot to all subscribers, as the poller would."""
         self._latest = new
         for watcher in list(self._watchers):
@@ -310,7 +310,7 @@ class ScriptedSession(Session):
 
     def check_health(
         self,
-        snapshot: ClusterSnapshot | None = None,
+        snapshot: ClusterState | None = None,
         timeout: float | None = None,
         told: Callable[[EndpointHealth], object] = bool,
     ) -> HealthReport:
@@ -318,7 +318,7 @@ class ScriptedSession(Session):
         self.health_runs += 1
         for row in self._latest.rows[:1]:
             told(EndpointHealth(row.endpoint, row.name, True, 0.0042))
-        self.health_gate.wait(patience(60))
+        self.health_gate.wait(scaled_timeout(60))
         if self.report is not None:
             return self.report
         items = tuple(
@@ -392,7 +392,7 @@ class ScriptedSession(Session):
         for n, step in enumerate(plan.steps):
             if progress:
                 progress(Progress(n, len(plan.steps), StepPhase.RUN, step.call))
-            self.run_gate.wait(patience(60))
+            self.run_gate.wait(scaled_timeout(60))
             if cancel is not None and cancel.is_set() and not self.ignores_cancel:
                 return Result(plan, Outcome.CANCELLED, "stopped before the second step", n)
         self.note(Severity.OK, f"{plan.title}: {self.outcome.value}")

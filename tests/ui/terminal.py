@@ -16,7 +16,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 def in_tmux(socket: Path, argv: Sequence[str]) -> list[str]:
@@ -99,13 +99,13 @@ class Terminal:
     def until(self, word: bytes) -> None:
         """Discard the previous output and wait until `word` is written."""
         self.output = b""
-        self.pump(patience(20), [word])
+        self.pump(scaled_timeout(20), [word])
         if word not in self.output:
             raise TimeoutError(f"{word!r} was not written: {self.output!r}")
 
     def settle(self, quiet: float = 0.6, limit: float = 20) -> None:
         """Wait until there has been no output for `quiet` seconds."""
-        deadline = time.monotonic() + patience(limit)
+        deadline = time.monotonic() + scaled_timeout(limit)
         while time.monotonic() < deadline:
             if not self.pump(quiet):
                 return
@@ -123,7 +123,7 @@ class Terminal:
         """
         self.send(line)
         got = b""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         while time.monotonic() < deadline:
             ready = select.select([self.master, self._reply], [], [], 0.2)[0]
             if self.master in ready:
@@ -143,7 +143,7 @@ class Terminal:
     def drawn(self, text: str) -> None:
         """Type keys and wait until the screen has been updated."""
         self.keys(text)
-        if not select.select([self.master], [], [], patience(20))[0]:
+        if not select.select([self.master], [], [], scaled_timeout(20))[0]:
             raise TimeoutError(f"nothing was drawn after {text!r}")
         self.settle()
 
@@ -154,7 +154,7 @@ class Terminal:
 
     def wait(self, timeout: float = 30) -> int:
         """Wait for the child to exit and return its exit code."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         while self.process.poll() is None and time.monotonic() < deadline:
             if self.master >= 0:
                 self.pump(0.05)
@@ -171,7 +171,7 @@ class Terminal:
         """Kill the child if it is still running, and close all file descriptors."""
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGKILL)
-            self.process.wait(patience(10))
+            self.process.wait(scaled_timeout(10))
         for fd in (self.master, self._command, self._reply):
             if fd >= 0:
                 os.close(fd)

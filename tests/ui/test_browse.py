@@ -13,7 +13,7 @@ from etcdtui.providers.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.browse import BrowserApp
 from tests.support.etcd import running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import screen_text, shows, until
 
 
@@ -38,7 +38,7 @@ async def test_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
             member = cluster.procs[0]
             member.signal(15)
             assert member.process is not None
-            member.process.wait(patience(30))
+            member.process.wait(scaled_timeout(30))
             member.data_dir.rename(file)
     session = Session(SnapshotProvider(SnapshotFile(file)), profile=name, read_only=True)
     app = BrowserApp(session)

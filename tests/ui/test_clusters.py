@@ -17,7 +17,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ConsolePrompter
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import screen_text, shows, until
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
@@ -87,7 +87,7 @@ async def test_cancelled_open_does_not_switch_cluster_later(
     reached, opened, open_now = threading.Event(), list[str](), fleet.open
 
     def slowly(name: str) -> Session:
-        assert name != "shop" or reached.wait(patience(30))
+        assert name != "shop" or reached.wait(scaled_timeout(30))
         session = open_now(name)
         opened.append(name)
         return session

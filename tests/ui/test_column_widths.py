@@ -14,7 +14,7 @@ from etcdtui.model.cluster import State
 from etcdtui.model.events import Event, Severity
 from etcdtui.ui.render import MEMBER_COLUMNS, fit, header_lines, status_sheet, title_lines, title_width
 from etcdtui.ui.spans import Span, cut, fitted, spread, width_of, wrapped
-from etcdtui.ui.widgets import APART, differences, index_of
+from etcdtui.ui.widgets import MIN_SKIPPED_CELLS, differences, index_of
 from tests.ui.scripted import Ep as _Ep
 from tests.ui.scripted import newer, snapshot
 
@@ -122,10 +122,10 @@ def test_line_diff_covers_every_changed_cell(one: list[tuple[str, str]], two: li
 
 
 def test_distant_changes_are_redrawn_separately() -> None:
-    one, two = ((Span(f"a{' ' * gap}b"),) for gap in (APART, APART))
-    other = (Span(f"c{' ' * APART}d"),)
+    one, two = ((Span(f"a{' ' * gap}b"),) for gap in (MIN_SKIPPED_CELLS, MIN_SKIPPED_CELLS))
+    other = (Span(f"c{' ' * MIN_SKIPPED_CELLS}d"),)
     assert differences(one, two) == []
-    assert differences(one, other) == [(0, 1), (APART + 1, APART + 2)]
+    assert differences(one, other) == [(0, 1), (MIN_SKIPPED_CELLS + 1, MIN_SKIPPED_CELLS + 2)]
 
 
 @given(st.text(max_size=30), st.integers(0, 20))

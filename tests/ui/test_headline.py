@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.model.cluster import Alarm, ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.footer import footer_line
 from etcdtui.ui.headline import headline
-from etcdtui.ui.keymap import effective
+from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.render import header_lines
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import IDS, SCENES, Ep, ScriptedSession, healthy, leader_killed, snapshot
@@ -23,12 +23,12 @@ def _down(*names: str) -> list[Ep]:
     return [Ep(name, State.DOWN, run=RunState.STOPPED) for name in names]
 
 
-def _hinted(hint: str) -> ClusterSnapshot:
+def _hinted(hint: str) -> ClusterState:
     shot = snapshot([Ep("n1", State.DOWN, reason="TLS failed", seen=False)], known=False, alarms=None)
     return replace(shot, rows=tuple(replace(r, reading=replace(r.reading, hint=hint)) for r in shot.rows))
 
 
-PROBLEMS: dict[str, tuple[ClusterSnapshot, str, str]] = {
+PROBLEMS: dict[str, tuple[ClusterState, str, str]] = {
     "a member is down": (leader_killed(), "n1 is down", "s"),
     "its name is long": (snapshot([Ep("n1", State.LEADER), Ep("n2"), *_down(LONG)]), "is down", "s"),
     "it is frozen": (SCENES["frozen"](), "n2 is frozen", "c"),
@@ -64,7 +64,7 @@ def test_headline_shows_the_problem_and_its_key(what: str, width: int) -> None:
 
 
 def test_headline_shows_an_interrupted_operation() -> None:
-    def text(shot: ClusterSnapshot) -> str:
+    def text(shot: ClusterState) -> str:
         line = header_lines(shot, False, 80, key_of=lambda remedy: remedy, interrupted="restore x.db")[1]
         return "".join(span.text for span in line)
 
@@ -75,14 +75,14 @@ def test_headline_shows_an_interrupted_operation() -> None:
 
 
 def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:
-    def footer(shot: ClusterSnapshot, width: int = 80) -> str:
-        line = footer_line(effective({}), ACTIONS, KEYS, width, headline(shot))
+    def footer(shot: ClusterState, width: int = 80) -> str:
+        line = footer_line(effective_keys({}), ACTIONS, KEYS, width, headline(shot))
         return "".join(span.text for span in line)
 
     assert footer(healthy()).startswith(" c health")
     assert footer(SCENES["nospace"]()).startswith(" N free space")
     assert footer(leader_killed()).startswith(" s start  c health")
-    line = footer_line(effective({"pause": "unbound"}), ACTIONS, KEYS | {"start-node": "unbound"}, 200)
+    line = footer_line(effective_keys({"pause": "unbound"}), ACTIONS, KEYS | {"start-node": "unbound"}, 200)
     text = "".join(span.text for span in line)
     assert "pause" not in text and " s start" not in text and "x stop" in text
     # Rare and dangerous actions are left out of the footer.

@@ -12,9 +12,9 @@ from etcdtui import paths
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, keymap_problems, shown
+from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, format_key, keymap_problems
 from etcdtui.ui.themes import available_themes, find_theme, load
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ACTIONS, ScriptedSession, healthy
 
@@ -44,7 +44,7 @@ def test_unknown_key_id_prevents_console_start() -> None:
 
 
 def test_key_names_are_displayed_in_short_form() -> None:
-    assert [shown(k) for k in ("ctrl+p", "question_mark", "plus,equals", "G")] == ["^p", "?", "+", "G"]
+    assert [format_key(k) for k in ("ctrl+p", "question_mark", "plus,equals", "G")] == ["^p", "?", "+", "G"]
 
 
 def test_keymap_and_theme_list_do_not_import_textual() -> None:
@@ -52,7 +52,7 @@ def test_keymap_and_theme_list_do_not_import_textual() -> None:
         "import sys, etcdtui.ui.keymap, etcdtui.ui.themes as t; t.available_themes();"
         "assert not {'textual', 'rich'} & set(sys.modules)"
     )
-    subprocess.run([sys.executable, "-c", code], check=True, timeout=patience(30))
+    subprocess.run([sys.executable, "-c", code], check=True, timeout=scaled_timeout(30))
 
 
 def test_bundled_themes_load_without_errors() -> None:

@@ -20,7 +20,7 @@ from etcdtui.ui.screens import action, audit, charts, columns, commands, help, m
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Timeline
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
 
@@ -52,7 +52,7 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     ),
     reports.HealthScreen: (
         lambda: reports.HealthScreen(
-            reports.known_already(healthy(), checked=True), nothing, nothing, {}, {}
+            reports.preliminary_report(healthy(), checked=True), nothing, nothing, {}, {}
         ),
         lambda p: (
             p.show_endpoint(reports.WAITING),
@@ -115,7 +115,7 @@ async def test_closing_a_panel_before_its_result_arrives_does_not_crash(
     session, gate = ScriptedSession(healthy()), threading.Event()
 
     def slow(_: object) -> Iterator[dict[str, Any]]:
-        gate.wait(patience(60))
+        gate.wait(scaled_timeout(60))
         return iter([{"time": "1"}])
 
     monkeypatch.setattr("tests.ui.scripted.ScriptedAudit.read", slow)
@@ -162,7 +162,7 @@ async def test_thread_crash_is_reported_once(monkeypatch: pytest.MonkeyPatch, tm
 
 
 async def test_stale_snapshot_shows_its_age(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(main, "OVERDUE", 0.0)
+    monkeypatch.setattr(main, "STALE_GRACE", 0.0)
     session = ScriptedSession(healthy(refresh=0.5))
     async with console(session) as (app, pilot):
         first = (await shows(app, pilot, "Not updated for")).splitlines()[0]

@@ -16,10 +16,10 @@ from etcdtui.errors import UsageError
 from etcdtui.model.log_line import read_line, stamp_of
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.log_time import parse_time
-from etcdtui.ui.logfeed import GAP, RING, TAIL, LogFeed
+from etcdtui.ui.logfeed import GAP, MAX_LOG_LINES, TAIL_LINES, LogFeed
 from etcdtui.ui.screens import log
 from etcdtui.ui.screens.log import LogScreen, LogView
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 
@@ -164,11 +164,13 @@ async def test_only_visible_lines_are_parsed_in_a_fast_growing_log(monkeypatch: 
         await until(pilot, lambda: app.screen.query(LogView))
         view = app.screen.query_one(LogView)
         for number in range(100):
-            source.more += [f"line {number}.{each} of many {'x' * 150}" for each in range(RING // 50)]
+            source.more += [
+                f"line {number}.{each} of many {'x' * 150}" for each in range(MAX_LOG_LINES // 50)
+            ]
             await handled(app, view, "j")
         view.follow(True)
-        await shows(app, pilot, f"line 99.{RING // 50 - 1} of many")
-        assert RING <= view.counts[1] < RING + 2_000
+        await shows(app, pilot, f"line 99.{MAX_LOG_LINES // 50 - 1} of many")
+        assert MAX_LOG_LINES <= view.counts[1] < MAX_LOG_LINES + 2_000
         assert 0 < read.call_count <= paint.call_count
         await pilot.press("q")
         await until(pilot, source.stopped.is_set)
@@ -204,14 +206,14 @@ class Grown(Source):
 
 
 def test_lines_written_between_tail_and_follow_appear_once_or_as_a_gap() -> None:
-    old = [f"line {n}" for n in range(TAIL)]
+    old = [f"line {n}" for n in range(TAIL_LINES)]
 
     def fed(more: int) -> list[str]:
         source = Grown(tuple(old))
-        source.come = tuple(f"line {n}" for n in range(TAIL, TAIL + more))
+        source.come = tuple(f"line {n}" for n in range(TAIL_LINES, TAIL_LINES + more))
         feed, got = LogFeed(source, "n1"), []
-        last = f"line {TAIL + more - 1}"
-        deadline = time.monotonic() + patience(20)
+        last = f"line {TAIL_LINES + more - 1}"
+        deadline = time.monotonic() + scaled_timeout(20)
         while last not in got:
             got += feed.take()
             assert time.monotonic() < deadline
@@ -219,9 +221,9 @@ def test_lines_written_between_tail_and_follow_appear_once_or_as_a_gap() -> None
         feed.close()
         return got
 
-    assert fed(7) == [f"line {n}" for n in range(TAIL + 7)]
-    torn = fed(TAIL + 7)
-    assert torn == [*old, GAP, *(f"line {n}" for n in range(TAIL + 7, 2 * TAIL + 7))]
+    assert fed(7) == [f"line {n}" for n in range(TAIL_LINES + 7)]
+    torn = fed(TAIL_LINES + 7)
+    assert torn == [*old, GAP, *(f"line {n}" for n in range(TAIL_LINES + 7, 2 * TAIL_LINES + 7))]
 
 
 class Container(Source):

@@ -14,7 +14,7 @@ import pytest
 
 from etcdtui.config.profiles import OwnCommand, UiSettings
 from etcdtui.errors import UsageError
-from etcdtui.ui.own_commands import expand, values_of
+from etcdtui.ui.own_commands import expand, placeholder_values
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import IDS, ScriptedSession, healthy
 from tests.ui.terminal import Terminal
@@ -23,7 +23,7 @@ SSH = OwnCommand("shell", "f5", ("ssh", "{host}", "journalctl -u {member}"))
 
 
 def test_placeholders_are_filled_from_the_selected_row() -> None:
-    values = values_of(healthy().rows[1], "demo", "")
+    values = placeholder_values(healthy().rows[1], "demo", "")
     assert expand(SSH, values) == ["ssh", "n2", "journalctl -u n2"]
     etcdctl = OwnCommand("status", "", ("etcdctl", "--endpoints={endpoint}", "{id}"))
     assert expand(etcdctl, values) == ["etcdctl", "--endpoints=http://127.0.0.1:12381", f"{IDS[1]:x}"]

@@ -10,13 +10,13 @@ import pytest
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import Alarm, ClusterSnapshot, State
+from etcdtui.model.cluster import Alarm, ClusterState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ui.results import shrunk
+from etcdtui.ui.results import describe_shrinkage
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.reports import HealthScreen, details, report_lines
@@ -79,15 +79,18 @@ async def test_result_message_does_not_capture_keys() -> None:
 
 
 def test_defrag_result_shows_sizes_before_and_after() -> None:
-    def sizes(*sizes: int) -> ClusterSnapshot:
+    def sizes(*sizes: int) -> ClusterState:
         first, *others = (Ep(f"n{n}", size=size) for n, size in enumerate(sizes, 1))
         return snapshot([replace(first, state=State.LEADER), *others])
 
     before = sizes(24_000_000, 24_000_000, 24_000_000)
-    assert shrunk(before, sizes(10_000_000, 10_000_000, 10_000_000)) == "24 MB -> 10 MB on each of 3 members"
+    assert (
+        describe_shrinkage(before, sizes(10_000_000, 10_000_000, 10_000_000))
+        == "24 MB -> 10 MB on each of 3 members"
+    )
     text = "24 MB -> 10 MB on n1 and n3, 24 MB -> 12 MB on n2"
-    assert shrunk(before, sizes(10_000_000, 12_000_000, 10_000_000)) == text
-    assert shrunk(before, before) == ""
+    assert describe_shrinkage(before, sizes(10_000_000, 12_000_000, 10_000_000)) == text
+    assert describe_shrinkage(before, before) == ""
 
 
 @pytest.mark.parametrize("keys", [["escape"], ["enter"]])

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from etcdtui.model.charts import CHARTS, Values
-from etcdtui.ui.plots import fit_to_data, plot, small
+from etcdtui.ui.plots import compact_chart, fit_to_data, plot
 from etcdtui.ui.screens.charts import chart_lines
 
 BLANK = "⠀"
 
 
 def test_constant_value_is_drawn_as_a_flat_line() -> None:
-    assert small([5.0, None, 5.0]) == "─ ─"
-    assert small([5e7, 6e7]) == "──" and small([0.0, 0.0]) == "──"
-    assert small([0.0, 8.0]) == "▁█"
+    assert compact_chart([5.0, None, 5.0]) == "─ ─"
+    assert compact_chart([5e7, 6e7]) == "──" and compact_chart([0.0, 0.0]) == "──"
+    assert compact_chart([0.0, 8.0]) == "▁█"
     lines = plot([5e7] * 20, 4)
     assert [line for line in lines if line.strip(BLANK)] == ["⣀" * 10]
 

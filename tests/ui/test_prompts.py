@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 
 from etcdtui.ui.prompter import ConsolePrompter
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 
@@ -80,6 +80,6 @@ async def test_console_exit_unblocks_pending_prompts() -> None:
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
         question = Question(prompter, "ask_secret", "password of ops@bastion: ")
         await shows(app, pilot, "ops@bastion")
-    question._thread.join(patience(20))
+    question._thread.join(scaled_timeout(20))
     assert question.answer is None
     assert Question(prompter, "confirm_host_key", "a", "b").answer in ("none yet", False)

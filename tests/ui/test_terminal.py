@@ -12,7 +12,7 @@ from functools import partialmethod
 import pytest
 
 from etcdtui.ui.app import EtcdtuiApp, run_console
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.scripted import ScriptedSession, healthy
 
 PROGRAM = """
@@ -61,14 +61,14 @@ def test_app_exits_after_terminal_hangup(driver: str) -> None:
             told += os.read(master, 65536)
         os.close(master)
         if driver == "robust_driver":
-            assert process.wait(patience(40)) == 7
+            assert process.wait(scaled_timeout(40)) == 7
         else:
             # Textual's own driver hangs here. Once it no longer does, `robust_driver` can be removed.
             with pytest.raises(subprocess.TimeoutExpired):
                 process.wait(3)
     finally:
         process.kill()
-        process.wait(patience(10))
+        process.wait(scaled_timeout(10))
 
 
 def test_crash_prints_no_local_variables(

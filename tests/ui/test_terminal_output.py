@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.ui.terminal import Terminal
 
 Opener = Callable[..., Terminal]
@@ -83,7 +83,7 @@ def test_blocked_terminal_does_not_prevent_exit(open_terminal: Opener, by_signal
         terminal.process.send_signal(signal.SIGTERM)
     else:
         terminal.keys("q")
-    terminal.process.wait(patience(30))
+    terminal.process.wait(scaled_timeout(30))
     terminal.pump(1)
     assert b"\x1b[?1049l" in terminal.output[-200:]
 

@@ -23,9 +23,9 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 
-DEFAULT = ("127.0.0.1:2379",)
+DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
 """etcdctl's default endpoint."""
-CONNECT = 20.0
+CONNECT_TIMEOUT = 20.0
 """Timeout in seconds for connecting to all hosts of a profile."""
 T = TypeVar("T")
 _IN_DOUBT = {
@@ -85,7 +85,7 @@ def _select(args: argparse.Namespace, default: str) -> None:
         # Ignoring this variable would select the default endpoint, which may be a different cluster.
         raise LineError("ETCDCTL_DISCOVERY_SRV is not supported: set ETCDCTL_ENDPOINTS")
     if not args.endpoints and (not default or args.cacert or args.cert or args.key or args.user):
-        args.endpoints = DEFAULT
+        args.endpoints = DEFAULT_ENDPOINTS
 
 
 class Cluster:
@@ -245,7 +245,7 @@ def opened(args: argparse.Namespace) -> Iterator[Cluster]:
     cluster = Cluster(args)
     try:
         if isinstance(cluster.provider, Connectable):
-            cluster.provider.connect(CONNECT)
+            cluster.provider.connect(CONNECT_TIMEOUT)
         yield cluster
     finally:
         cluster.close()

@@ -18,7 +18,7 @@ from etcdtui.cli.etcdctl.output import Texts, form_of, header, number, plain, sh
 from etcdtui.cli.target import read_config
 from etcdtui.errors import AlreadyDone
 from etcdtui.exit_codes import OF_OUTCOME, REFUSED
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Outcome, Plan
@@ -27,7 +27,7 @@ from etcdtui.runtime.session import Session
 
 
 @contextlib.contextmanager
-def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterSnapshot]]:
+def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
     """Open a session that can change the cluster. Raises LineError if the profile is read-only."""
     form_of(args)
     config = read_config(args)
@@ -63,7 +63,7 @@ def _member_id(words: Sequence[str]) -> int:
     return keys.integer(words[0], 16, "bad member ID arg ({}), expecting ID in Hex", BAD_ARGUMENTS)
 
 
-def _row(snapshot: ClusterSnapshot, member: int) -> EndpointRow:
+def _row(snapshot: ClusterState, member: int) -> EndpointRow:
     for row in snapshot.rows:
         if row.member_id == member:
             return row
@@ -132,7 +132,7 @@ def _add(args: argparse.Namespace, words: list[str]) -> None:
     options = {"peer_urls": args.peer_urls, "name": name, "voter": not args.learner}
     with _opened(args) as (session, _):
         _act(args, session, "add-member", None, options)
-    response = _read(args)
+    response = _member_list(args)
     urls = args.peer_urls.split(",")
     new = next(entry for entry in response.members if set(entry.peerURLs) & set(urls))
 
@@ -179,11 +179,11 @@ def _promote(args: argparse.Namespace, words: list[str]) -> None:
 
 
 def _report(args: argparse.Namespace, member_id: int, verb: str) -> None:
-    response = _read(args)
+    response = _member_list(args)
     show(args, response, lambda: [f"Member {member_id:16x} {verb} cluster {response.header.cluster_id:16x}"])
 
 
-def _read(args: argparse.Namespace) -> Any:
+def _member_list(args: argparse.Namespace) -> Any:
     with cluster.opened(args) as opened:
         return opened.ask("MemberList", linearizable=True)
 

@@ -23,13 +23,13 @@ def delegate(args: argparse.Namespace) -> int:
     form = os.environ.get("ETCDCTL_WRITE_OUT")
     if form and not any(word.startswith(("-w", "--write-out")) for word in args.rest):
         args.rest = [f"--write-out={form}", *args.rest]
-    with _local(args.rest) as rest:
+    with _with_local_files(args.rest) as rest:
         line = [str(tool[0]), *args.command.split(), *rest]
         return subprocess.run(line, env={**environ, "ETCDCTL_API": "3"}, check=False).returncode
 
 
 @contextlib.contextmanager
-def _local(words: Sequence[str]) -> Iterator[list[str]]:
+def _with_local_files(words: Sequence[str]) -> Iterator[list[str]]:
     """Yield the arguments with object storage URLs and encrypted files replaced by readable local files."""
     from etcdtui.ops.backups.address import CLOUDS
     from etcdtui.ops.backups.files import readable

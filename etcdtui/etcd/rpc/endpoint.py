@@ -18,7 +18,7 @@ from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.metrics import MetricsConnection, status_without_leader
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
-from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Published, Watch, prefix_range
+from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_range
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
 
@@ -195,7 +195,7 @@ class Endpoint:
         )
         return (response.blob for response in responses)
 
-    def metrics(self, timeout: float) -> Published:
+    def metrics(self, timeout: float) -> MetricsResponse:
         """Read /metrics, which needs no etcd user. Not thread-safe."""
         try:
             return self._metrics.read(timeout)

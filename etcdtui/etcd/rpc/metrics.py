@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
-from etcdtui.etcd.values import Published
+from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ class MetricsConnection:
         self._http = HTTPConnection("etcd")
         self._opened = 0.0
 
-    def read(self, timeout: float) -> Published:
+    def read(self, timeout: float) -> MetricsResponse:
         """Return the metrics and the certificate. Raises OSError, HTTPException or ValueError."""
         deadline = time.monotonic() + timeout
         if time.monotonic() - self._opened > RECONNECT_INTERVAL:
@@ -93,7 +93,7 @@ class MetricsConnection:
         """Close the connection; the next `read` reconnects."""
         self._http.close()
 
-    def _read(self, timeout: float, deadline: float) -> Published:
+    def _read(self, timeout: float, deadline: float) -> MetricsResponse:
         try:
             if self._http.sock is None:
                 self._http.sock = _DeadlineSocket(connect(self._target, timeout, "http/1.1", verify=True))
@@ -111,7 +111,7 @@ class MetricsConnection:
             get_certificate = getattr(self._http.sock, "getpeercert", None)
             text = _unpacked(body) if answer.getheader("Content-Encoding") == "gzip" else body
             certificate = get_certificate(binary_form=True) or b"" if get_certificate is not None else b""
-            return Published(text, certificate, answer.getheader("Date") or "")
+            return MetricsResponse(text, certificate, answer.getheader("Date") or "")
         except BaseException:
             # The unread rest of this response would be parsed as the start of the next one.
             self.close()

@@ -89,7 +89,7 @@ def _context(tls: ClientTls, protocol: str, *, verify: bool) -> ssl.SSLContext:
         context.load_default_certs()
     context.set_alpn_protocols([protocol])
     if tls.cert:
-        tls.show_in(context)
+        tls.load_into(context)
     return context
 
 

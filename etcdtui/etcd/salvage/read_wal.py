@@ -13,7 +13,7 @@ from pathlib import Path
 from etcdtui.etcd.salvage.store import Store, decode
 from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.wal import CRC, ENTRY, METADATA, RECORD_START, SNAPSHOT, STATE
-from etcdtui.model.space import SEGMENT
+from etcdtui.model.space import WAL_SEGMENT_BYTES
 
 _MAX_RECORD_BYTES = 64 << 20
 _SEARCH_BYTES = 1 << 16
@@ -48,7 +48,7 @@ def load_wal(files: Sequence[Path], store: Store) -> Wal:
                 except (ValueError, TypeError, OverflowError):
                     wal.damaged, wal.has_end = True, False
         # etcd preallocates the last file. Data that ends at a sector boundary may have been partly erased.
-        if path == files[-1] and (size < SEGMENT or end == size or end % BLOCK == 0):
+        if path == files[-1] and (size < WAL_SEGMENT_BYTES or end == size or end % BLOCK == 0):
             wal.has_end = False
     wal.has_end &= wal.committed <= wal.last
     return wal

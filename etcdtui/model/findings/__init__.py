@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import (
     availability,
@@ -31,11 +31,11 @@ from etcdtui.model.text import plural, sanitize
 
 PLANNED_WORK = "planned work"
 """The name of the finding that describes a running plan."""
-_Check = Callable[[ClusterSnapshot], Iterator[Finding]]
+_Check = Callable[[ClusterState], Iterator[Finding]]
 
 
 @lru_cache(maxsize=2)
-def findings(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+def findings(snapshot: ClusterState) -> tuple[Finding, ...]:
     """Run all checks in a fixed order. Each remedy is the first candidate not known to be refused."""
     results = combine(snapshot, (finding for check in _CHECKS for finding in check(snapshot)))
     if not snapshot.refused_remedies:
@@ -43,7 +43,7 @@ def findings(snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
     return tuple(_skip_refused(finding, snapshot.refused_remedies) for finding in results)
 
 
-def combine(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> tuple[Finding, ...]:
+def combine(snapshot: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
     """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
     linked = link_causes(dict.fromkeys(_without_planned(snapshot, results)))
     silent = {row.key for row in snapshot.rows if not row.reading.answered}
@@ -71,7 +71,7 @@ _PLANNED_FOR_CLUSTER = frozenset({"members", "quorum", "leader agreement", "numb
 """Checks that the cluster fails meanwhile."""
 
 
-def _without_planned(snapshot: ClusterSnapshot, results: Iterable[Finding]) -> Iterator[Finding]:
+def _without_planned(snapshot: ClusterState, results: Iterable[Finding]) -> Iterator[Finding]:
     """Replace the problems that a running plan causes with one line about the plan."""
     rows = {row.key for row in snapshot.rows if row.activity is not None}
     if rows:
@@ -92,7 +92,7 @@ def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
     return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=finding.remedies)
 
 
-def _voter_count(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _voter_count(snapshot: ClusterState) -> Iterator[Finding]:
     if not snapshot.members_known:
         return
     voters = sum(1 for member in snapshot.members if not member.is_learner)

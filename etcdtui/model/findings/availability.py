@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from etcdtui.model.advertised import advertises_loopback, peer_hosts
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Route, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
 from etcdtui.model.findings.metrics import peers_see
@@ -18,7 +18,7 @@ _DATA_IS_GONE = ("damaged data", "lost data")
 """The checks whose findings mean that a member can never start with its current data."""
 
 
-def leader(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def leader(snapshot: ClusterState) -> Iterator[Finding]:
     """Check that the voters agree on a leader."""
     check = "leader agreement"
     voters = [(row, status) for row, status in snapshot.answering if row.is_voter]
@@ -51,11 +51,11 @@ def leader(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok(check, f"{count}: the leader is {_label(snapshot, leader_id)} in term {term}")
 
 
-def _label(snapshot: ClusterSnapshot, member_id: int) -> str:
+def _label(snapshot: ClusterState, member_id: int) -> str:
     return sanitize(snapshot.label(member_id), 60)
 
 
-def quorum(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def quorum(snapshot: ClusterState) -> Iterator[Finding]:
     """Check that enough voters are healthy."""
     check, status = "quorum", quorum_status(snapshot)
     if status.confirmed:
@@ -75,7 +75,7 @@ def quorum(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok(check, status.sentence())
 
 
-def _quorum_lost(snapshot: ClusterSnapshot, message: str) -> Finding:
+def _quorum_lost(snapshot: ClusterState, message: str) -> Finding:
     silent = [row for row in snapshot.voters if not row.reading.answered]
     if not silent:
         return critical("quorum", message)
@@ -90,7 +90,7 @@ def _quorum_lost(snapshot: ClusterSnapshot, message: str) -> Finding:
     return critical("quorum", message, *quorum_remedies(snapshot, {}), cause=cause, manual=manual)
 
 
-def quorum_remedies(snapshot: ClusterSnapshot, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
+def quorum_remedies(snapshot: ClusterState, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
     """Return the candidates for a lost quorum: start members if that is enough, otherwise recover.
 
     Args:
@@ -114,7 +114,7 @@ def _start(row: EndpointRow) -> tuple[Remedy, ...]:
     return (Remedy("start-node", row.key),) if row.node is not None and row.node.run_state.has_ended else ()
 
 
-def members(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def members(snapshot: ClusterState) -> Iterator[Finding]:
     """Report members that do not respond."""
     check = "members"
     if snapshot.behind_proxy:
@@ -162,7 +162,7 @@ def _never_started(row: EndpointRow, member: Member) -> Finding:
     )
 
 
-def _not_responding(snapshot: ClusterSnapshot, row: EndpointRow) -> Finding:
+def _not_responding(snapshot: ClusterState, row: EndpointRow) -> Finding:
     check, name, node = "members", names([row]), row.node
     # If nothing responds, this is the cause of all other findings.
     severity = Severity.WARNING if snapshot.answers or snapshot.members_known else Severity.CRITICAL
@@ -201,7 +201,7 @@ def _inspect(row: EndpointRow) -> str:
     return f"{text}. If it is gone for good: etcdctl member remove {row.member.hex_id}"
 
 
-def learners(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def learners(snapshot: ClusterState) -> Iterator[Finding]:
     """Report learners that were not promoted."""
     waiting = [(row, row.member) for row in snapshot.rows if row.member is not None and row.member.is_learner]
     for row, member in waiting:
@@ -219,7 +219,7 @@ def learners(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok("learners", "no learners")
 
 
-def nodes(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def nodes(snapshot: ClusterState) -> Iterator[Finding]:
     """Report nodes without a member, which an interrupted change can leave behind."""
     if snapshot.provider_error:
         yield not_checked("nodes", snapshot.provider_error)
@@ -244,7 +244,7 @@ def nodes(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok("nodes", f"a member runs on each of {plural(len(snapshot.nodes), 'node')}")
 
 
-def errors(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def errors(snapshot: ClusterState) -> Iterator[Finding]:
     """Report the errors in the members' statuses. Alarms are listed there too, but have their own check."""
     reported = [(row, status, text) for row, status in snapshot.answering for text in status.errors]
     for row, status, text in reported:
@@ -257,7 +257,7 @@ def errors(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok("errors", "no member reports an error")
 
 
-def advertised(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def advertised(snapshot: ClusterState) -> Iterator[Finding]:
     """Report members on different machines that all advertise a loopback address."""
     affected = [member for member in snapshot.members if advertises_loopback(member)]
     hosts = [peer_hosts(member) for member in affected]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import DAY, CertificateFact, Role, SharedProblem, shared_problems
 from etcdtui.model.findings.base import not_checked, ok, problem
@@ -14,7 +14,7 @@ from etcdtui.model.text import plural, sanitize
 CHECK = "certificates"
 
 
-def certificates(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def certificates(snapshot: ClusterState) -> Iterator[Finding]:
     """Judge the validity periods at the time of the poll, so that an expiry needs no new handshake."""
     facts = snapshot.facts
     if facts is None:
@@ -26,7 +26,7 @@ def certificates(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok(CHECK, f"{plural(facts.certificate_count, 'certificate')} valid")
 
 
-def _finding(snapshot: ClusterSnapshot, shared: SharedProblem) -> Finding:
+def _finding(snapshot: ClusterState, shared: SharedProblem) -> Finding:
     first = shared.facts[0]
     certificate, members = first.certificate, {fact.member for fact in shared.facts}
     is_imminent = certificate is not None and not certificate.is_auto_tls

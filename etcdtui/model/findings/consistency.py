@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Route
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
@@ -23,7 +23,7 @@ _KEEP_ONE_SIDE = (
 )
 
 
-def identity(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def identity(snapshot: ClusterState) -> Iterator[Finding]:
     """Check that all endpoints are distinct, listed members of one cluster."""
     answers = [(row, status) for row in snapshot.rows if (status := row.reading.answer) is not None]
     foreign = [row for row, status in answers if not snapshot.is_ours(status)]
@@ -51,7 +51,7 @@ def identity(snapshot: ClusterSnapshot) -> Iterator[Finding]:
     yield from _unlisted(snapshot)
 
 
-def _unlisted(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _unlisted(snapshot: ClusterState) -> Iterator[Finding]:
     """Report endpoints that have this cluster's ID and their own leader, but are not in its member list."""
     if not snapshot.members_known or snapshot.members_error:
         return
@@ -69,7 +69,7 @@ def _unlisted(snapshot: ClusterSnapshot) -> Iterator[Finding]:
 
 
 def compare_member_lists(
-    snapshot: ClusterSnapshot, lists: Mapping[str, Collection[Member]]
+    snapshot: ClusterState, lists: Mapping[str, Collection[Member]]
 ) -> Iterator[Finding]:
     """Report members whose member lists differ.
 
@@ -94,7 +94,7 @@ def compare_member_lists(
         yield critical("membership", text, manual=_KEEP_ONE_SIDE)
 
 
-def revisions(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def revisions(snapshot: ClusterState) -> Iterator[Finding]:
     """Report members with different revisions at the same raft index. The poller has ruled out a race."""
     if not snapshot.revision_gaps:
         if snapshot.behind_proxy or any(row.reading.route is Route.HIDDEN for row in snapshot.rows):
@@ -112,7 +112,7 @@ def revisions(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield _diverged(text, snapshot.row_of_member(behind) if majority else None)
 
 
-def compare_hashes(snapshot: ClusterSnapshot, revision: int, hashes: Mapping[str, int]) -> Finding:
+def compare_hashes(snapshot: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
     """Return the result of comparing the voters' data.
 
     Args:
@@ -154,7 +154,7 @@ def replace_manually(row: EndpointRow) -> str:
     )
 
 
-def lag(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def lag(snapshot: ClusterState) -> Iterator[Finding]:
     """Report members that are behind in the raft log."""
     check, results = "index lag", []
     newest = max((status.raft_index for status in snapshot.answers), default=0)

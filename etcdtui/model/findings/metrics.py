@@ -8,11 +8,11 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Sequence
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.measures import QUARTER, SLOW_COMMIT, SLOW_FSYNC, Measures
+from etcdtui.model.measures import SLOW_COMMIT_THRESHOLD, SLOW_FSYNC_THRESHOLD, TREND_WINDOW, Measures
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 
 MAX_AGE = 30.0
@@ -31,7 +31,7 @@ SLOW_WATCHERS = 100
 MEMORY_SHARE = 0.9
 MAX_CLOCK_DRIFT = 1.0
 """The clock difference in seconds at which etcd logs a warning."""
-SETTLED = 5.0
+PEER_CONNECT_GRACE = 5.0
 """Seconds that two members must have been running before a missing connection between them is reported."""
 PEER_TIMEOUT = 7.0
 """Seconds until a member has noticed that a peer is gone: etcd's read timeout of 5 s, and a margin."""
@@ -39,7 +39,7 @@ QUOTA_HORIZON = 4 * 3600.0
 """Warn if the quota will be reached within this many seconds."""
 
 
-def performance(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def performance(snapshot: ClusterState) -> Iterator[Finding]:
     """Check the metrics of all members. Yields nothing if metrics were not requested."""
     measured = tuple(_measured(snapshot))
     results = [
@@ -66,7 +66,7 @@ def _is_own(row: EndpointRow, measures: Measures) -> bool:
     return measures.member in ("", row.key)
 
 
-def _measured(snapshot: ClusterSnapshot) -> Iterator[tuple[EndpointRow, Measures]]:
+def _measured(snapshot: ClusterState) -> Iterator[tuple[EndpointRow, Measures]]:
     for row in snapshot.rows:
         stats = snapshot.measures.get(row.endpoint)
         if (
@@ -78,7 +78,7 @@ def _measured(snapshot: ClusterSnapshot) -> Iterator[tuple[EndpointRow, Measures
             yield row, stats
 
 
-def peers_see(snapshot: ClusterSnapshot, row: EndpointRow) -> bool | None:
+def peers_see(snapshot: ClusterState, row: EndpointRow) -> bool | None:
     """Return whether other members are connected to a member that does not respond; None if unknown."""
     # Peers need a few seconds to notice that a connection is dead.
     since = max(snapshot.taken_at - MAX_AGE, (row.reading.answered_at or -math.inf) + PEER_TIMEOUT)
@@ -89,14 +89,16 @@ def peers_see(snapshot: ClusterSnapshot, row: EndpointRow) -> bool | None:
     ]
     if any(row.key in connected for _, connected in views):
         return True
-    settled = any(snapshot.wall_time - (measures.started or math.inf) > SETTLED for measures, _ in views)
+    settled = any(
+        snapshot.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE for measures, _ in views
+    )
     return False if settled else None
 
 
-def _disk(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _disk(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for (slow, total), within, what, limit in (
-        (stats.slow_fsyncs, stats.fsync, "WAL fsyncs", SLOW_FSYNC),
-        (stats.slow_commits, stats.commit, "backend commits", SLOW_COMMIT),
+        (stats.slow_fsyncs, stats.fsync, "WAL fsyncs", SLOW_FSYNC_THRESHOLD),
+        (stats.slow_commits, stats.commit, "backend commits", SLOW_COMMIT_THRESHOLD),
     ):
         if within is not None and slow >= MIN_SLOW_WRITES and slow * 100 >= total:
             severity = Severity.CRITICAL if within > CRITICAL_LATENCY else Severity.WARNING
@@ -104,7 +106,7 @@ def _disk(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Fin
             yield Finding("disk latency", severity, text)
 
 
-def _up_for(snapshot: ClusterSnapshot, row: EndpointRow) -> float:
+def _up_for(snapshot: ClusterState, row: EndpointRow) -> float:
     """Return a member's uptime. Messages that were sent while it was down are lost."""
     since = row.reading.answering_since
     return 0.0 if since is None or not row.reading.answered else snapshot.taken_at - since
@@ -123,7 +125,7 @@ def _clocks(measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Findin
         yield Finding("clocks", Severity.WARNING, text)
 
 
-def _memory(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _memory(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     limit = row.node.memory_limit if row.node is not None else None
     if limit and stats.own_memory is not None and stats.own_memory > limit * MEMORY_SHARE:
         text = (
@@ -132,12 +134,13 @@ def _memory(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[F
         yield Finding("memory", Severity.CRITICAL, f"{text}: it will be OOM-killed at the limit")
 
 
-def _links(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _links(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     """Report members that both respond but are not connected to each other."""
     running = {
         other.key: (other, measures.active_peers)
         for other, measures in _measured(snapshot)
-        if other.member is not None and snapshot.wall_time - (measures.started or math.inf) > SETTLED
+        if other.member is not None
+        and snapshot.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE
     }
     if stats.active_peers is None or row.key not in running:
         return
@@ -162,7 +165,7 @@ def _links(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iter
             yield Finding("network", Severity.CRITICAL, f"{text}: check the route to {urls}")
 
 
-def _network(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _network(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for peer, seconds in stats.round_trips.items():
         if seconds > MAX_ROUND_TRIP:
             text = f"{_name(row)}: a round trip to {_peer(snapshot, peer)} takes {seconds * 1000:.0f} ms"
@@ -180,13 +183,13 @@ def _network(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> It
             yield Finding("network", Severity.CRITICAL, text)
 
 
-def _elections(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _elections(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if row.member_id == snapshot.leader_id and stats.leader_changes >= MAX_ELECTIONS:
         text = f"the leader changed {stats.leader_changes:.0f} times in the last 15 minutes"
         yield Finding("elections", Severity.WARNING, text)
 
 
-def _requests(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _requests(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.calls >= MIN_REQUESTS and stats.failed_calls > stats.calls * FAILED_SHARE:
         text = (
             f"{_name(row)}: {stats.failed_calls:.0f} of {stats.calls:.0f} requests failed in the last minute"
@@ -194,13 +197,13 @@ def _requests(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator
         yield Finding("failed calls", Severity.WARNING, text)
 
 
-def _files(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _files(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.files and stats.max_files and stats.files > stats.max_files * FILES_SHARE:
         text = f"{_name(row)} has {stats.files:.0f} of {stats.max_files:.0f} files open"
         yield Finding("open files", Severity.WARNING, text)
 
 
-def _growth(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _growth(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.quota and stats.in_use is not None and stats.growth and stats.growth > 0:
         left = (stats.quota - stats.in_use) / stats.growth
         if 0 < left < QUOTA_HORIZON:
@@ -209,9 +212,9 @@ def _growth(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[F
             yield Finding("database size", Severity.WARNING, text, "compact")
 
 
-def _restarts(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _restarts(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     node, since = row.node, snapshot.wall_time - (stats.started or 0)
-    if node is None or not node.restarts or since > QUARTER:
+    if node is None or not node.restarts or since > TREND_WINDOW:
         return
     if "OOMKilled" in node.last_end:
         text = f"{_name(row)} ran out of memory and was killed {duration(since)} ago"
@@ -222,7 +225,7 @@ def _restarts(snapshot: ClusterSnapshot, row: EndpointRow, stats: Measures) -> I
         yield Finding("restarts", Severity.WARNING, f"{text}, {plural(node.restarts, 'time')} in total")
 
 
-def _watchers(_: ClusterSnapshot, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _watchers(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.slow_watchers and stats.slow_watchers >= SLOW_WATCHERS:
         text = f"{_name(row)}: {stats.slow_watchers:.0f} watchers are behind: their clients read too slowly"
         yield Finding("slow watchers", Severity.WARNING, text)
@@ -232,11 +235,11 @@ def _name(row: EndpointRow) -> str:
     return sanitize(row.name, 60)
 
 
-def _peer_row(snapshot: ClusterSnapshot, peer: str) -> EndpointRow | None:
+def _peer_row(snapshot: ClusterState, peer: str) -> EndpointRow | None:
     return next((row for row in snapshot.rows if row.member and row.member.hex_id == peer), None)
 
 
-def _peer(snapshot: ClusterSnapshot, peer: str) -> str:
+def _peer(snapshot: ClusterState, peer: str) -> str:
     row = _peer_row(snapshot, peer)
     return _name(row) if row is not None else sanitize(peer, 20)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, MemberSettings
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
@@ -23,7 +23,7 @@ USELESS_RETENTION_HOURS = 720
 _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
 
 
-def settings(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def settings(snapshot: ClusterState) -> Iterator[Finding]:
     """Report settings that differ between members, or with which a member does not start."""
     facts = snapshot.facts or ClusterFacts()
     problems = [
@@ -38,7 +38,7 @@ def settings(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid and agree")
 
 
-def _fatal_settings(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[Finding]:
+def _fatal_settings(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     latent: dict[str, list[str]] = {}
     for row in snapshot.rows:
         for text in facts.settings[row.name].problems if row.name in facts.settings else ():
@@ -61,7 +61,7 @@ def _fatal_settings(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[
         yield warning(CHECK, message, manual="correct that before the next restart or reboot")
 
 
-def _addresses(snapshot: ClusterSnapshot, facts: ClusterFacts) -> Iterator[Finding]:
+def _addresses(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     """Report hosts that no longer have the address that their etcd listens on."""
     rows = [row for row in snapshot.rows if row.name in facts.settings and facts.settings[row.name].moved]
     moves = {row.node.name: facts.settings[row.name].moved for row in rows if row.node is not None}
@@ -86,7 +86,7 @@ def _has_moved(row: EndpointRow) -> bool:
     return bool(row.node and row.member and not set(row.node.peer_urls) & set(row.member.peer_urls))
 
 
-def _quotas(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _quotas(snapshot: ClusterState) -> Iterator[Finding]:
     by_quota: dict[int, list[str]] = {}
     for row, space in spaces(snapshot):
         if space.quota and row.member is not None:
@@ -128,7 +128,7 @@ def _by_value(members: Mapping[str, list[str]], unit: str = "") -> str:
     return sanitize(", ".join(f"{value}{unit} ({', '.join(names)})" for value, names in members.items()), 300)
 
 
-def uncompacted_history(snapshot: ClusterSnapshot) -> tuple[int, int] | None:
+def uncompacted_history(snapshot: ClusterState) -> tuple[int, int] | None:
     """Return the last compacted revision and the number of old revisions, if those are a risk."""
     for row, space in spaces(snapshot):
         measures, status = snapshot.measures.get(row.endpoint), row.reading.answer
@@ -143,7 +143,7 @@ def uncompacted_history(snapshot: ClusterSnapshot) -> tuple[int, int] | None:
     return None
 
 
-def compaction(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def compaction(snapshot: ClusterState) -> Iterator[Finding]:
     """Report a store whose history grows because neither etcd nor Kubernetes compacts it."""
     facts = snapshot.facts
     if facts is None or facts.kubernetes_compacts:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.health import Finding, Remedy
@@ -115,14 +115,14 @@ def reported_reason(row: EndpointRow) -> str:
     return f"{row.node.detail if row.node is not None else ''}; {row.reading.reason}"
 
 
-def failures(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def failures(snapshot: ClusterState) -> Iterator[Finding]:
     """Explain the members that do not answer, from the error that their provider found in the log."""
     for row in snapshot.rows:
         if not row.reading.answered and row.node is not None:
             yield from explain(snapshot, row, reported_reason(row))
 
 
-def explain(snapshot: ClusterSnapshot, row: EndpointRow, message: str) -> Iterator[Finding]:
+def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[Finding]:
     """Yield the finding for an error of a member's etcd, if it is known or a panic."""
     failure = recognize(message)
     if failure is None:
@@ -171,14 +171,14 @@ def _quote(message: str, position: int) -> str:
     return sanitize(re.split(r"; | · ", message[start:])[0], 240)
 
 
-def _facts_are_complete(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def _facts_are_complete(snapshot: ClusterState, row: EndpointRow) -> bool:
     facts = snapshot.facts
     if facts is None or row.name not in facts.settings:
         return False
     return facts.settings[row.name].is_verified and not facts.unchecked_lines({row.name})
 
 
-def _remedies(snapshot: ClusterSnapshot, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
+def _remedies(snapshot: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
     node, member = row.node, row.member
     if failure.check == "peer URLs" and node and member and not set(node.peer_urls) & set(member.peer_urls):
         yield Remedy("update-peer-urls", row.key, (("peer_urls", ",".join(node.peer_urls)),))

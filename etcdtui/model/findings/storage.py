@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
@@ -21,7 +21,7 @@ SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 """Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""
 
 
-def disks(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def disks(snapshot: ClusterState) -> Iterator[Finding]:
     """Report data disks that are almost full."""
     # A node without a member needs no disk space.
     nodes = [row.node for row in snapshot.rows if row.node is not None and row.member is not None]
@@ -32,7 +32,7 @@ def disks(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok("disk space", "the data disks have enough free space")
 
 
-def alarms(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def alarms(snapshot: ClusterState) -> Iterator[Finding]:
     """Report active alarms, one finding for each kind."""
     if snapshot.alarms is None:
         if snapshot.answers:
@@ -64,12 +64,12 @@ def alarms(snapshot: ClusterSnapshot) -> Iterator[Finding]:
             yield critical("alarms", text, Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
 
 
-def _were_removed(snapshot: ClusterSnapshot, member_ids: list[int]) -> bool:
+def _were_removed(snapshot: ClusterState, member_ids: list[int]) -> bool:
     """Return whether none of these members is listed. etcd reports 0 if it cannot name the member."""
     return snapshot.members_known and {0, *(member.id for member in snapshot.members)}.isdisjoint(member_ids)
 
 
-def _corrupt(snapshot: ClusterSnapshot, text: str, member_ids: list[int]) -> Finding:
+def _corrupt(snapshot: ClusterState, text: str, member_ids: list[int]) -> Finding:
     cause = "A member's data differs from the other members. etcd rejects reads and writes."
     disarm = "etcdctl alarm disarm"
     rows = [row for row in snapshot.rows if row.member is not None and row.member.id in member_ids]
@@ -85,7 +85,7 @@ def _corrupt(snapshot: ClusterSnapshot, text: str, member_ids: list[int]) -> Fin
     return critical("alarms", text, Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
-def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def database(snapshot: ClusterState) -> Iterator[Finding]:
     """Report databases that are near their quota or fragmented."""
     check, results, without_quota = "database size", [], []
     # Defragmenting the only member blocks the cluster, and its safety check always says so.
@@ -120,7 +120,7 @@ def database(snapshot: ClusterSnapshot) -> Iterator[Finding]:
         yield ok(check, f"{sanitize(summary(snapshot), 200)}; nothing worth defragmenting")
 
 
-def snapshots(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def snapshots(snapshot: ClusterState) -> Iterator[Finding]:
     """Check that scheduled snapshots are saved on time."""
     name, state = "snapshots", snapshot.backups
     if state is None:

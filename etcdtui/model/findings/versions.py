@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
@@ -12,7 +12,7 @@ from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import Version, first_fixed, known_issues, parse_version
 
 
-def versions(snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def versions(snapshot: ClusterState) -> Iterator[Finding]:
     """Report version skew and known issues."""
     check = "version skew"
     rows_by_version: dict[Version, list[EndpointRow]] = {}

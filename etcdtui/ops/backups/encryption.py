@@ -11,7 +11,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Write
-from etcdtui.paths import installing
+from etcdtui.paths import install_command
 from etcdtui.providers.tls import clean_pem
 from etcdtui.user_files import decode_text, read_user_file
 
@@ -24,7 +24,7 @@ def _pyrage() -> Any:
     try:
         return import_module("pyrage")
     except ImportError:
-        raise UsageError("encryption needs the package pyrage", installing("pyrage")) from None
+        raise UsageError("encryption needs the package pyrage", install_command("pyrage")) from None
 
 
 def parse_recipient(text: str) -> object:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from pathlib import Path
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.engine.guards import Answer, guard
@@ -35,7 +35,7 @@ class _Identity:
 
 
 def lineage(
-    status: SnapshotStatus, origin: Origin | None, snapshot: ClusterSnapshot, held: Mapping[str, StoredData]
+    status: SnapshotStatus, origin: Origin | None, snapshot: ClusterState, held: Mapping[str, StoredData]
 ) -> Lineage:
     """Return the relation between a snapshot's cluster and the target cluster.
 
@@ -57,7 +57,7 @@ def _of_snapshot(status: SnapshotStatus, origin: Origin | None) -> _Identity:
     return _Identity(frozenset(clusters), frozenset(dict(peers)), _urls(*(urls for _, urls in peers)))
 
 
-def _of_cluster(snapshot: ClusterSnapshot, held: Mapping[str, StoredData]) -> _Identity:
+def _of_cluster(snapshot: ClusterState, held: Mapping[str, StoredData]) -> _Identity:
     with_data = [data for data in held.values() if not data.empty]
     clusters = {data.cluster_id for data in with_data} | {snapshot.cluster_id or 0}
     peers = [peer for data in with_data for peer in data.peers]
@@ -84,7 +84,7 @@ def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Linea
 
 
 @guard("snapshot-of-cluster")
-def _snapshot_of_cluster(args: Args, _snapshot: ClusterSnapshot) -> Answer:
+def _snapshot_of_cluster(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(False, args["reason"], True)
 
@@ -97,7 +97,7 @@ def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
 
 
 def lost_writes(
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     path: Path,
     status: SnapshotStatus,
     origin: Origin | None,
@@ -122,7 +122,7 @@ def lost_writes(
     return (text, *listed, f"{path}: {status.sentence()}")
 
 
-def _behind(revision: int, snapshot: ClusterSnapshot, held: Mapping[str, StoredData]) -> str:
+def _behind(revision: int, snapshot: ClusterState, held: Mapping[str, StoredData]) -> str:
     revisions = [status.revision for status in snapshot.answers]
     now = max([*revisions, *(data.revision for data in held.values() if not data.empty)], default=None)
     if now is None:

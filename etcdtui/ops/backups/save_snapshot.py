@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from etcdtui.errors import EtcdError, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, EndpointStatus, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.backups import encryption, snapshots
@@ -26,7 +26,7 @@ _COUNT_TIMEOUT = 30.0
 _CLOCK_TIMEOUT = 2.0
 
 
-def source(snapshot: ClusterSnapshot) -> EndpointRow:
+def source(snapshot: ClusterState) -> EndpointRow:
     """Return the voter to save from: a healthy follower, else the leader, else the one with the newest data.
 
     Raises ProviderError if no voter answers.
@@ -42,7 +42,7 @@ def source(snapshot: ClusterSnapshot) -> EndpointRow:
     return min(answering, key=rank)
 
 
-def revisions_behind(snapshot: ClusterSnapshot, row: EndpointRow, saved: int | None = None) -> int | None:
+def revisions_behind(snapshot: ClusterState, row: EndpointRow, saved: int | None = None) -> int | None:
     """Return how many revisions a member is behind the cluster; None if that is unknown without quorum.
 
     Args:
@@ -68,14 +68,14 @@ def status_of(row: EndpointRow) -> EndpointStatus:
     return row.reading.status
 
 
-def path_for(snapshot: ClusterSnapshot, row: EndpointRow, directory: str | Path | None) -> Path:
+def path_for(snapshot: ClusterState, row: EndpointRow, directory: str | Path | None) -> Path:
     """Return the path for a new snapshot. Its name has the cluster ID, the time and the polled revision."""
     status = status_of(row)
     return file_for(snapshot, status.cluster_id, f"r{status.revision}", directory)
 
 
 def file_for(
-    snapshot: ClusterSnapshot, cluster_id: int | None, label: str, directory: str | Path | None
+    snapshot: ClusterState, cluster_id: int | None, label: str, directory: str | Path | None
 ) -> Path:
     """Return a path such as ``c1-20260102T030405Z-<label>-5f3a09.db``.
 
@@ -120,7 +120,7 @@ class SaveResult(NamedTuple):
 
 def save(
     api: EtcdReader,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     row: EndpointRow,
     store: SnapshotStore,
     progress: Callable[[int], None],
@@ -184,7 +184,7 @@ def _earliest_clock(api: EtcdReader) -> float:
     return now
 
 
-def save_step(snapshot: ClusterSnapshot, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
+def save_step(snapshot: ClusterState, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
     """Return the plan step that saves a snapshot of a member to a file."""
     return Step(
         verb="snapshot.save",

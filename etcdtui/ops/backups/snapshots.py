@@ -31,7 +31,7 @@ from etcdtui.etcd.storage.stream_hash import Contents
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.engine.audit import sync_directory
-from etcdtui.paths import programs
+from etcdtui.paths import find_binaries
 
 TRAILER = hashlib.sha256().digest_size
 """Bytes of the checksum at the end of a snapshot."""
@@ -433,7 +433,7 @@ def read_with_etcdutl(path: Path) -> Contents | None:
 def find() -> tuple[Path, str] | None:
     """Return path and version of the first etcdutl, else of an etcdctl with ``snapshot status``."""
     for name in ("etcdutl", "etcdctl"):
-        for path in programs(name):
+        for path in find_binaries(name):
             version = _version(path)
             # etcdctl 3.6 has no ``snapshot status`` any more (CHANGELOG-3.6).
             if version is not None and (name == "etcdutl" or (3, 4) <= version[0] < (3, 6)):

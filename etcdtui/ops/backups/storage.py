@@ -21,7 +21,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.backups import credentials, snapshots
 from etcdtui.ops.backups.address import Address, is_address, parse
 from etcdtui.ops.backups.snapshots import SnapshotError
-from etcdtui.paths import installing
+from etcdtui.paths import install_command
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -166,7 +166,7 @@ class Bucket:
             self._obstore: Any = import_module("obstore")
             self._stores: Any = import_module("obstore.store")
         except ImportError:
-            hint = installing("obstore google-crc32c")
+            hint = install_command("obstore google-crc32c")
             raise UsageError(f"{address}: object storage needs the package obstore", hint) from None
         self._errors = (self._obstore.exceptions.BaseError, OSError, ValueError)
         self._options = credentials.options_from_environment(address.cloud)

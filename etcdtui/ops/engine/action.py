@@ -12,7 +12,7 @@ from typing import Any
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
@@ -31,10 +31,10 @@ class Scope(StrEnum):
 class Request:
     """The input from which an action builds a plan."""
 
-    snapshot: ClusterSnapshot
+    snapshot: ClusterState
     provider: Provider
     row: EndpointRow | None = None
-    """The target row of a `Scope.NODE` action."""
+    """The target row of a `Scope.NODE_COLUMN_PREFIX` action."""
     options: Mapping[str, Any] = field(default_factory=dict)
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)
@@ -155,7 +155,7 @@ def make_plan(
     )
 
 
-def member_ids(snapshot: ClusterSnapshot) -> tuple[int, ...] | None:
+def member_ids(snapshot: ClusterState) -> tuple[int, ...] | None:
     """Return the sorted IDs of all members, or None if the member list is unknown."""
     return tuple(sorted(m.id for m in snapshot.members)) if snapshot.members_known else None
 

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import AuditError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 
 LOCK_TIMEOUT = 3.0
 """Timeout in seconds for acquiring the file lock from another writer."""
@@ -59,7 +59,7 @@ def who() -> dict[str, str | None]:
     }
 
 
-def members_of(snapshot: ClusterSnapshot | None) -> list[dict[str, Any]] | None:
+def members_of(snapshot: ClusterState | None) -> list[dict[str, Any]] | None:
     """Return the hex ID, name, role and state of all members; None if they are unknown."""
     if snapshot is None or not snapshot.members_known:
         return None

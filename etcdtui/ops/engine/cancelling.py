@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan, Step
 
@@ -36,7 +36,7 @@ FIRST = End(0)
 """The stopping point of a plan that has not started any step."""
 
 
-def stopped_nodes(snapshot: ClusterSnapshot) -> frozenset[str]:
+def stopped_nodes(snapshot: ClusterState) -> frozenset[str]:
     """Return the nodes that are not running. A plan need not restart nodes that were already stopped."""
     return frozenset(n.name for n in snapshot.nodes if n.run_state.has_ended)
 

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, EndpointStatus, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
 from etcdtui.model.quorum import TRANSFER_LAG, is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Answer, guard
@@ -44,7 +44,7 @@ def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]
         return {name: data for name, data in results if data is not None}
 
 
-def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterSnapshot) -> str:
+def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterState) -> str:
     """Return the reason why a step must not touch its node's data, or an empty string if it may.
 
     While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
@@ -102,13 +102,13 @@ class StartCheck:
 
 
 @guard("data-is-older")
-def _data_is_older(args: Args, _snapshot: ClusterSnapshot) -> Answer:
+def _data_is_older(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides. Args: ``node``, ``reason`` (determined at planning time)."""
     return Answer(False, args["reason"], True)
 
 
 @guard("data-is-newer")
-def _data_is_newer(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _data_is_newer(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the leader has caught up with a member. Args: ``node``, its ``raft_index``, ``reason``."""
     status = _leader_status(snapshot)
     if status is not None and status.raft_index >= args["raft_index"]:
@@ -116,12 +116,12 @@ def _data_is_newer(args: Args, snapshot: ClusterSnapshot) -> Answer:
     return Answer(False, args["reason"], True)
 
 
-def _leader_status(snapshot: ClusterSnapshot) -> EndpointStatus | None:
+def _leader_status(snapshot: ClusterState) -> EndpointStatus | None:
     row = snapshot.leader_row
     return row.reading.status if row is not None and row.reading.answered else None
 
 
-def check_removal(snapshot: ClusterSnapshot, row: EndpointRow) -> tuple[Check, ...]:
+def check_removal(snapshot: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
     """Return a guard against removing a member that was last seen with newer data than the leader has.
 
     That member may hold the only remaining copy, if the others lost their data and elected a new leader.
@@ -139,7 +139,7 @@ def check_removal(snapshot: ClusterSnapshot, row: EndpointRow) -> tuple[Check, .
     return (Check("data-is-newer", {"node": row.name, "reason": reason, "raft_index": last.raft_index}),)
 
 
-def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> StartCheck:
+def check_start(provider: Provider, snapshot: ClusterState, name: str) -> StartCheck:
     """Check whether a node can safely start as its previous member. Raises ProviderError.
 
     The check is skipped for a running node and for providers that cannot inspect data.
@@ -168,7 +168,7 @@ def check_start(provider: Provider, snapshot: ClusterSnapshot, name: str) -> Sta
     return StartCheck(name, held, f"{text}; {was}", overridable=True)
 
 
-def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck) -> StartCheck:
+def check_votes(provider: Provider, snapshot: ClusterState, check: StartCheck) -> StartCheck:
     """Add a problem to the check if this start lets nodes with missing writes elect a leader.
 
     That happens if the disks of a majority were rolled back. The check is skipped while there is a leader.
@@ -188,13 +188,13 @@ def check_votes(provider: Provider, snapshot: ClusterSnapshot, check: StartCheck
     return replace(check, problem=text, hint=hint, overridable=True)
 
 
-def quorum_to_elect(snapshot: ClusterSnapshot) -> int:
+def quorum_to_elect(snapshot: ClusterState) -> int:
     """Return the number of votes needed to elect a leader. Without a member list, all nodes are counted."""
     return quorum_of(len(snapshot.voters if snapshot.members_known else snapshot.nodes))
 
 
 def data_without_leader(
-    provider: Provider, snapshot: ClusterSnapshot, known: Mapping[str, StoredData]
+    provider: Provider, snapshot: ClusterState, known: Mapping[str, StoredData]
 ) -> dict[str, StoredData]:
     """Return the data of every voter's node, taken from `known`, else its disk, else its etcd status."""
     rows = [row for row in snapshot.rows if row.node and (row.is_voter or not snapshot.members_known)]
@@ -211,7 +211,7 @@ def data_without_leader(
     return {name: held[name] for name in names if name in held}
 
 
-def _is_outdated(snapshot: ClusterSnapshot, last: LastSeen) -> bool:
+def _is_outdated(snapshot: ClusterState, last: LastSeen) -> bool:
     """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a recreation.
 
     This is detectable because the leader's raft index never decreases within one cluster.
@@ -221,7 +221,7 @@ def _is_outdated(snapshot: ClusterSnapshot, last: LastSeen) -> bool:
 
 
 def _check_empty(
-    provider: DataInspectable, snapshot: ClusterSnapshot, node: Node, held: StoredData
+    provider: DataInspectable, snapshot: ClusterState, node: Node, held: StoredData
 ) -> StartCheck:
     """Check whether a node without data may start. It may only if it has certainly never run."""
     name = sanitize(node.name)
@@ -250,7 +250,7 @@ def _check_empty(
 
 
 def _data_of_others(
-    provider: DataInspectable, snapshot: ClusterSnapshot, node: Node
+    provider: DataInspectable, snapshot: ClusterState, node: Node
 ) -> tuple[dict[str, StoredData], list[str]]:
     """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
     data: dict[str, StoredData] = {}

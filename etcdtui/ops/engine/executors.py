@@ -18,7 +18,7 @@ from typing import Protocol, Self
 from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.cluster import ClusterSnapshot, Member
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.data_checks import check_start
@@ -46,10 +46,10 @@ class Context(Protocol):
     def profile(self) -> str:
         """Name of the profile, for the audit log."""
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         """Return the latest snapshot, however old it is."""
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         """Return a snapshot in which status, members and nodes were all polled after this call.
 
         Blocks for at most `timeout` seconds. Endpoints that do not respond in time are reported as down.
@@ -89,14 +89,14 @@ class Changed(str):
         return result
 
 
-FRESH = 6.0
+FRESH_SNAPSHOT_TIMEOUT = 6.0
 """Timeout in seconds for getting a fresh snapshot."""
 CALL_TIMEOUT = 8.0
 """Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
 EXECUTORS: dict[str, Executor] = {}
 
-READS = frozenset(
+READ_ONLY_VERBS = frozenset(
     {
         "wait",
         "data.check-v2",
@@ -137,7 +137,7 @@ def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUT
     return table[step.verb](step.args, context)
 
 
-def other_member(step: Step, snapshot: ClusterSnapshot) -> Member | None:
+def other_member(step: Step, snapshot: ClusterState) -> Member | None:
     """Return the member now running on a step's node if it differs from the planned member.
 
     Members are compared by ID, because names can be reused and IDs cannot.
@@ -150,7 +150,7 @@ def other_member(step: Step, snapshot: ClusterSnapshot) -> Member | None:
 
 def only_reads(steps: Iterable[Step]) -> bool:
     """Return whether none of the steps modifies the cluster."""
-    return all(step.verb in READS for step in steps)
+    return all(step.verb in READ_ONLY_VERBS for step in steps)
 
 
 _listener: ContextVar[Callable[[str], None] | None] = ContextVar("listener", default=None)
@@ -263,7 +263,7 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
 def _restart(args: Args, context: Context) -> str:
     """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
     provider = orchestrated(context.provider)
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     node = snapshot.node(args["node"])
     if node is not None and args["run"] and node.run not in ("", args["run"]):
         return f"{args['node']} was restarted already"

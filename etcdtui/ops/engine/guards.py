@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
@@ -41,7 +41,7 @@ class Answer:
     overridable: bool = False
 
 
-Guard = Callable[[Args, ClusterSnapshot], Answer]
+Guard = Callable[[Args, ClusterState], Answer]
 
 GUARDS: dict[str, Guard] = {}
 
@@ -56,7 +56,7 @@ def guard(name: str) -> Callable[[Guard], Guard]:
     return enter
 
 
-def evaluate(check: Check, snapshot: ClusterSnapshot) -> Verdict:
+def evaluate(check: Check, snapshot: ClusterState) -> Verdict:
     """Evaluate a guard on the cluster state. An unknown guard always refuses."""
     function = GUARDS.get(check.name)
     if function is None:
@@ -121,7 +121,7 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
     return (*cluster_checks(plan), *step_checks(plan, 0))
 
 
-def review(plan: Plan, snapshot: ClusterSnapshot) -> tuple[Verdict, ...]:
+def review(plan: Plan, snapshot: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
     verdicts = (evaluate(check, snapshot) for check in initial_checks(plan))
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
@@ -130,13 +130,13 @@ def review(plan: Plan, snapshot: ClusterSnapshot) -> tuple[Verdict, ...]:
 # -- the cluster ---------------------------------------------------------------------------
 
 
-def is_elsewhere(place: str, snapshot: ClusterSnapshot) -> bool:
-    """Return whether a plan was created for a different `ClusterSnapshot.place`, if both are known."""
+def is_elsewhere(place: str, snapshot: ClusterState) -> bool:
+    """Return whether a plan was created for a different `ClusterState.place`, if both are known."""
     return bool(place and snapshot.place) and place != snapshot.place
 
 
 @guard("same-cluster")
-def _same_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _same_cluster(args: Args, snapshot: ClusterState) -> Answer:
     """Check the cluster's identity. Args: ``place``, ``founds``, ``cluster_id`` as in `Plan`."""
     planned, seen = args["cluster_id"], snapshot.cluster_id
     if is_elsewhere(args.get("place", ""), snapshot):
@@ -153,7 +153,7 @@ def _same_cluster(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("member-present")
-def _member_present(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _member_present(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the members still exist. Args: ``members``, their IDs."""
     if not args["members"] or not snapshot.members_known:
         return Answer(True, "" if not args["members"] else "the member list is not known")
@@ -165,7 +165,7 @@ def _member_present(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("same-members")
-def _same_members(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _same_members(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the membership has not changed since planning. Args: ``members``, all member IDs."""
     if not snapshot.members_known or snapshot.members_error:
         return Answer(True, "")
@@ -179,7 +179,7 @@ def _same_members(args: Args, snapshot: ClusterSnapshot) -> Answer:
 # -- nodes ---------------------------------------------------------------------------------
 
 
-def _node(args: Args, snapshot: ClusterSnapshot) -> Node | Answer:
+def _node(args: Args, snapshot: ClusterState) -> Node | Answer:
     """Return the node that a check refers to, or a refusal if it does not exist."""
     name = args["node"]
     node = snapshot.node(name)
@@ -201,7 +201,7 @@ def describe_node(node: Node) -> str:
 
 
 @guard("node-running")
-def _node_running(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _node_running(args: Args, snapshot: ClusterState) -> Answer:
     """Refuse if the node's process has exited. Args: ``node``."""
     node = _node(args, snapshot)
     if isinstance(node, Answer):
@@ -212,7 +212,7 @@ def _node_running(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("node-stopped")
-def _node_stopped(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _node_stopped(args: Args, snapshot: ClusterState) -> Answer:
     """Refuse if the node has a process, even a frozen one. Args: ``node``."""
     node = _node(args, snapshot)
     if isinstance(node, Answer):
@@ -225,7 +225,7 @@ def _node_stopped(args: Args, snapshot: ClusterSnapshot) -> Answer:
 # -- quorum --------------------------------------------------------------------------------
 
 
-def lost_rows(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
+def lost_rows(args: Args, snapshot: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the rows that go down with a check's ``members`` (IDs) and ``nodes`` (names).
 
     Both are matched, because a different member may have started on the node since planning.
@@ -238,12 +238,12 @@ def lost_rows(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
     )
 
 
-def _has_ended(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def _has_ended(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether the provider currently reports that the process has exited or is frozen."""
     return not snapshot.provider_error and row.node is not None and row.node.run_state.cannot_answer
 
 
-def is_down(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def is_down(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether a voter certainly cannot vote now, so that stopping it loses no vote.
 
     Looking unhealthy is not enough. Members can still form a quorum during an election, or when only this
@@ -264,7 +264,7 @@ def is_down(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
     return may_vote < quorum_status(snapshot).quorum
 
 
-def is_temporary(snapshot: ClusterSnapshot) -> bool:
+def is_temporary(snapshot: ClusterState) -> bool:
     """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
     This is true if a node is running but not responding, the member list timed out, or an election is in
@@ -285,7 +285,7 @@ def is_temporary(snapshot: ClusterSnapshot) -> bool:
     return bool(snapshot.answers) and may_vote >= quorum_status(snapshot).quorum
 
 
-def _follows_another(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def _follows_another(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether a member reports no leader, or a different leader or term than the cluster state."""
     status = row.reading.status
     if row.member is None or status is None or not is_responding(row):
@@ -294,13 +294,13 @@ def _follows_another(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
     return snapshot.is_ours(status) and claimed != snapshot.leadership
 
 
-def _may_run(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def _may_run(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether an unresponsive voter may be running: it has started and is not known to be stopped."""
     started = row.member is None or row.member.started
     return started and not _has_ended(snapshot, row)
 
 
-def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
+def quorum_unknown(snapshot: ClusterState) -> Answer | None:
     """Return a refusal if the cluster state is too old or incomplete to judge quorum."""
     limit = max(MAX_STATUS_AGE, 2 * snapshot.refresh)
     for row in snapshot.rows:
@@ -318,7 +318,7 @@ def quorum_unknown(snapshot: ClusterSnapshot) -> Answer | None:
     return None
 
 
-def _may_be_voter(snapshot: ClusterSnapshot, lost: tuple[EndpointRow, ...]) -> Answer | None:
+def _may_be_voter(snapshot: ClusterState, lost: tuple[EndpointRow, ...]) -> Answer | None:
     """Refuse to stop a running node with an unknown member if any voter's node is unknown."""
     strangers = [r for r in lost if r.member is None and r.node is not None and r.node.run_state.has_process]
     if not strangers or all(v.node is not None for v in snapshot.voters):
@@ -328,7 +328,7 @@ def _may_be_voter(snapshot: ClusterSnapshot, lost: tuple[EndpointRow, ...]) -> A
 
 
 @guard("quorum-after-loss")
-def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _quorum_after_loss(args: Args, snapshot: ClusterState) -> Answer:
     """Check that enough voters stay healthy when some go down.
 
     Args: ``members`` (IDs) and ``nodes`` (names) that go down together; ``doing``, the verb for the message,
@@ -355,7 +355,7 @@ def _quorum_after_loss(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 def _describe_quorum_loss(
-    doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, snapshot: ClusterSnapshot
+    doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, snapshot: ClusterState
 ) -> str:
     """Explain, with the voter counts, why losing these voters is refused."""
     text = f"{doing} {names} would leave {after.healthy} of {after.voters} voters healthy"

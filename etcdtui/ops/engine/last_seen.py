@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from etcdtui import paths
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.untrusted import read_json
 
 if TYPE_CHECKING:
@@ -66,7 +66,7 @@ class LastSeen:
         return replace(seen, accepted=self.accepted)
 
 
-def last_seen(cluster_id: int, snapshot: ClusterSnapshot | None = None) -> dict[int, LastSeen]:
+def last_seen(cluster_id: int, snapshot: ClusterState | None = None) -> dict[int, LastSeen]:
     """Return the latest known status of each member of a cluster, by ID.
 
     Args:
@@ -81,7 +81,7 @@ def last_seen(cluster_id: int, snapshot: ClusterSnapshot | None = None) -> dict[
     return statuses
 
 
-def remember(snapshot: ClusterSnapshot) -> None:
+def remember(snapshot: ClusterState) -> None:
     """Store the latest known status of all members. Disk errors are ignored."""
     if snapshot.cluster_id is None:
         return
@@ -109,7 +109,7 @@ def _file(cluster_id: int) -> Path:
     return paths.state_dir() / "members" / f"{cluster_id:x}.json"
 
 
-def _seen(snapshot: ClusterSnapshot, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
+def _seen(snapshot: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
     """Yield each member's ID and status, and the monotonic time at which it was polled."""
     for row in snapshot.rows:
         status = row.reading.status

@@ -17,7 +17,7 @@ from etcdtui.errors import EtcdError, EtcdtuiError, GuardRefused, Refused, Unrea
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import node_lock
@@ -33,7 +33,7 @@ REQUEST_TIMEOUT = 1.5
 T = TypeVar("T")
 
 
-def candidates(snapshot: ClusterSnapshot) -> Iterator[int]:
+def candidates(snapshot: ClusterState) -> Iterator[int]:
     """Yield the IDs of the responding voters, starting with the leader."""
     rows = [row for row in snapshot.rows if row.reading.answered and row.endpoint and row.is_voter]
     leader = snapshot.leader_id
@@ -134,7 +134,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     return Verdict(check, False, holder.sentence(remaining(context, kv)))
 
 
-def _unwritable(snapshot: ClusterSnapshot) -> str:
+def _unwritable(snapshot: ClusterState) -> str:
     """Return the reason that the cluster cannot accept the lock write, or "" if it can."""
     figures = quorum_status(snapshot)
     if not snapshot.answers:
@@ -254,7 +254,7 @@ class HeldLock:
             why = f"; the nodes cannot be locked: {sanitize(nodes)}" if nodes else ""
             self._note(f"{UNPROTECTED}: {problem}{why}")
 
-    def check(self, snapshot: ClusterSnapshot) -> str:
+    def check(self, snapshot: ClusterState) -> str:
         """Return the reason to stop the plan before its next step, or "" to continue.
 
         Without quorum, only the nodes can be locked. If that is impossible too, the plan continues, because

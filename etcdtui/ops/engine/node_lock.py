@@ -13,7 +13,7 @@ from etcdtui.providers.base import Lockable, Provider
 _NODE_VERB_PREFIXES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 
 
-class TakenOnNodes(GuardRefused):
+class NodeLockHeldError(GuardRefused):
     """Another console has locked the nodes. If `overridable`, the operator may take over the lock."""
 
     def __init__(self, taken: NodesLocked) -> None:
@@ -54,7 +54,7 @@ class NodeLock:
         try:
             self._lock, self.problem = self._provider.lock_nodes(self._holder, force=force), ""
         except NodesLocked as taken:
-            raise TakenOnNodes(taken) from None
+            raise NodeLockHeldError(taken) from None
         except ProviderError as error:
             self.problem = error.message
 
@@ -66,10 +66,10 @@ class NodeLock:
                 lock.release()
 
 
-def refusal(provider: Provider) -> TakenOnNodes | None:
+def refusal(provider: Provider) -> NodeLockHeldError | None:
     """Return a refusal if another console has locked the nodes; None if not, or if that is unknown."""
     if isinstance(provider, Lockable):
         with contextlib.suppress(ProviderError):
             if taken := provider.nodes_locked():
-                return TakenOnNodes(taken)
+                return NodeLockHeldError(taken)
     return None

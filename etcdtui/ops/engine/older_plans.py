@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from etcdtui.renamed import todays_name
+from etcdtui.renamed import current_name_of
 
 Json = Mapping[str, Any]
 
@@ -43,7 +43,7 @@ def saved_plan(data: Json) -> Json:
         plan["target"] = _target(plan)
         plan["options"] = _options(plan)
     command = plan["action"].removesuffix("-node")
-    renamed = {name: todays_name(command, _flag(name)) for name in plan["options"]}
+    renamed = {name: current_name_of(command, _flag(name)) for name in plan["options"]}
     return {**plan, "options": {_field(renamed[name]): value for name, value in plan["options"].items()}}
 
 

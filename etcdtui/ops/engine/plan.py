@@ -29,7 +29,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import PlanStale, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.older_plans import saved_plan
 from etcdtui.paths import read_private
@@ -116,7 +116,7 @@ class Plan:
     members: tuple[int, ...] | None = None
     """IDs of all members at planning time; None if the member list was unknown."""
     place: str = ""
-    """`ClusterSnapshot.place`, which distinguishes clusters with the same name even while they are down."""
+    """`ClusterState.place`, which distinguishes clusters with the same name even while they are down."""
     clusters: tuple[int, ...] = ()
     """IDs of the clusters whose data the nodes held at planning time. The plan touches no other data."""
     target: str = ""
@@ -241,7 +241,7 @@ def read_file(path: Path) -> Plan:
         raise UsageError(f"{path}: {damaged(error)}", "create the plan again") from None
 
 
-def check_plan(plan: Plan, snapshot: ClusterSnapshot) -> None:
+def check_plan(plan: Plan, snapshot: ClusterState) -> None:
     """Raise PlanStale if the plan was created for another cluster or another membership."""
     if plan.cluster_name != snapshot.name:
         name = sanitize(plan.cluster_name)

@@ -6,7 +6,7 @@ import time
 from dataclasses import replace
 
 from etcdtui.errors import AuditError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.audit import Phase, Record, members_of, who
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
@@ -36,8 +36,8 @@ class PlanLog:
         *,
         outcome: Outcome | None = None,
         result: str = "",
-        before: ClusterSnapshot | None = None,
-        after: ClusterSnapshot | None = None,
+        before: ClusterState | None = None,
+        after: ClusterState | None = None,
     ) -> None:
         """Write a line to the audit log and fsync it. Raises AuditError.
 

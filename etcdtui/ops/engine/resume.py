@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from etcdtui.errors import StoreError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import member_by_urls
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
@@ -24,7 +24,7 @@ from etcdtui.ops.engine.verifications import run_check
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
-_READ_ONLY_VERBS = executors.READS - _SAVES | {"restore.rehearse", "node.require-data"}
+_READ_ONLY_VERBS = executors.READ_ONLY_VERBS - _SAVES | {"restore.rehearse", "node.require-data"}
 """Steps that leave nothing to undo."""
 _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
@@ -95,7 +95,7 @@ def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
     return InterruptedPlan(entry, "").done if entry is not None else ()
 
 
-def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[InterruptedPlan, ...]:
+def interrupted_plans(store: PlanStore, snapshot: ClusterState) -> tuple[InterruptedPlan, ...]:
     """Return a cluster's interrupted plans, oldest first. `store.problems` lists damaged files.
 
     A plan is marked as finished instead if a later restore or recovery has superseded it, or if all its steps
@@ -112,7 +112,9 @@ def interrupted_plans(store: PlanStore, snapshot: ClusterSnapshot) -> tuple[Inte
             except StoreError as error:
                 store.problems.append(str(error))
         elif is_ours:
-            plans.append(InterruptedPlan(_with_current_node_names(entry, snapshot), _why(entry)))
+            plans.append(
+                InterruptedPlan(_with_current_node_names(entry, snapshot), _describe_interruption(entry))
+            )
     return tuple(plans)
 
 
@@ -147,7 +149,7 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
     return any(step.verify is not None and step.verify.name == "cluster-founded" for step in done)
 
 
-def _with_current_node_names(entry: StoredPlan, snapshot: ClusterSnapshot) -> StoredPlan:
+def _with_current_node_names(entry: StoredPlan, snapshot: ClusterState) -> StoredPlan:
     """Rename discovered hosts in a plan. Earlier versions named them by address, not after their members."""
     names = {address: node.name for node in snapshot.nodes if (address := dict(node.details).get("address"))}
 
@@ -167,7 +169,7 @@ def _with_current_node_names(entry: StoredPlan, snapshot: ClusterSnapshot) -> St
     return replace(entry, plan=renamed(entry.plan), before=before)
 
 
-def _same_cluster(plan: Plan, snapshot: ClusterSnapshot) -> bool:
+def _same_cluster(plan: Plan, snapshot: ClusterState) -> bool:
     if guards.is_elsewhere(plan.place, snapshot):
         return False
     if plan.cluster_id is None or snapshot.cluster_id is None:
@@ -175,7 +177,7 @@ def _same_cluster(plan: Plan, snapshot: ClusterSnapshot) -> bool:
     return snapshot.cluster_id in (plan.cluster_id, plan.founds)
 
 
-def _why(entry: StoredPlan) -> str:
+def _describe_interruption(entry: StoredPlan) -> str:
     steps = entry.plan.steps
     number, mark = next((i, s.mark) for i, s in enumerate(entry.states) if s.mark is not StepStatus.DONE)
     position = f"step {number + 1} of {len(steps)} ({sanitize(steps[number].title)})"
@@ -185,7 +187,7 @@ def _why(entry: StoredPlan) -> str:
     return f"its console exited {when} {position}"
 
 
-def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
+def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterState) -> InterruptedPlan:
     """Return the plan with the ID of the member that it was adding when it was interrupted.
 
     A plan stores the ID before it starts the member's node. So if the plan has only the peer URLs and the
@@ -202,14 +204,14 @@ def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> I
     return replace(interrupted, entry=entry)
 
 
-def _is_gone(step: Step, snapshot: ClusterSnapshot) -> bool:
+def _is_gone(step: Step, snapshot: ClusterState) -> bool:
     """Return whether a step would remove a member that is no longer in the member list."""
     listed = {member.id for member in snapshot.members}
     known = snapshot.members_known and not snapshot.members_error
     return step.verb == "member.remove" and known and step.args.get("member") not in (None, *listed)
 
 
-def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> None:
+def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterState) -> None:
     """Raise UsageError if another client has removed an added member or taken over its node."""
     if not snapshot.members_known or snapshot.members_error:
         return
@@ -227,7 +229,7 @@ def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) ->
             raise UsageError(f"{name} has been added as member {row.member.hex_id} since", hint)
 
 
-def serves_again(plan: Plan, snapshot: ClusterSnapshot) -> bool:
+def serves_again(plan: Plan, snapshot: ClusterState) -> bool:
     """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
     if not snapshot.members_known or snapshot.cluster_id == plan.founds:
         return False
@@ -237,7 +239,7 @@ def serves_again(plan: Plan, snapshot: ClusterSnapshot) -> bool:
     return old and snapshot.leader_id is not None and quorum_status(snapshot).has_quorum
 
 
-def _skip_to_new_cluster(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> InterruptedPlan:
+def _skip_to_new_cluster(interrupted: InterruptedPlan, snapshot: ClusterState) -> InterruptedPlan:
     """If the new cluster is already serving, mark all steps that create it as done."""
     steps, states = interrupted.entry.plan.steps, interrupted.entry.states
     for number, step in enumerate(steps):
@@ -249,7 +251,7 @@ def _skip_to_new_cluster(interrupted: InterruptedPlan, snapshot: ClusterSnapshot
     return interrupted
 
 
-def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: str) -> Plan:
+def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str) -> Plan:
     """Return a plan of the remaining steps.
 
     Raises UsageError if no steps remain or another client has interfered.
@@ -287,7 +289,7 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id
     )
 
 
-def _start_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list[Step]:
+def _start_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> list[Step]:
     """Return steps to restart the nodes that the plan had started and that have stopped since."""
     last: dict[str, Step] = {}
     for step in interrupted.done:
@@ -297,7 +299,7 @@ def _start_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> lis
     return [_repeat(step) for name, step in last.items() if step.verb == "node.start" and name in ended]
 
 
-def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterSnapshot) -> list[Step]:
+def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> list[Step]:
     """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
     last = {step.args["node"]: step for step in interrupted.done if step.verb in ("node.stop", "node.start")}
     needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _NEED_STOPPED_NODE}
@@ -317,7 +319,7 @@ def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
     return [replace(done, args={**done.args, **ref}) for done in again]
 
 
-def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterSnapshot, plan_id: str) -> Plan:
+def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str) -> Plan:
     """Return a plan that undoes the steps that were or may have been executed, in reverse order.
 
     Raises UsageError if none of them can be undone.

@@ -22,7 +22,7 @@ from etcdtui.errors import (
     StepCancelled,
 )
 from etcdtui.etcd.errors import may_have_happened
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.audit import Phase
@@ -37,7 +37,7 @@ from etcdtui.ops.engine.cancelling import (
 from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    FRESH,
+    FRESH_SNAPSHOT_TIMEOUT,
     Changed,
     Context,
     Executor,
@@ -52,9 +52,9 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step, bind_mem
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.providers.patience import patiently
+from etcdtui.providers.patience import extended_timeouts
 
-PAUSE = 0.1
+CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
@@ -87,7 +87,7 @@ class Progress:
     """The point at which the plan would stop if it were cancelled now."""
 
 
-class _Ended(Exception):
+class _PlanStopped(Exception):
     """Raised inside a step to stop the plan."""
 
     def __init__(self, outcome: Outcome, message: str, overridable: bool = False) -> None:
@@ -170,7 +170,7 @@ class _Run:
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
-        except _Ended as end:
+        except _PlanStopped as end:
             message = end.message
             if self.index:
                 message += self._completed_before()
@@ -192,7 +192,7 @@ class _Run:
         if self.override is not None and (not self.override or self.override != self.plan.cluster_name):
             text = f"wrong cluster name: type {sanitize(self.plan.cluster_name)!r}"
             self.log.write(Phase.REFUSED, result=text)
-            raise _Ended(Outcome.REFUSED, text, overridable=True)
+            raise _PlanStopped(Outcome.REFUSED, text, overridable=True)
 
     # -- one step --------------------------------------------------------------------------
 
@@ -210,22 +210,22 @@ class _Run:
         except AuditError as error:
             # The step has already run, so the result must not claim that nothing was done.
             outcome = outcome if outcome is not Outcome.DONE else Outcome.FAILED
-            raise _Ended(outcome, f"{text}; then {error}") from error
+            raise _PlanStopped(outcome, f"{text}; then {error}") from error
         if outcome is not Outcome.DONE:
-            raise _Ended(outcome, text)
+            raise _PlanStopped(outcome, text)
         self._report(StepPhase.DONE, text)
         return text
 
     @property
-    def _ends(self) -> bool:
+    def _should_cancel(self) -> bool:
         """Return whether the plan was cancelled and can safely stop before the current step."""
         return self.cancel.is_set() and not down_after(self.plan, self.index, self.idle)
 
     def _check_cancel(self, step: Step) -> None:
-        if self._ends:
+        if self._should_cancel:
             text = f"cancelled before step {self.index + 1} of {len(self.plan.steps)}: {step.title}"
             self.log.write(Phase.CANCELLED, self.index, result=text)
-            raise _Ended(Outcome.CANCELLED, text)
+            raise _PlanStopped(Outcome.CANCELLED, text)
 
     def _guard(self, step: Step) -> None:
         """Evaluate the guards until they pass, the retry time runs out, or the operator overrides them."""
@@ -236,8 +236,8 @@ class _Run:
             if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
-            time.sleep(PAUSE)
-            if self._ends:
+            time.sleep(CHECK_INTERVAL)
+            if self._should_cancel:
                 return
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
 
@@ -277,16 +277,16 @@ class _Run:
     def _refuse(self, step: Step, reason: str, overridable: bool = False) -> None:
         self.log.write(Phase.REFUSED, self.index, result=reason, before=self.snapshot)
         if not self.index:
-            raise _Ended(Outcome.REFUSED, reason, overridable)
+            raise _PlanStopped(Outcome.REFUSED, reason, overridable)
         text = f"stopped before step {self.index + 1} of {len(self.plan.steps)} ({step.title}): {reason}"
-        raise _Ended(Outcome.FAILED, text)
+        raise _PlanStopped(Outcome.FAILED, text)
 
     def _run_step(self, step: Step) -> tuple[Outcome, str]:
         """Execute a step and its verification, and return the outcome and a message."""
         self._report(StepPhase.RUN, step.call)
         try:
             with (
-                patiently(),
+                extended_timeouts(),
                 cancellable_by(self.cancel),
                 reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register),
             ):
@@ -351,14 +351,14 @@ class _Run:
                 return Outcome.FAILED, f"{step.title}: {but}{waited}: {result.text}"
             if self.cancel.is_set() and can_end_wait(self.plan, self.index):
                 return Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}"
-            time.sleep(PAUSE)
+            time.sleep(CHECK_INTERVAL)
 
     # -- helpers ---------------------------------------------------------------------------
 
-    def _fresh(self) -> ClusterSnapshot:
+    def _fresh(self) -> ClusterState:
         """Return a fresh snapshot. Members that were not polled since this call began are marked unknown."""
         requested_at = time.monotonic()
-        snapshot = self.context.fresh(FRESH)
+        snapshot = self.context.fresh(FRESH_SNAPSHOT_TIMEOUT)
         rows = tuple(
             replace(row, reading=replace(row.reading, outcome=State.UNKNOWN, reason="not read again in time"))
             if row.reading.answered and row.reading.read_at is not None and row.reading.read_at < requested_at

@@ -62,12 +62,12 @@ class Owner:
 
         If this user cannot read its start time, any process with the same PID is assumed to be it.
         """
-        return self.is_here and _started(self.pid) in (self.started, HIDDEN)
+        return self.is_here and _start_time(self.pid) in (self.started, HIDDEN)
 
 
 def current() -> Owner:
     """Return the Owner for the current process."""
-    return Owner(socket.gethostname(), _place(), os.getpid(), _started(os.getpid()) or "")
+    return Owner(socket.gethostname(), _place(), os.getpid(), _start_time(os.getpid()) or "")
 
 
 def _place() -> str:
@@ -93,7 +93,7 @@ HIDDEN = "hidden"
 """Placeholder for the start time of a process that this user is not allowed to inspect."""
 
 
-def _started(pid: int) -> str | None:
+def _start_time(pid: int) -> str | None:
     """Return a process's start time, or None if it does not exist or is a zombie.
 
     On Linux this is field 22 of ``/proc/PID/stat``, which is unaffected by clock changes (proc_pid_stat(5)).
@@ -332,7 +332,7 @@ class PlanStore:
                 existed = True
             sync_directory(self.directory)
             # Sort this plan last so that it is not pruned, even if the clock has gone backwards.
-            files = sorted(finished.glob("*.json"), key=lambda file: (file.name == path.name, _written(file)))
+            files = sorted(finished.glob("*.json"), key=lambda file: (file.name == path.name, _mtime(file)))
             for old in files[:-MAX_FINISHED]:
                 old.unlink(missing_ok=True)
         except OSError as error:
@@ -366,7 +366,7 @@ class PlanStore:
             raise StoreError(f"{path}: {damaged(error)}", "rename the file") from None
 
 
-def _written(path: Path) -> float:
+def _mtime(path: Path) -> float:
     """Return a file's modification time, or 0 if another console has just deleted it."""
     try:
         return path.stat().st_mtime

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import describe_node, node_detail
@@ -29,7 +29,7 @@ class CheckResult:
     """Seconds for which `done` or `lost` must stay true before the step finishes."""
 
 
-Verification = Callable[[Args, ClusterSnapshot], CheckResult]
+Verification = Callable[[Args, ClusterState], CheckResult]
 VERIFICATIONS: dict[str, Verification] = {}
 
 
@@ -43,7 +43,7 @@ def verification(name: str) -> Callable[[Verification], Verification]:
     return enter
 
 
-def run_check(check: Check, snapshot: ClusterSnapshot) -> CheckResult:
+def run_check(check: Check, snapshot: ClusterState) -> CheckResult:
     """Evaluate a verification. An unknown verification name fails permanently."""
     function = VERIFICATIONS.get(check.name)
     if function is None:
@@ -53,7 +53,7 @@ def run_check(check: Check, snapshot: ClusterSnapshot) -> CheckResult:
     return function(check.args, snapshot)
 
 
-def _find(args: Args, snapshot: ClusterSnapshot) -> tuple[EndpointRow | None, Node | None]:
+def _find(args: Args, snapshot: ClusterState) -> tuple[EndpointRow | None, Node | None]:
     """Return the row and the node for the arguments ``member`` (an optional ID) and ``node`` (a name)."""
     member = args.get("member")
     row = snapshot.row_of_member(member) if member is not None else None
@@ -73,7 +73,7 @@ def _not_running(node: Node | None, name: str) -> CheckResult | None:
     return None if node.run_state.may_serve else CheckResult(False, describe_node(node))
 
 
-def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
+def running_voters(snapshot: ClusterState) -> tuple[int, int]:
     """Return the number of voters that respond or have a running process, and the quorum size.
 
     Without a member list, for example while all nodes are down, every node is treated as a voter.
@@ -88,7 +88,7 @@ def running_voters(snapshot: ClusterSnapshot) -> tuple[int, int]:
 
 
 @verification("member-healthy")
-def _member_healthy(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _member_healthy(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the node is running and that its member responds and agrees on the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
@@ -127,7 +127,7 @@ def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
 
 
 @verification("member-down")
-def _member_down(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _member_down(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the node's process has exited, or that its service manager has replaced it.
 
     Args: ``node``, ``member`` (ID or None); ``pid`` or ``run`` (`Node.run`) of the old process, if known.
@@ -151,7 +151,7 @@ def _member_down(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("node-run-state")
-def _node_run_state(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _node_run_state(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the node is in one of these ``states`` (`RunState`). Args: ``node``, ``states``."""
     _, node = _find(args, snapshot)
     if node is None:
@@ -160,7 +160,7 @@ def _node_run_state(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("nodes-down")
-def _nodes_down(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _nodes_down(_args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that no node runs etcd and no endpoint answers."""
     if undone := undone_stop(snapshot.nodes):
         return undone
@@ -170,14 +170,14 @@ def _nodes_down(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("quorum")
-def _quorum(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _quorum(_args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that enough voters are healthy for a quorum."""
     figures = quorum_status(snapshot)
     return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 
 
 @verification("cluster-healthy")
-def _cluster_healthy(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _cluster_healthy(_args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all members answer and agree on one leader."""
     if not snapshot.members_known:
         return CheckResult(

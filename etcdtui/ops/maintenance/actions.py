@@ -6,7 +6,7 @@ import contextlib
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, MembersUnknown, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, revision_at
+from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.setting_values import compacts
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
@@ -112,7 +112,7 @@ def _target(request: Request, now: int) -> tuple[int, str]:
     return now - keep, f"the last {keep} revisions are kept"
 
 
-def _revision_before(snapshot: ClusterSnapshot, span: float) -> int:
+def _revision_before(snapshot: ClusterState, span: float) -> int:
     """Return the revision that was current `span` seconds ago. Raises UsageError if it is unknown."""
     revision = revision_at(snapshot.history, snapshot.taken_at - span)
     if revision is None:
@@ -178,7 +178,7 @@ def plan_defrag(request: Request) -> Plan:
             f"({rule.sentence()}): {sanitize(summary(snapshot))}",
             "lower --min-free-percent and --min-free-bytes",
         )
-    consequences = (*maintenance_steps.blocking(snapshot, rows), f"condition: {rule.sentence()}")
+    consequences = (*maintenance_steps.defrag_consequences(snapshot, rows), f"condition: {rule.sentence()}")
     return _defrag_plan(request, DEFRAG.id, rows, consequences)
 
 
@@ -243,7 +243,9 @@ def plan_defrag_member(request: Request) -> Plan:
         raise UsageError(f"{name} does not answer: {sanitize(row.reading.reason)}", "start it first")
     if not row.is_voter:
         raise UsageError(f"{name} is a learner, which etcd cannot defragment", "promote it first")
-    return _defrag_plan(request, DEFRAG_MEMBER.id, [row], maintenance_steps.blocking(snapshot, [row]))
+    return _defrag_plan(
+        request, DEFRAG_MEMBER.id, [row], maintenance_steps.defrag_consequences(snapshot, [row])
+    )
 
 
 DEFRAG_MEMBER = Action(
@@ -358,13 +360,13 @@ def plan_free_space(request: Request) -> Plan:
         *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
         *([maintenance_steps.disarm_step("NOSPACE", quota)] if has_alarm else []),
         maintenance_steps.verify_writes_step(request.plan_id),
-        maintenance_steps.quiet_step("NOSPACE", ALARM_WATCH_PERIOD),
+        maintenance_steps.alarm_stays_off_step("NOSPACE", ALARM_WATCH_PERIOD),
     )
     consequences = (
         f"the history before revision {now - keep} is deleted; every key keeps its value",
         *_effect_on_undelete(request, history),
         _COMPACTED_READS,
-        *maintenance_steps.blocking(snapshot, rows, history.size),
+        *maintenance_steps.defrag_consequences(snapshot, rows, history.size),
         f"{sanitize(summary(snapshot, quota))}; "
         "if the keys themselves fill the quota, the last step reports it",
         *_recurrence_warning(request, rows[0]),

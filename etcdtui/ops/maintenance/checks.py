@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import Space, space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
@@ -10,11 +10,11 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult, verification
 
-LITTLE = 1_000_000
+NEGLIGIBLE_FREE_BYTES = 1_000_000
 """Free space below this many bytes is negligible."""
-FEW = 20
+NEGLIGIBLE_FREE_PERCENT = 20
 """Percentage of free space that even a freshly defragmented database may have."""
-FULL = 95
+QUOTA_FULL_PERCENT = 95
 """A database counts as full at this percentage of its quota, because etcd adds the size of the next write."""
 FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 
@@ -23,7 +23,7 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 
 
 @guard("revision-exists")
-def _revision_exists(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _revision_exists(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the cluster has reached a revision. Args: ``revision``."""
     now = max((status.revision for status in snapshot.answers), default=None)
     if now is None:
@@ -37,14 +37,14 @@ def _revision_exists(args: Args, snapshot: ClusterSnapshot) -> Answer:
 # -- defragmenting ---------------------------------------------------------------------------
 
 
-def shrunk(name: str, before: int, after: int) -> str:
+def describe_reclaimed(name: str, before: int, after: int) -> str:
     """Describe a member's database size before and after defragmentation."""
     given = si_bytes(before - after) if before > after else "nothing"
     return f"{name}: {si_bytes(before)} -> {si_bytes(after)}, {given} reclaimed"
 
 
 @guard("defrag-target")
-def _defrag_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _defrag_target(args: Args, snapshot: ClusterState) -> Answer:
     """Check that a member can be defragmented while the others keep serving. Args: ``member`` (ID)."""
     row = snapshot.row_of_member(args["member"])
     name = sanitize(snapshot.label(args["member"]))
@@ -72,7 +72,7 @@ def about(space: Space) -> str:
 
 
 @verification("defragmented")
-def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _defragmented(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member's database has shrunk or has little free space, and that the cluster is healthy.
 
     Args: the arguments of ``settled``, plus ``size``, the database size in bytes at planning time.
@@ -84,8 +84,8 @@ def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
         little = (
             space.free is None
             or space.free_percent is None
-            or space.free < LITTLE
-            or space.free_percent <= FEW
+            or space.free < NEGLIGIBLE_FREE_BYTES
+            or space.free_percent <= NEGLIGIBLE_FREE_PERCENT
         )
         if not little and space.size >= args["size"]:
             return CheckResult(False, f"{sanitize(row.name)} still has {si_bytes(space.free)} free")
@@ -93,12 +93,12 @@ def _defragmented(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("space-given-back")
-def _space_reclaimed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _space_reclaimed(args: Args, snapshot: ClusterState) -> CheckResult:
     """Report the reclaimed space. Args: ``before``, the previous database sizes by hex member ID."""
     now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(snapshot)}
     sizes = [(*now[member], size) for member, size in args["before"].items() if member in now]
     total = sum(max(0, before - after) for _, after, before in sizes)
-    per_member = "; ".join(shrunk(name, before, after) for name, after, before in sizes)
+    per_member = "; ".join(describe_reclaimed(name, before, after) for name, after, before in sizes)
     return CheckResult(
         len(sizes) == len(args["before"]), f"{si_bytes(total)} reclaimed in total: {per_member}"
     )
@@ -108,7 +108,7 @@ def _space_reclaimed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @guard("alarm-cause")
-def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _alarm_cause(args: Args, snapshot: ClusterState) -> Answer:
     """Check that an alarm's cause is resolved.
 
     Only NOSPACE can be checked. Args: ``kind``, optional ``quota``.
@@ -116,7 +116,11 @@ def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
     if args["kind"] != "NOSPACE":
         return Answer(True, "")
     usage = spaces(snapshot, args.get("quota"))
-    full = [(row, space) for row, space in usage if space.quota and space.size * 100 >= space.quota * FULL]
+    full = [
+        (row, space)
+        for row, space in usage
+        if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT
+    ]
     if full:
         row, space = full[0]
         text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
@@ -127,7 +131,7 @@ def _alarm_cause(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @verification("alarm-gone")
-def _alarm_gone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _alarm_gone(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that no member reports an alarm of this type.
 
     Args: ``kind``, ``hold`` (seconds to keep checking).

@@ -7,15 +7,22 @@ import time
 
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version, safe_defrag
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, FRESH, Context, executor, report_progress
+from etcdtui.ops.engine.executors import (
+    CALL_TIMEOUT,
+    EXECUTORS,
+    FRESH_SNAPSHOT_TIMEOUT,
+    Context,
+    executor,
+    report_progress,
+)
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.maintenance.checks import FEW, LITTLE, shrunk
+from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed
 
 COMPACT_TIMEOUT = 600.0
 """Timeout in seconds for a physical compaction."""
@@ -25,9 +32,9 @@ PROBE = "/etcdtui/probe"
 """Key for the test write. It is deleted immediately afterwards."""
 COMPACTION_IDLE_TIMEOUT = 10.0
 """Stop waiting for a member's compaction after this many seconds without progress."""
-CATCH_UP = 60.0
+CATCH_UP_TIMEOUT = 60.0
 """Timeout in seconds for a lagging member to catch up with the leader."""
-PAUSE = 0.5
+POLL_INTERVAL = 0.5
 """Interval in seconds between checks while waiting."""
 COMPACTED = "mvcc: required revision has been compacted"
 
@@ -96,7 +103,7 @@ def _compact_others(revision: int, context: Context) -> str:
 @executor("member.defrag")
 def _defrag(args: Args, context: Context) -> str:
     """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     name = sanitize(snapshot.label(args["member"]))
     target = transferee(snapshot) if snapshot.leader_id == args["member"] else None
     if target is not None:
@@ -110,10 +117,10 @@ def _defrag(args: Args, context: Context) -> str:
     began = time.monotonic()
     api.defragment(DEFRAG_TIMEOUT)
     took = time.monotonic() - began
-    return f"{shrunk(name, before.size, api.status(CALL_TIMEOUT).db_size)} in {took:.1f} s"
+    return f"{describe_reclaimed(name, before.size, api.status(CALL_TIMEOUT).db_size)} in {took:.1f} s"
 
 
-def still_compacts(snapshot: ClusterSnapshot, member: int) -> tuple[int, int] | None:
+def still_compacts(snapshot: ClusterState, member: int) -> tuple[int, int] | None:
     """If a member is still compacting, return its bytes in use and the lowest value of any member.
 
     All members have the same keys, so a much larger value means that compaction is still running. The Compact
@@ -122,13 +129,17 @@ def still_compacts(snapshot: ClusterSnapshot, member: int) -> tuple[int, int] | 
     """
     used = {row.member_id: space.in_use for row, space in spaces(snapshot) if space.in_use is not None}
     mine, least = used.get(member), min(used.values(), default=0)
-    return (mine, least) if mine is not None and mine > least * (1 + FEW / 100) + LITTLE else None
+    return (
+        (mine, least)
+        if mine is not None and mine > least * (1 + NEGLIGIBLE_FREE_PERCENT / 100) + NEGLIGIBLE_FREE_BYTES
+        else None
+    )
 
 
 def _wait_for_compaction(member: int, context: Context) -> None:
     """Wait until a member has finished a compaction, so that defragmenting reclaims all of the space."""
     seen, since = None, time.monotonic()
-    while (now := still_compacts(snapshot := context.fresh(FRESH), member)) is not None:
+    while (now := still_compacts(snapshot := context.fresh(FRESH_SNAPSHOT_TIMEOUT), member)) is not None:
         if now != seen:
             seen, since = now, time.monotonic()
             name = sanitize(snapshot.label(member))
@@ -137,7 +148,7 @@ def _wait_for_compaction(member: int, context: Context) -> None:
             )
         elif time.monotonic() - since >= COMPACTION_IDLE_TIMEOUT:
             return
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
 
 
 def _wait_until_caught_up(member: int, context: Context) -> None:
@@ -155,14 +166,14 @@ def _wait_until_caught_up(member: int, context: Context) -> None:
     began, name = time.monotonic(), sanitize(snapshot.label(member))
     while (applied := _applied(api)) < committed:
         text = f"{name} is catching up, {committed - applied} raft entries behind"
-        if time.monotonic() - began >= CATCH_UP:
+        if time.monotonic() - began >= CATCH_UP_TIMEOUT:
             raise Refused(
                 f"{text}: with etcd {version}, "
                 f"defragmenting it now can corrupt its database (fixed in {fixed})",
                 "try again once it is up to date",
             )
         report_progress(text)
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
 
 
 def _applied(api: EtcdWriter) -> int:

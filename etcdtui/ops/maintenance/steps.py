@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from etcdtui.errors import UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
@@ -25,7 +25,7 @@ PAUSE_FIELD = Field(
     label="Minimum healthy time between nodes",
     kind=Kind.DURATION,
     help="for the whole cluster",
-    default=steps.STABLE_FOR,
+    default=steps.MIN_HEALTHY_PERIOD,
 )
 QUOTA_FIELD = Field(
     name="quota",
@@ -35,7 +35,7 @@ QUOTA_FIELD = Field(
 )
 
 
-def current_revision(snapshot: ClusterSnapshot) -> int:
+def current_revision(snapshot: ClusterState) -> int:
     """Return the highest revision of all members. Raises UsageError if no member responds."""
     if not snapshot.answers:
         raise UsageError(f"{sanitize(snapshot.name)}: no member answers, so the revision is unknown")
@@ -59,7 +59,7 @@ def compact_step(revision: int, *, physical: bool) -> Step:
 
 
 def defrag_steps(
-    snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], pause: float | None
+    snapshot: ClusterState, rows: Sequence[EndpointRow], pause: float | None
 ) -> tuple[Step, ...]:
     """Return the steps that defragment the members in order. The leader transfers leadership first.
 
@@ -67,7 +67,7 @@ def defrag_steps(
         rows: rows of responding members.
         pause: seconds that the cluster must stay healthy between members, or None for the default.
     """
-    stable_for = steps.STABLE_FOR if pause is None else float(pause)
+    stable_for = steps.MIN_HEALTHY_PERIOD if pause is None else float(pause)
     plan_steps: list[Step] = []
     defragmented: list[int] = []
     for row in rows:
@@ -128,7 +128,7 @@ def verify_writes_step(value: str) -> Step:
     )
 
 
-def quiet_step(kind: str, stable_for: float) -> Step:
+def alarm_stays_off_step(kind: str, stable_for: float) -> Step:
     """Return the step that waits until no member has raised the alarm for `stable_for` seconds."""
     check = Check("alarm-gone", {"kind": kind, "hold": stable_for})
     return wait_step(f"check that no member raises {kind} again", check, CALL_TIMEOUT)
@@ -140,8 +140,8 @@ def _space(row: EndpointRow) -> Space:
     return space_of(row.reading.status)
 
 
-def blocking(
-    snapshot: ClusterSnapshot, rows: Sequence[EndpointRow], history_size: int | None = 0
+def defrag_consequences(
+    snapshot: ClusterState, rows: Sequence[EndpointRow], history_size: int | None = 0
 ) -> tuple[str, ...]:
     """Return the consequences of defragmenting these members, for the review.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -22,9 +22,9 @@ from etcdtui.providers.capabilities import HasAvailableNodes, NewNode
 def plan_add_member(request: Request) -> Plan:
     """Plan adding a member on a new node. If peer URLs are given, no node is prepared."""
     snapshot = request.snapshot
-    members_steps.known_members(snapshot)
+    members_steps.require_known_members(snapshot)
     learner = not request.options.get("voter")
-    if learner and (reason := members_steps.no_learners(snapshot)):
+    if learner and (reason := members_steps.why_learners_unsupported(snapshot)):
         raise UsageError(reason, "add a voter: --voter")
     peer_urls = str(request.options.get("peer_urls") or "")
     if peer_urls and request.options.get("node"):
@@ -77,7 +77,7 @@ def _new_node(request: Request) -> NewNode:
     raise UsageError(f"--node: {sanitize(node, 60)!r} is not an available host", f"available: {names}")
 
 
-def _check_name(snapshot: ClusterSnapshot, name: str) -> None:
+def _check_name(snapshot: ClusterState, name: str) -> None:
     if not name.isprintable() or set(name) & set("=, /\"'"):
         raise UsageError(
             f"--name: {sanitize(name, 40)!r} is not allowed in --initial-cluster", "use letters and digits"
@@ -124,13 +124,13 @@ def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
     )
 
 
-def _free_name(snapshot: ClusterSnapshot) -> str:
+def _free_name(snapshot: ClusterState) -> str:
     taken = {m.name for m in snapshot.members}
     return next(name for n in range(1, len(taken) + 2) if (name := f"n{n}") not in taken)
 
 
 def join_sentences(
-    snapshot: ClusterSnapshot, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
+    snapshot: ClusterState, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
 ) -> tuple[str, ...]:
     """Return the consequences of adding members, for the review.
 
@@ -148,7 +148,7 @@ def join_sentences(
             "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
         )
         return tuple(consequences)
-    if reason := members_steps.no_learners(snapshot):
+    if reason := members_steps.why_learners_unsupported(snapshot):
         consequences.append(f"{reason}: it joins as a voter")
     if voters_before == 1:
         consequences.append(
@@ -212,7 +212,7 @@ ADD_MEMBER = Action(
 
 def plan_promote(request: Request) -> Plan:
     """Plan waiting until a learner is in sync and then promoting it."""
-    members_steps.known_members(request.snapshot)
+    members_steps.require_known_members(request.snapshot)
     row, member = members_steps.member_row(request.row, "promoting")
     name = sanitize(row.name)
     if not member.is_learner:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from etcdtui.model import membership
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.findings import MEMBER_LAG_WARNING
 from etcdtui.model.membership import Prediction
 from etcdtui.model.quorum import QuorumStatus, is_healthy_voter, quorum_status
@@ -19,9 +19,9 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 
-ENDED_FOR = 3.0
+RESTART_GRACE = 3.0
 """Seconds that a process must stay down or frozen before a check gives up, because it may be restarted."""
-LOOPS = 4
+MAX_NODE_RESTARTS = 4
 """A check gives up after the service manager has restarted a node this many times."""
 
 
@@ -32,7 +32,7 @@ def find(args: Args, members: Iterable[Member]) -> Member | None:
     return membership.member_by_urls(members, args["peer_urls"])
 
 
-def called(args: Args, snapshot: ClusterSnapshot) -> str:
+def member_name_in(args: Args, snapshot: ClusterState) -> str:
     """Return the member's name, falling back to its node name, ID or peer URLs."""
     member = find(args, snapshot.members)
     if member is not None and member.name:
@@ -45,7 +45,7 @@ def called(args: Args, snapshot: ClusterSnapshot) -> str:
 # -- etcd's own checks ---------------------------------------------------------------------
 
 
-def predict(args: Args, snapshot: ClusterSnapshot) -> Prediction:
+def predict(args: Args, snapshot: ClusterState) -> Prediction:
     """Predict whether etcd would allow a change. A change that is already applied counts as allowed.
 
     Args: ``change`` (``add``, ``remove``, ``promote`` or ``update``) and the member; for ``add`` also
@@ -76,7 +76,7 @@ def refusal(prediction: Prediction) -> str:
 
 
 @guard("etcd-allows")
-def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _etcd_allows(args: Args, snapshot: ClusterState) -> Answer:
     """Check that etcd would allow a change, now or after a wait. Args: see `predict`."""
     if not snapshot.members_known:
         return Answer(
@@ -84,14 +84,14 @@ def _etcd_allows(args: Args, snapshot: ClusterSnapshot) -> Answer:
         )
     prediction = predict(args, snapshot)
     if not prediction.refused:
-        return Answer(True, f"etcd will {args['change']} {called(args, snapshot)}")
+        return Answer(True, f"etcd will {args['change']} {member_name_in(args, snapshot)}")
     if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, snapshot)):
         return Answer(True, f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
     return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
 
 
-def _is_catching_up(args: Args, snapshot: ClusterSnapshot) -> bool:
+def _is_catching_up(args: Args, snapshot: ClusterState) -> bool:
     """Return whether the learner is healthy and can therefore be expected to catch up."""
     member = find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
@@ -99,20 +99,20 @@ def _is_catching_up(args: Args, snapshot: ClusterSnapshot) -> bool:
 
 
 @verification("etcd-allows")
-def _allows(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _allows(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that etcd allows the change now: it requires all members to have been connected for 5 s."""
     prediction = predict(args, snapshot)
     if not prediction.refused:
         return CheckResult(True, f"all members are connected: {quorum_status(snapshot).sentence()}")
     if prediction.wait > 0:
         return CheckResult(False, prediction.explanation)
-    return CheckResult(False, refusal(prediction), lost=True, stable_for=ENDED_FOR)
+    return CheckResult(False, refusal(prediction), lost=True, stable_for=RESTART_GRACE)
 
 
 # -- quorum --------------------------------------------------------------------------------
 
 
-def after_change(args: Args, snapshot: ClusterSnapshot) -> QuorumStatus:
+def after_change(args: Args, snapshot: ClusterState) -> QuorumStatus:
     """Return the quorum status after a change.
 
     An added voter counts as unhealthy because it is not running yet. A promoted learner keeps its current
@@ -131,11 +131,11 @@ def after_change(args: Args, snapshot: ClusterSnapshot) -> QuorumStatus:
 
 
 @guard("quorum-after-change")
-def _quorum_after_change(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _quorum_after_change(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the healthy voters still form a quorum after the change. Args: see `predict`."""
     if problem := quorum_unknown(snapshot):
         return problem
-    after, name = after_change(args, snapshot), called(args, snapshot)
+    after, name = after_change(args, snapshot), member_name_in(args, snapshot)
     if not after.voters:
         return Answer(False, f"{name} is the last voter and cannot be removed")
     if after.has_quorum:
@@ -151,13 +151,13 @@ def _quorum_after_change(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("voters-as-planned")
-def _voters_as_planned(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _voters_as_planned(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the number of voters matches the plan. Args: ``voters``, plus the arguments of `predict`."""
     if problem := quorum_unknown(snapshot):
         return problem
     now, planned = len(snapshot.voters), args["voters"]
     if args["change"] == "remove" and find(args, snapshot.members) is None:
-        return Answer(True, f"{called(args, snapshot)} has already been removed")
+        return Answer(True, f"{member_name_in(args, snapshot)} has already been removed")
     if now == planned:
         return Answer(True, f"{plural(now, 'voter')}, as planned")
     text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
@@ -165,7 +165,7 @@ def _voters_as_planned(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("quorum-if-cut-off")
-def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _quorum_if_cut_off(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the other voters keep quorum if they cannot reach this member. Args: ``member``."""
     if problem := quorum_unknown(snapshot):
         return problem
@@ -178,12 +178,12 @@ def _quorum_if_cut_off(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @guard("holds-no-vote")
-def _not_a_voter(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _not_a_voter(args: Args, snapshot: ClusterState) -> Answer:
     """Check that a node's member is removed, a learner or unstarted, so it does not vote.
 
     Args: the member.
     """
-    member, name = find(args, snapshot.members), called(args, snapshot)
+    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
     if member is None and snapshot.members_error and snapshot.answers:
         return Answer(False, f"the member list is outdated: {sanitize(snapshot.members_error)}", True)
     if member is None:
@@ -197,9 +197,9 @@ def _not_a_voter(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @verification("member-listed")
-def _listed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _listed(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member is in the list. Args: the member; ``voter``, whether it must be a voter."""
-    member, name = find(args, snapshot.members), called(args, snapshot)
+    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
     if member is None:
         return CheckResult(False, f"{name} is not in the member list yet")
     if member.is_learner and args["voter"]:
@@ -209,16 +209,16 @@ def _listed(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("member-gone")
-def _gone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _gone(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member is no longer in the list. Args: the member."""
-    name = called(args, snapshot)
+    name = member_name_in(args, snapshot)
     if snapshot.members_error or find(args, snapshot.members) is not None:
         return CheckResult(False, f"{name} is still in the member list")
     return CheckResult(True, f"{name} is no longer a member: {quorum_status(snapshot).sentence()}")
 
 
 @verification("node-retired")
-def _retired(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _retired(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the provider no longer lists the node. Args: ``node``."""
     if snapshot.provider_error or snapshot.node(args["node"]) is not None:
         return CheckResult(False, f"{sanitize(args['node'])} is still in the node list")
@@ -226,28 +226,30 @@ def _retired(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def _find_member(
-    args: Args, snapshot: ClusterSnapshot
+    args: Args, snapshot: ClusterState
 ) -> tuple[Member | None, EndpointRow | None, CheckResult | None]:
     """Return a new member, its row, and a failed result if the member was removed or its node is down."""
     member = find(args, snapshot.members)
     row = snapshot.row_of_member(member.id) if member is not None else None
     if member is None:
-        text = f"{called(args, snapshot)} is not a member"
-        return None, None, CheckResult(False, text, lost=not snapshot.members_error, stable_for=ENDED_FOR)
+        text = f"{member_name_in(args, snapshot)} is not a member"
+        return None, None, CheckResult(False, text, lost=not snapshot.members_error, stable_for=RESTART_GRACE)
     node = snapshot.node(args.get("node") or "") or (row.node if row else None)
-    return member, row, _ended(node)
+    return member, row, _node_failure(node)
 
 
-def _ended(node: Node | None) -> CheckResult | None:
+def _node_failure(node: Node | None) -> CheckResult | None:
     if node is None or not node.run_state.cannot_answer:
         return None
     # With TLS, peers reject a joining pod until DNS resolves its address, so expect a few restarts.
-    give_up = node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= LOOPS
-    return CheckResult(False, describe_node(node), lost=give_up, stable_for=ENDED_FOR)
+    give_up = (
+        node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= MAX_NODE_RESTARTS
+    )
+    return CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE)
 
 
 @verification("learner-in-sync")
-def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _in_sync(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the learner is in sync with the leader.
 
     This is stricter than etcd's own check, because the learner is about to vote.
@@ -255,7 +257,7 @@ def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     Args: the member, ``node``.
     """
     member, row, problem = _find_member(args, snapshot)
-    name = called(args, snapshot)
+    name = member_name_in(args, snapshot)
     if member is not None and not member.is_learner:
         return CheckResult(True, f"{name} is already a voter")
     if problem or member is None:
@@ -281,13 +283,13 @@ def _in_sync(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("joined")
-def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds.
 
     Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``.
     """
     member, row, problem = _find_member(args, snapshot)
-    name = called(args, snapshot)
+    name = member_name_in(args, snapshot)
     if problem or member is None or row is None:
         return problem or CheckResult(False, f"{name} has not joined yet")
     if member.is_learner:
@@ -296,7 +298,7 @@ def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 def check_voter(
-    snapshot: ClusterSnapshot, row: EndpointRow, name: str, exclude: set[int], stable_for: float
+    snapshot: ClusterState, row: EndpointRow, name: str, exclude: set[int], stable_for: float
 ) -> CheckResult:
     """Check that a member is a healthy voter and that all members not in `exclude` are healthy."""
     if not is_healthy_voter(snapshot, row):
@@ -309,10 +311,10 @@ def check_voter(
 
 
 @verification("peer-urls-set")
-def _urls_set(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _urls_set(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member has exactly these peer URLs. Args: ``member``, ``peer_urls``."""
     member = next((m for m in snapshot.members if m.id == args["member"]), None)
     if member is None:
-        return CheckResult(False, f"{args['member']:x} is not a member", lost=True, stable_for=ENDED_FOR)
+        return CheckResult(False, f"{args['member']:x} is not a member", lost=True, stable_for=RESTART_GRACE)
     text = f"{sanitize(member.label)} has {sanitize(', '.join(member.peer_urls))}"
     return CheckResult(sorted(member.peer_urls) == sorted(args["peer_urls"]), text)

@@ -16,13 +16,13 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
-from etcdtui.model.cluster import ClusterSnapshot, Member
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.membership import MIN_CONNECTED, NOT_FOUND, UNHEALTHY, initial_cluster
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    FRESH,
+    FRESH_SNAPSHOT_TIMEOUT,
     Context,
     executor,
     report_member,
@@ -32,9 +32,9 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Args, Check
-from etcdtui.ops.members.checks import called, find, predict
+from etcdtui.ops.members.checks import find, member_name_in, predict
 from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
-from etcdtui.providers.capabilities import DataRequiring, Growable, NewNode
+from etcdtui.providers.capabilities import CanRequireData, Growable, NewNode
 from etcdtui.providers.orchestrated import Orchestrated
 
 DECOMMISSION = "node.retire"
@@ -42,7 +42,7 @@ LIST_TIMEOUT = 2.0
 """Timeout in seconds for a MemberList request."""
 CONFIRM_TIMEOUT = 10.0
 """Timeout in seconds for all responding members to apply a removal."""
-PAUSE = 0.1
+POLL_INTERVAL = 0.1
 RETRY_INTERVAL = 0.5
 """Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
 PEER_CONNECT_TIMEOUT = 35.0
@@ -62,7 +62,9 @@ def _add(args: Args, context: Context) -> str:
     snapshot = _stable_snapshot(change, context)
     before = {member.id for member in snapshot.members}
     if args.get("member") is not None and args["member"] not in before:
-        raise Refused(f"{called(args, snapshot)} has been removed since it was added", "create a new plan")
+        raise Refused(
+            f"{member_name_in(args, snapshot)} has been removed since it was added", "create a new plan"
+        )
     if (existing := find(args, snapshot.members)) is not None and (
         args.get("member") or not existing.started
     ):
@@ -73,7 +75,7 @@ def _add(args: Args, context: Context) -> str:
         text = f"another console has added {sanitize(args['node'])} as member {row.member.hex_id}"
         raise Refused(text, "create a new plan")
 
-    def added(shot: ClusterSnapshot) -> Member | None:
+    def added(shot: ClusterState) -> Member | None:
         member = find(args, shot.members)
         return member if member is not None and member.id not in before else None
 
@@ -91,21 +93,21 @@ def _add(args: Args, context: Context) -> str:
     if (member := added(context.snapshot())) is not None:
         # If the response was lost, take the ID from the member list.
         report_member(args["peer_urls"], member.id)
-    return f"added {called(args, context.fresh(FRESH))} as a {'learner' if args['learner'] else 'voter'}"
+    return f"added {member_name_in(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT))} as a {'learner' if args['learner'] else 'voter'}"
 
 
 @executor("member.promote")
 def _promote(args: Args, context: Context) -> str:
     """Call Cluster.MemberPromote on the leader. Args: the member."""
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     member = find(args, snapshot.members)
-    name = called(args, snapshot)
+    name = member_name_in(args, snapshot)
     if member is None:
         raise Refused(f"{name} is not a member", "add it again")
     if not member.is_learner:
         return f"{name} is already a voter"
 
-    def promoted(shot: ClusterSnapshot) -> bool:
+    def promoted(shot: ClusterState) -> bool:
         current = find(args, shot.members)
         return current is not None and not current.is_learner
 
@@ -125,14 +127,14 @@ def _remove(args: Args, context: Context) -> str:
     """
     change = {**args, "change": "remove"}
     snapshot = _stable_snapshot(change, context)
-    member, name = find(args, snapshot.members), called(args, snapshot)
+    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
     if member is None:
-        _confirm(args, context)
+        _confirm_removal(args, context)
         return f"{name} is no longer a member"
     moved = ""
     if snapshot.leader_id == member.id:
         moved = f"leadership moved to {_transfer_leadership(snapshot, member.id, context)}; "
-        snapshot = context.fresh(FRESH)
+        snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     _send(
         context,
         _request_target(snapshot, member.id),
@@ -140,17 +142,17 @@ def _remove(args: Args, context: Context) -> str:
         lambda shot: not shot.members_error and find(args, shot.members) is None,
         before_retry=lambda: _require_quorum(change, context),
     )
-    confirmed_by = _confirm({"member": member.id}, context)
+    confirmed_by = _confirm_removal({"member": member.id}, context)
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
 
 
 @executor("member.update")
 def _update(args: Args, context: Context) -> str:
     """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     new_urls = sorted(args["peer_urls"])
 
-    def updated(shot: ClusterSnapshot) -> bool:
+    def updated(shot: ClusterState) -> bool:
         return any(m.id == args["member"] and sorted(m.peer_urls) == new_urls for m in shot.members)
 
     name, urls = sanitize(snapshot.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
@@ -165,20 +167,20 @@ def _update(args: Args, context: Context) -> str:
     return f"{name} has the peer URLs {urls}"
 
 
-def _stable_snapshot(args: Args, context: Context) -> ClusterSnapshot:
+def _stable_snapshot(args: Args, context: Context) -> ClusterState:
     """Wait until all members have been connected for 5 s, as etcd requires, and return the cluster state.
 
     On timeout, the latest state is returned anyway.
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
     while True:
-        snapshot = context.fresh(FRESH)
+        snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
         if predict(args, snapshot).wait <= 0 or time.monotonic() >= deadline:
             return snapshot
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
 
 
-def _request_target(snapshot: ClusterSnapshot, exclude: int | None = None) -> int:
+def _request_target(snapshot: ClusterState, exclude: int | None = None) -> int:
     """Return the ID of the member to send a change to: the leader, or another voter if it is excluded."""
     leader = snapshot.leader_id
     if leader is None:
@@ -195,7 +197,7 @@ def _send(
     context: Context,
     member: int,
     call: Callable[[EtcdWriter], object],
-    happened: Callable[[ClusterSnapshot], bool],
+    happened: Callable[[ClusterState], bool],
     retry_on: Sequence[str] = (UNHEALTHY,),
     before_retry: Callable[[], None] = lambda: None,
 ) -> None:
@@ -225,7 +227,7 @@ def _send(
             time.sleep(RETRY_INTERVAL)
             before_retry()
     except (DeadlineExceeded, Unreachable, Refused) as error:
-        if happened(context.fresh(FRESH)):
+        if happened(context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
             return
         if isinstance(error, Refused) and not is_transient(error):
             raise
@@ -234,12 +236,12 @@ def _send(
 
 def _require_quorum(change: Args, context: Context) -> None:
     """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
-    verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH))
+    verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH_SNAPSHOT_TIMEOUT))
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
 
 
-def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Context) -> str:
+def _transfer_leadership(snapshot: ClusterState, member: int, context: Context) -> str:
     """Move leadership away from a member; return the name of the new leader."""
     leader, target = snapshot.leader_row, transferee(snapshot)
     if leader is None or target is None:
@@ -248,7 +250,7 @@ def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Contex
             "start another voter first",
         )
 
-    def moved(shot: ClusterSnapshot) -> bool:
+    def moved(shot: ClusterState) -> bool:
         return shot.leader_id not in (None, member)
 
     lost: OutcomeUnknown | None = None
@@ -259,32 +261,32 @@ def _transfer_leadership(snapshot: ClusterSnapshot, member: int, context: Contex
             lost = error
     # If the leader has just stopped, the other members still report it as leader until the next election.
     deadline = time.monotonic() + CALL_TIMEOUT
-    while not moved(now := context.fresh(FRESH)):
+    while not moved(now := context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
         if time.monotonic() >= deadline:
             raise lost or Refused(f"{sanitize(snapshot.label(member))} is still the leader", "try again")
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
     return sanitize(now.label(now.leader_id))
 
 
-def _confirm(args: Args, context: Context) -> str:
+def _confirm_removal(args: Args, context: Context) -> str:
     """Wait until no responding member lists the removed member, and describe how many confirmed it.
 
     Raises Refused if a member still lists it or no member responds.
     """
     deadline = time.monotonic() + CONFIRM_TIMEOUT
     while True:
-        answered, listing = _who_lists(args, context)
+        answered, listing = _poll_member_lists(args, context)
         if answered and not listing:
             return f"all {answered} responding members" if answered > 1 else "the only responding member"
         if time.monotonic() >= deadline:
             reason = f"{', '.join(listing)} still lists the member" if listing else "no member confirms it"
             raise Refused(f"the removal was sent, but {reason}", "check the cluster again")
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
 
 
-def _who_lists(args: Args, context: Context) -> tuple[int, list[str]]:
+def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
     """Return the number of responding members and the names of the members that still list the member."""
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     listed = {m.id for m in snapshot.members}
     answered, listing = 0, []
     for row in snapshot.rows:
@@ -317,7 +319,7 @@ def _prepare(args: Args, context: Context) -> str:
 
     Args: ``node``, ``peer_url``, ``client_url``, ``member_name``.
     """
-    provider, snapshot = growable(context.provider), context.fresh(FRESH)
+    provider, snapshot = growable(context.provider), context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
     if find({"peer_urls": [new_node.peer_url]}, snapshot.members) is None:
         raise Refused(
@@ -333,7 +335,7 @@ def _prepare(args: Args, context: Context) -> str:
 def _require_data(args: Args, context: Context) -> str:
     """Configure a node to refuse to start without its data. Args: ``node``."""
     provider = context.provider
-    if not isinstance(provider, DataRequiring):
+    if not isinstance(provider, CanRequireData):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot change how a node starts")
     return provider.require_data(args["node"])
 
@@ -342,7 +344,7 @@ def _require_data(args: Args, context: Context) -> str:
 def _decommission(args: Args, context: Context) -> str:
     """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
     provider = growable(context.provider)
-    if context.fresh(FRESH).node(args["node"]) is None:
+    if context.fresh(FRESH_SNAPSHOT_TIMEOUT).node(args["node"]) is None:
         return f"{sanitize(args['node'])} is no longer in the node list"
     if not isinstance(provider, Orchestrated):
         stop(startable(context.provider), args["node"], STOP_TIMEOUT)

@@ -16,7 +16,7 @@ from etcdtui.ops.members import steps as members_steps
 
 def plan_update_peer_urls(request: Request) -> Plan:
     """Plan changing the peer URLs and checking that the member stays healthy. Undo restores the old URLs."""
-    members_steps.known_members(request.snapshot)
+    members_steps.require_known_members(request.snapshot)
     row, member = members_steps.member_row(request.row, "changing peer URLs")
     urls = members_steps.split_urls(str(request.options.get("peer_urls") or ""), "--peer-urls")
     name = sanitize(row.name)
@@ -28,7 +28,7 @@ def plan_update_peer_urls(request: Request) -> Plan:
             f"{name} is a learner, and etcd {version} would immediately make it a voter, even if it is down",
             "promote it first, or remove it and add it again with the new URLs",
         )
-    update = _update(row, member, urls, _update(row, member, list(member.peer_urls), None))
+    update = _update_step(row, member, urls, _update_step(row, member, list(member.peer_urls), None))
     ref = {**members_steps.member_ref(row, member), "peer_urls": urls}
     steps = [update] if member.is_learner else [update, members_steps.joined_step(name, ref)]
     return make_plan(
@@ -41,7 +41,7 @@ def plan_update_peer_urls(request: Request) -> Plan:
     )
 
 
-def _update(row: EndpointRow, member: Member, urls: list[str], undo: Step | None) -> Step:
+def _update_step(row: EndpointRow, member: Member, urls: list[str], undo: Step | None) -> Step:
     args: dict[str, Any] = {"member": member.id, "peer_urls": urls}
     return Step(
         verb="member.update",

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
@@ -31,7 +31,7 @@ def plan_remove_member(request: Request) -> Plan:
     if row is not None and row.member is None and row.node is not None:
         return _remove_node(request, row, row.node)
     row, member = members_steps.member_row(row, "removing")
-    members_steps.known_members(request.snapshot)
+    members_steps.require_known_members(request.snapshot)
     node = row.node
     if isinstance(provider, Orchestrated) and node and (reason := provider.stop_blocked_reason(node.name)):
         raise GuardRefused(f"its node must be removed too: {reason}")
@@ -52,14 +52,14 @@ def plan_remove_member(request: Request) -> Plan:
 def plan_membership_only(request: Request) -> Plan:
     """Plan removing a member while leaving its node untouched."""
     row, member = members_steps.member_row(request.row, "removing")
-    members_steps.known_members(request.snapshot)
+    members_steps.require_known_members(request.snapshot)
     consequences = (members_steps.size_sentence(_remaining_voters(request.snapshot, row, member)),)
     steps = tuple(members_steps.remove_steps(request.snapshot, row, member))
     title = f"remove {sanitize(row.name)}"
     return make_plan(request, REMOVE_MEMBER.id, title, steps, consequences, (row,), dangerous=True)
 
 
-def _remaining_voters(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> int:
+def _remaining_voters(snapshot: ClusterState, row: EndpointRow, member: Member) -> int:
     """Return the number of voters left after the removal. Raises GuardRefused if none would be left."""
     remaining = sum(not m.is_learner and m.id != member.id for m in snapshot.members)
     if not remaining:
@@ -69,7 +69,7 @@ def _remaining_voters(snapshot: ClusterSnapshot, row: EndpointRow, member: Membe
 
 def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
     """Plan decommissioning a node that has no member, for example after an interrupted removal."""
-    members_steps.known_members(request.snapshot)
+    members_steps.require_known_members(request.snapshot)
     name = sanitize(node.name)
     if not members_steps.can_grow(request.provider):
         raise UsageError(f"{name}: no member of this cluster runs there, so nothing can be removed")
@@ -85,7 +85,7 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
 
 
 def _removal_sentences(
-    provider: Provider, snapshot: ClusterSnapshot, row: EndpointRow, member: Member
+    provider: Provider, snapshot: ClusterState, row: EndpointRow, member: Member
 ) -> tuple[str, ...]:
     """Return the consequences of a removal for leadership and for the member's node."""
     name, consequences = sanitize(row.name), []
@@ -133,7 +133,7 @@ def _plan_replacement(request: Request) -> Plan:
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
     row, member = members_steps.member_row(request.row, "replacing")
-    members_steps.known_members(snapshot)
+    members_steps.require_known_members(snapshot)
     name = sanitize(row.name)
     node = row.node
     # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
@@ -170,7 +170,7 @@ def _plan_replacement(request: Request) -> Plan:
             []
             if learner
             else [
-                f"warning: {members_steps.no_learners(snapshot)}: the new member is a voter before it has "
+                f"warning: {members_steps.why_learners_unsupported(snapshot)}: the new member is a voter before it has "
                 "caught up"
             ]
         ),
@@ -180,7 +180,7 @@ def _plan_replacement(request: Request) -> Plan:
     )
 
 
-def _replacement_sentence(snapshot: ClusterSnapshot, row: EndpointRow, member: Member) -> str:
+def _replacement_sentence(snapshot: ClusterState, row: EndpointRow, member: Member) -> str:
     remaining = plural(_remaining_voters(snapshot, row, member), "voter")
     return (
         f"{sanitize(row.name)} is removed first: the cluster has {remaining} until the new member catches up"
@@ -202,7 +202,7 @@ def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
 def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Plan:
     """Plan adding a new member on a node that came back after a recovery had removed its member."""
     provider, snapshot, name = request.provider, request.snapshot, sanitize(node.name)
-    members_steps.known_members(snapshot)
+    members_steps.require_known_members(snapshot)
     if isinstance(provider, Orchestrated):
         raise UsageError(f"{name}: no member of this cluster runs there", "scale the cluster with S")
     if node.run_state is RunState.UNKNOWN:
@@ -240,7 +240,7 @@ def _replace_with_volume(
     snapshot, node, name = request.snapshot, new_node.name, sanitize(row.name)
     new_node = replace(new_node, peer_url=(*member.peer_urls, new_node.peer_url)[0])
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": node}
-    learner, undo = members_steps.learners(snapshot), members_steps.unadd_step([new_node.peer_url], node)
+    learner, undo = members_steps.learners(snapshot), members_steps.undo_add_step([new_node.peer_url], node)
     empty = Step(
         verb="node.empty",
         args={"node": node, "marks": provider.volume_uids(node), "peer_urls": [new_node.peer_url]},

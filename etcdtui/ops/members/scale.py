@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.bootstrap import resized_steps
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -26,7 +26,7 @@ from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 
-def _with_voter_count_guards(snapshot: ClusterSnapshot, steps: Iterable[Step]) -> tuple[Step, ...]:
+def _with_voter_count_guards(snapshot: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
     """Add a guard to each membership change that checks that the voter count still matches the plan."""
     voters, votes = len(snapshot.voters), {row.member_id for row in snapshot.voters}
     out = []
@@ -149,7 +149,7 @@ def _shrink_by_ordinal(
     )
 
 
-def _unhealthy_ids(snapshot: ClusterSnapshot, among: set[int]) -> list[int]:
+def _unhealthy_ids(snapshot: ClusterState, among: set[int]) -> list[int]:
     """Return the IDs in `among` that belong to unhealthy members."""
     rows = (row for row in snapshot.rows if row.member is not None and row.member.id in among)
     return sorted(row.member_id or 0 for row in rows if not is_healthy(snapshot, row))
@@ -164,7 +164,7 @@ at most seven.
 def plan_scale(request: Request) -> Plan:
     """Plan to add or remove voters one at a time, waiting for a healthy cluster before each change."""
     snapshot = request.snapshot
-    members_steps.known_members(snapshot)
+    members_steps.require_known_members(snapshot)
     if isinstance(request.provider, Orchestrated):
         return _scale_by_ordinal(request, request.provider, _requested_voters(request))
     if request.options.get("delete_data"):
@@ -239,14 +239,14 @@ def _shrink(request: Request, wanted: int, count: int) -> Plan:
     )
 
 
-def _require_healthy(snapshot: ClusterSnapshot, exclude: set[int]) -> None:
+def _require_healthy(snapshot: ClusterState, exclude: set[int]) -> None:
     """Raise GuardRefused if any member outside `exclude` is unhealthy."""
     if unhealthy := unhealthy_members(snapshot, exclude):
         text = f"not all members are healthy: {', '.join(unhealthy)}"
         raise GuardRefused(text, "start, replace or remove them first")
 
 
-def _reason(snapshot: ClusterSnapshot, row: EndpointRow) -> str:
+def _reason(snapshot: ClusterState, row: EndpointRow) -> str:
     """Return the member's name with the reason why it was selected for removal."""
     if not is_healthy(snapshot, row):
         return f"{row.name} ({row.state})"

@@ -13,20 +13,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from etcdtui.errors import Refused
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH, Context, executor
+from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Step, wait_step
 from etcdtui.ops.engine.verifications import CheckResult, verification
-from etcdtui.ops.members.checks import LOOPS, called, check_voter, find
+from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.members.steps import (
     CHANGE_TIMEOUT,
-    STABLE_FOR,
+    MEMBER_STABLE_PERIOD,
     WAIT_TIMEOUT,
     discard_steps,
-    unadd_step,
+    undo_add_step,
 )
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import unhealthy_members
@@ -65,7 +65,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
         size: number of nodes afterwards.
     """
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
-    name, joined = sanitize(new_node.name), Check("joined-by-itself", {**ref, "hold": STABLE_FOR})
+    name, joined = sanitize(new_node.name), Check("joined-by-itself", {**ref, "hold": MEMBER_STABLE_PERIOD})
     return [
         *discard_steps(provider, new_node.name, [new_node.peer_url]),
         _wait_healthy_step(f"wait until the cluster is healthy before {name} adds itself", []),
@@ -81,7 +81,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
             verify_timeout=REGISTRATION_TIMEOUT,
             # Undo runs in reverse order, so the node is removed before the member. Otherwise the pod's script
             # would add the member again.
-            undo=unadd_step([new_node.peer_url], new_node.name),
+            undo=undo_add_step([new_node.peer_url], new_node.name),
         ),
         replace(
             wait_step(f"wait until {name} is a healthy voter", joined, JOIN_TIMEOUT),
@@ -92,7 +92,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
 
 def removal_steps(
     provider: Provider,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     row: EndpointRow | None,
     node: Node,
     size: int,
@@ -131,7 +131,9 @@ def removal_steps(
 
 
 def _wait_healthy_step(title: str, exclude: Sequence[int]) -> Step:
-    return wait_step(title, Check("steady", {"apart": list(exclude), "hold": STABLE_FOR}), WAIT_TIMEOUT * 2)
+    return wait_step(
+        title, Check("steady", {"apart": list(exclude), "hold": MEMBER_STABLE_PERIOD}), WAIT_TIMEOUT * 2
+    )
 
 
 def _size_step(provider: Provider, size: int, node: str, guards: tuple[Check, ...]) -> Step:
@@ -169,7 +171,7 @@ def _empty(args: Args, context: Context) -> str:
     data and must not be deleted.
     """
     provider = orchestrated(context.provider)
-    member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH).members)
+    member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH_SNAPSHOT_TIMEOUT).members)
     if member is None:
         raise Refused(
             f"{sanitize(args['node'])}: no member has this node's peer URL anymore", "check the cluster again"
@@ -180,7 +182,7 @@ def _empty(args: Args, context: Context) -> str:
 
 
 @guard("no-member")
-def _no_member(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _no_member(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the node's member is not in the member list. Args: ``peer_urls``, ``node``."""
     member = find({"peer_urls": args["peer_urls"]}, snapshot.members)
     if not snapshot.members_known or snapshot.members_error:
@@ -195,7 +197,7 @@ def _no_member(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @verification("steady")
-def _is_steady(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _is_steady(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all members are healthy for ``hold`` seconds. Args: ``hold``, ``apart`` (IDs to exclude)."""
     if not snapshot.members_known:
         return CheckResult(False, "the member list is not known yet")
@@ -208,7 +210,7 @@ def _is_steady(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("joined-by-itself")
-def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that a node has added its own member and that all voters stay healthy for ``hold`` seconds.
 
     The pod's script may fail and restart, so the check gives up only after several restarts.
@@ -216,11 +218,11 @@ def _joined(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     Args: the member reference, ``node``, ``hold``.
     """
     node = snapshot.node(args["node"])
-    member, name = find(args, snapshot.members), called(args, snapshot)
+    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
     row = snapshot.row_of_member(member.id) if member is not None else None
     if node is not None and node.run_state is RunState.FAILED:
         text = f"{name} has failed ({sanitize(node.detail)})"
-        return CheckResult(False, text, lost=(node.restarts or 0) >= LOOPS, stable_for=3.0)
+        return CheckResult(False, text, lost=(node.restarts or 0) >= MAX_NODE_RESTARTS, stable_for=3.0)
     if member is None or row is None:
         return CheckResult(False, f"{name} has not added itself yet")
     return check_voter(snapshot, row, name, set(), args["hold"])

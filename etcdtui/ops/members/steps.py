@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import GuardRefused, MembersUnknown, ProviderError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade_settings import learners_allowed
@@ -22,10 +22,10 @@ from etcdtui.ops.members.executors import DECOMMISSION, growable
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.providers.base import HasNodes, Provider, StartStop
-from etcdtui.providers.capabilities import DataRequiring, Growable, NewNode, Upgradable
+from etcdtui.providers.capabilities import CanRequireData, Growable, NewNode, Upgradable
 from etcdtui.providers.orchestrated import Orchestrated
 
-STABLE_FOR = 6.0
+MEMBER_STABLE_PERIOD = 6.0
 """Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""
 WAIT_TIMEOUT = 30.0
 CHANGE_TIMEOUT = 15.0
@@ -42,7 +42,7 @@ def can_grow(provider: Provider) -> bool:
     )
 
 
-def known_members(snapshot: ClusterSnapshot) -> None:
+def require_known_members(snapshot: ClusterState) -> None:
     """Check that the membership is known and can change. Raises MembersUnknown or GuardRefused."""
     name = sanitize(snapshot.name)
     if not snapshot.members_known:
@@ -63,14 +63,14 @@ def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member
     return row, row.member
 
 
-def no_learners(snapshot: ClusterSnapshot) -> str:
+def why_learners_unsupported(snapshot: ClusterState) -> str:
     """Return the reason why new members must join directly as voters, or "" if they can join as learners."""
     return learner_fault(version for s in snapshot.answers if (version := parse_version(s.version)))
 
 
-def learners(snapshot: ClusterSnapshot) -> bool:
+def learners(snapshot: ClusterState) -> bool:
     """Return whether new members join as learners."""
-    return not no_learners(snapshot)
+    return not why_learners_unsupported(snapshot)
 
 
 def max_learners(request: Request) -> int | None:
@@ -114,7 +114,7 @@ def size_sentence(voters: int) -> str:
 # -- joining -------------------------------------------------------------------------------
 
 
-def unadd_step(peer_urls: Sequence[str], name: str) -> Step:
+def undo_add_step(peer_urls: Sequence[str], name: str) -> Step:
     """Return the step that undoes a member add. It uses the peer URLs because the ID is not known yet."""
     args = {"member": None, "peer_urls": list(peer_urls), "node": name}
     change = {**args, "change": "remove"}
@@ -164,7 +164,7 @@ def add_steps(
         guards=guards,
         verify=Check("member-listed", {**args, "voter": False}),
         verify_timeout=CHANGE_TIMEOUT,
-        undo=unadd_step(peer_urls, name),
+        undo=undo_add_step(peer_urls, name),
     )
     wait = f"check that {sanitize(name)} can be added"
     return [wait_step(wait, Check("etcd-allows", change), WAIT_TIMEOUT, guards), add]
@@ -195,7 +195,7 @@ def join_steps(
     to start with an empty data directory. Undo removes the member, then decommissions its node.
     """
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
-    out = unadd_step([new_node.peer_url], new_node.name)
+    out = undo_add_step([new_node.peer_url], new_node.name)
     running = Check("node-run-state", {"node": new_node.name, "states": ["running", "starting"]})
     call = _describe_or(
         lambda: startable(provider).describe_start(new_node.name),
@@ -218,7 +218,7 @@ def join_steps(
 
 def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> list[Step]:
     """Return the step that prevents a joined member from starting with an empty data directory."""
-    if not isinstance(provider, DataRequiring):
+    if not isinstance(provider, CanRequireData):
         return []
     call = _describe_or(
         lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone"
@@ -268,7 +268,7 @@ def promote_steps(name: str, ref: dict[str, Any], undo: Step | None = None) -> l
 
 def joined_step(name: str, ref: dict[str, Any], exclude: Sequence[int] = ()) -> Step:
     """Return the step that waits until a member is a healthy voter and etcd allows the next change."""
-    check = Check("joined", {**ref, "apart": sorted(exclude), "hold": STABLE_FOR})
+    check = Check("joined", {**ref, "apart": sorted(exclude), "hold": MEMBER_STABLE_PERIOD})
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 
@@ -295,7 +295,7 @@ def _describe_or(describe: Callable[[], str], otherwise: str) -> str:
 
 
 def remove_steps(
-    snapshot: ClusterSnapshot, row: EndpointRow, member: Member, exclude: Sequence[int] = ()
+    snapshot: ClusterState, row: EndpointRow, member: Member, exclude: Sequence[int] = ()
 ) -> list[Step]:
     """Return the steps that transfer leadership, wait until etcd allows the removal, and remove a member.
 
@@ -347,7 +347,7 @@ def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
 
 def removal_steps(
     provider: Provider,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     row: EndpointRow,
     member: Member,
     exclude: Sequence[int] = (),
@@ -359,7 +359,7 @@ def removal_steps(
     return steps
 
 
-def select_for_removal(snapshot: ClusterSnapshot, count: int) -> list[tuple[EndpointRow, Member]]:
+def select_for_removal(snapshot: ClusterState, count: int) -> list[tuple[EndpointRow, Member]]:
     """Select the voters to remove: unhealthy members first, then the newest, and the leader last.
 
     Providers list their nodes from oldest to newest. The age of a member without a node is guessed from its

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
 
@@ -10,7 +10,7 @@ IS_SAFE = "purge-is-safe"
 
 
 @guard(IS_SAFE)
-def _is_safe(args: Args, _snapshot: ClusterSnapshot) -> Answer:
+def _is_safe(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse a purge that can damage more than its keys. Args: ``risks``, as sentences."""
     if args["risks"]:
         return Answer(False, "; ".join(args["risks"]), True)

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from etcdtui.errors import NodeError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.backups import save_snapshot, snapshots
@@ -23,10 +23,10 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import steps as recovery_steps
-from etcdtui.ops.recovery.executors import BUMP, forcing
+from etcdtui.ops.recovery.executors import REVISION_BUMP, forcing
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
-from etcdtui.providers.capabilities import ForcingNew
+from etcdtui.providers.capabilities import CanForceNewCluster
 from etcdtui.providers.data_dir import StoredData, find_gap
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.sole_member import SoleMember
@@ -48,7 +48,7 @@ def newest(request: Request) -> str | None:
 
 def require_all_managed(request: Request) -> None:
     """Raise UsageError if a member is running on a node that this profile cannot stop."""
-    if serving := [name for name, answers in recovery_steps.elsewhere(request).items() if answers]:
+    if serving := [name for name, answers in recovery_steps.unmanaged_members(request).items() if answers]:
         raise UsageError(
             f"not managed by this profile: {', '.join(serving)}: the old cluster would keep running there",
             "add its host to the profile, or remove the member and stop its etcd",
@@ -69,7 +69,7 @@ def plan_restore(request: Request) -> Plan:
     check = replace(source.check, guards=(nodes.loss(list(pairs), "restoring"), *source.check.guards))
 
     bump = request.options.get("revision_bump")
-    bump = BUMP if bump is None else int(bump)
+    bump = REVISION_BUMP if bump is None else int(bump)
     dry_run = recovery_steps.dry_run_step(request.provider)
     rebuild = recovery_steps.rebuild(request, pairs, source.path, f"restored-{request.plan_id}", bump)
     steps = (
@@ -156,7 +156,7 @@ RESTORE = Action(
             label="Revision bump",
             kind=Kind.INT,
             help="where the restore tool supports it; 0: none",
-            default=BUMP,
+            default=REVISION_BUMP,
         ),
     ),
     group="maintenance",
@@ -180,7 +180,7 @@ def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Ch
     path = save_snapshot.file_for(request.snapshot, known, node, directory).absolute()
     saved = (_read_database_step(request, node, path),)
     token = f"recovered-{request.plan_id}"
-    rebuild = recovery_steps.rebuild(request, pairs, path, token, BUMP, saved)
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, saved)
     stop, *rest = rebuild.steps
     # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
     stop = replace(stop, guards=(gone, *stop.guards))
@@ -262,7 +262,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
     gone = _quorum_lost_guard(request, held)
-    if isinstance(provider, ForcingNew):
+    if isinstance(provider, CanForceNewCluster):
         survivor = provider.check_force_new(chosen[1].name, request.plan_id)
         plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
         move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
@@ -318,7 +318,7 @@ def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
     archive_id, name = request.plan_id, sanitize(node.name)
     return Step(
         verb="data.copy",
-        args={"node": node.name, "shelf": archive_id, "keep": survivor.undoable, "bump": BUMP},
+        args={"node": node.name, "shelf": archive_id, "keep": survivor.undoable, "bump": REVISION_BUMP},
         title=f"make {name} the only member, with all of its data",
         call=forcing(request.provider).describe_copy(node.name, archive_id, survivor),
         guards=(Check("node-stopped", {"node": node.name}),),
@@ -376,7 +376,7 @@ def _writes_lost_by_recovery(
 
 
 def _recovery_consequences(
-    snapshot: ClusterSnapshot, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
+    snapshot: ClusterState, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
 ) -> tuple[str, ...]:
     node = chosen[1]
     name, count = sanitize(node.name), max(len(snapshot.voters), len(snapshot.nodes))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Answer, guard
@@ -13,7 +13,7 @@ NEW_CLUSTER = "cluster-founded"
 
 
 @verification("nodes-stopped")
-def _nodes_stopped(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _nodes_stopped(_args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all nodes are stopped (not just failed and restarting) and that no endpoint responds."""
     if undone := undone_stop(snapshot.nodes):
         return undone
@@ -24,7 +24,7 @@ def _nodes_stopped(_args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("nodes-run")
-def _nodes_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _nodes_run(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the nodes are running and stay up briefly. Args: ``nodes`` (their names)."""
     states = {node.name: node.run_state for node in snapshot.nodes}
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args["nodes"]]
@@ -35,7 +35,7 @@ def _nodes_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification(NEW_CLUSTER)
-def _new_cluster(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _new_cluster(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the new cluster is healthy. Args: ``cluster_id``, ``members`` (the expected count)."""
     expected, name = args["members"], f"{args['cluster_id']:x}"
     if args["cluster_id"] not in {status.cluster_id for status in snapshot.answers}:
@@ -46,7 +46,7 @@ def _new_cluster(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("alone")
-def _alone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _alone(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the node's member is the only member and is the leader. Args: ``node``."""
     row = snapshot.row_of_node(args["node"])
     node = row.node if row is not None and not row.reading.answered else None
@@ -61,7 +61,7 @@ def _alone(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
     return CheckResult(is_healthy_voter(snapshot, row), f"{sanitize(row.name)} is the only member and serves")
 
 
-def may_return(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
+def may_return(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the unresponsive voters that could come back, because the provider can reach their nodes."""
     return tuple(
         row
@@ -71,7 +71,7 @@ def may_return(snapshot: ClusterSnapshot) -> tuple[EndpointRow, ...]:
 
 
 @guard("quorum-gone")
-def _quorum_gone(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _quorum_gone(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the quorum is lost and that starting nodes cannot restore it.
 
     Args: ``old`` (optional; nodes that must not be started because they lack acknowledged writes).

@@ -6,15 +6,15 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
-from etcdtui.model.cluster import ClusterSnapshot
-from etcdtui.model.space import SEGMENT
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.providers.base import Provider
 from etcdtui.providers.disks import Disk, HasDisks
 
-_WAL_BYTES = 2 * SEGMENT
+_WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""
 
 
@@ -58,7 +58,7 @@ def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[C
 
 
 @guard("room-for-restore")
-def _room_for_restore(args: Args, _snapshot: ClusterSnapshot) -> Answer:
+def _room_for_restore(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(
         False, f"{args['reason']}: the old data stays beside the new, so free some space first", True

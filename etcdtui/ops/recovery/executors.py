@@ -5,11 +5,11 @@ from __future__ import annotations
 from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import stored_data
-from etcdtui.ops.engine.executors import FRESH, Changed, Context, executor, startable
+from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, Changed, Context, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import Archivable, ForcingNew, Restorable
+from etcdtui.providers.capabilities import Archivable, CanForceNewCluster, Restorable
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
@@ -30,9 +30,9 @@ def restorable(provider: Provider) -> Restorable:
     return provider
 
 
-def forcing(provider: Provider) -> ForcingNew:
-    """Return the provider as `ForcingNew`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, ForcingNew):
+def forcing(provider: Provider) -> CanForceNewCluster:
+    """Return the provider as `CanForceNewCluster`. Raises NotOffered if it lacks that capability."""
+    if not isinstance(provider, CanForceNewCluster):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot force a new cluster")
     return provider
 
@@ -86,7 +86,7 @@ def _copy(args: Args, context: Context) -> str:
     Args: ``node``, ``shelf`` (the archive ID), ``keep`` (whether to leave the archive intact), ``bump``.
     """
     provider, node = context.provider, args["node"]
-    keep, bump = args.get("keep", True), args.get("bump", BUMP)
+    keep, bump = args.get("keep", True), args.get("bump", REVISION_BUMP)
     result = forcing(provider).copy_archived(node, args["shelf"], keep=keep, bump=bump)
     if held := stored_data(provider, node):
         # The raft log starts over, so the next start must not mistake it for rolled-back data.
@@ -97,7 +97,7 @@ def _copy(args: Args, context: Context) -> str:
 @executor("member.update-sole")
 def _update_sole_member(args: Args, context: Context) -> str:
     """Set the peer URLs of the only member. Idempotent. Args: ``node``, ``peer_urls``."""
-    snapshot, name = context.fresh(FRESH), sanitize(args["node"])
+    snapshot, name = context.fresh(FRESH_SNAPSHOT_TIMEOUT), sanitize(args["node"])
     row = snapshot.row_of_node(args["node"])
     if row is None or row.member is None or len(snapshot.members) != 1:
         raise NodeError(f"{name} is not the only member", "set its peer URLs with update-peer-urls")
@@ -117,5 +117,5 @@ def _force_new(args: Args, context: Context) -> str:
     return startable(provider).start_node(node)
 
 
-BUMP = 1_000_000_000
+REVISION_BUMP = 1_000_000_000
 """Default revision bump of a restore, so that watchers never see the revision go back. From the etcd docs."""

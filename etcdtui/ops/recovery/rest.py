@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural
 from etcdtui.ops.engine.data_checks import read_data
@@ -40,7 +40,7 @@ def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Pla
 
 
 @guard("old-cluster-unused")
-def _old_cluster_unused(args: Args, _snapshot: ClusterSnapshot) -> Answer:
+def _old_cluster_unused(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides. Args: ``changes`` (writes since the plan started)."""
     text = (
         f"the old cluster has served again: {plural(args['changes'], 'change')} since this began will be lost"

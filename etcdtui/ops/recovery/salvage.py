@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
@@ -27,7 +27,7 @@ from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.disk_space import space_checks
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.providers.base import Provider
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
 
 @guard("salvage-needed")
-def _salvage_needed(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _salvage_needed(args: Args, snapshot: ClusterState) -> Answer:
     """Refuse if the cluster has a quorum, or could have one without a salvage.
 
     Args: ``node``; ``intact``, the other nodes in whose data no damage was found.
@@ -143,7 +143,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     needed = Check("salvage-needed", {"node": named, "intact": intact})
     source = restore_source(request, path, all_names, {})
     check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))
-    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", BUMP)
+    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", REVISION_BUMP)
     confirm = Step(
         verb="salvage.confirm",
         args={"node": best, "revision": rescued.revision, "keys": rescued.keys, "directory": str(directory)},
@@ -158,7 +158,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *recovery_steps.dry_run_step(provider),
         *_with_guard([*stops, confirm], needed),
         *restore,
-        *recovery_actions.compare_steps(rebuild.founds, source, BUMP),
+        *recovery_actions.compare_steps(rebuild.founds, source, REVISION_BUMP),
     )
     consequences = (
         *salvage_file.describe(rescued),

@@ -19,7 +19,7 @@ from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.ops.recovery.executors import archivable, restorable
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import Archivable, ForcingNew, Restorable
+from etcdtui.providers.capabilities import Archivable, CanForceNewCluster, Restorable
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
@@ -38,7 +38,7 @@ def can_recover(provider: Provider) -> bool:
 
 def can_force_new_cluster(provider: Provider) -> bool:
     """Return whether a provider can recover a lost quorum, with or without ``--force-new-cluster``."""
-    return can_recover(provider) and isinstance(provider, ForcingNew | Orchestrated)
+    return can_recover(provider) and isinstance(provider, CanForceNewCluster | Orchestrated)
 
 
 def pairs_of(request: Request) -> tuple[Pair, ...]:
@@ -57,7 +57,7 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
     return pairs
 
 
-def elsewhere(request: Request) -> dict[str, bool]:
+def unmanaged_members(request: Request) -> dict[str, bool]:
     """Map the name of each member that has no node in this profile to whether it responds."""
     rows = (row for row in request.snapshot.rows if row.member is not None and row.node is None)
     return {sanitize(row.name): row.reading.answered for row in rows}
@@ -74,7 +74,7 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
     """
     snapshot = request.snapshot
     gone = [sanitize(node.name) for node in snapshot.nodes if node.unreachable]
-    gone = list(dict.fromkeys((*gone, *elsewhere(request))))
+    gone = list(dict.fromkeys((*gone, *unmanaged_members(request))))
     if not gone:
         return ()
     names, voters = ", ".join(gone), max(len(snapshot.voters), len(snapshot.nodes))

@@ -10,13 +10,13 @@ from typing import Any
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural
 from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.base import Provider
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated
@@ -25,12 +25,12 @@ _CLUSTER_CREATING_VERBS = ("node.restore", "data.copy", "node.force-new")
 _STARTING_VERBS = ("node.start", "nodes.start", "node.force-new")
 _OWN_REVISIONS = 2
 """Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
-_COUNT_TIME = 5.0
+_COUNT_TIMEOUT = 5.0
 """Timeout in seconds for reading the new cluster's changes."""
 
 
 def guarded(
-    undo: Plan, interrupted: InterruptedPlan, snapshot: ClusterSnapshot, provider: Provider, lock: str
+    undo: Plan, interrupted: InterruptedPlan, snapshot: ClusterState, provider: Provider, lock: str
 ) -> Plan:
     """Add a guard against losing writes to an undo plan, if the new cluster may have served clients.
 
@@ -52,9 +52,11 @@ def guarded(
     first, answering = _first_revisions(founding, plan), _answering(args, snapshot)
     if answering:
         now, url = max(answering)
-        args["revision"], begun = now, _since(now, first)
+        args["revision"], begun = now, _revisions_since_start(now, first)
         if first:
-            args["changes"] = _count(provider, url, now - begun + 1, now, lock.encode()) if begun else 0
+            args["changes"] = (
+                _count_client_changes(provider, url, now - begun + 1, now, lock.encode()) if begun else 0
+            )
     else:
         started = any(step.verb in _STARTING_VERBS for step in executed)
         if not started and isinstance(provider, Orchestrated):
@@ -79,7 +81,7 @@ def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
     return sorted(recorded) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
 
 
-def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
+def _answering(args: Args, snapshot: ClusterState) -> list[tuple[int, str]]:
     """Return the revision and URL of each responding member of the new cluster."""
     rows = (row for row in snapshot.rows if row.node is not None and row.node.name in args["nodes"])
     answers = ((row.endpoint, row.reading.answer) for row in rows)
@@ -87,14 +89,14 @@ def _answering(args: Args, snapshot: ClusterSnapshot) -> list[tuple[int, str]]:
     return [(status.revision, url) for url, status in answers if status and status.cluster_id == wanted]
 
 
-def _since(revision: int, first: list[int]) -> int:
+def _revisions_since_start(revision: int, first: list[int]) -> int:
     """Return the number of revisions since the new cluster was created."""
     since = revision - max((start for start in first if start <= revision), default=0)
-    # A recovery bumps the revision by `BUMP`, which is not a client write.
-    return since % BUMP or since
+    # A recovery bumps the revision by `REVISION_BUMP`, which is not a client write.
+    return since % REVISION_BUMP or since
 
 
-def _count(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
+def _count_client_changes(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range that clients wrote. Counts all if the history cannot be read."""
     api = provider.dial(url)
     try:
@@ -107,8 +109,8 @@ def _count(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> i
 
 def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range, excluding lease expiries and lock writes. Raises EtcdError."""
-    watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIME, revision=begin, previous=True), set(), 0
-    timeout = threading.Timer(_COUNT_TIME, watch.close)
+    watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIMEOUT, revision=begin, previous=True), set(), 0
+    timeout = threading.Timer(_COUNT_TIMEOUT, watch.close)
     timeout.start()
     try:
         with contextlib.closing(watch):
@@ -127,7 +129,7 @@ def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
 
 def _stored_changes(data: StoredData, first: list[int]) -> int:
     """Estimate the number of client writes in the data of a stopped member of the new cluster."""
-    begun = _since(data.revision, first)
+    begun = _revisions_since_start(data.revision, first)
     if not data.replayed:
         return begun
     # After a SIGKILL, some writes are only in the WAL. The WAL started empty, so subtract etcd's own entries:
@@ -137,7 +139,7 @@ def _stored_changes(data: StoredData, first: list[int]) -> int:
 
 
 @guard("new-cluster-unused")
-def _new_cluster_unused(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the new cluster has accepted no writes, because the undo would discard them.
 
     Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),

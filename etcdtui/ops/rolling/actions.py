@@ -8,10 +8,10 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import (
-    COMPATIBLE,
+    DOWNGRADE_COMPAT_FLAG,
     Gate,
     cluster_version,
     downgrade_gate,
@@ -36,7 +36,7 @@ from etcdtui.ops.rolling.executors import release_installer, upgradable
 from etcdtui.ops.rolling.settings import check_settings
 from etcdtui.ops.start_all import plan_start_all
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import OldStoreChecked, ReleaseInstaller, Upgradable
+from etcdtui.providers.capabilities import CanCheckV2Store, ReleaseInstaller, Upgradable
 from etcdtui.providers.orchestrated import Orchestrated
 
 PAUSE_FIELD = Field(
@@ -44,7 +44,7 @@ PAUSE_FIELD = Field(
     label="Minimum healthy time between nodes",
     kind=Kind.DURATION,
     help="at least 5 s, after which etcd treats a member as connected",
-    default=rolling_steps.STABLE_FOR,
+    default=rolling_steps.MIN_HEALTHY_PERIOD,
 )
 
 
@@ -105,7 +105,7 @@ def _version_fields(
 
 
 def _pause(request: Request) -> float:
-    return float(request.options.get("pause") or rolling_steps.STABLE_FOR)
+    return float(request.options.get("pause") or rolling_steps.MIN_HEALTHY_PERIOD)
 
 
 def _check_restart(
@@ -233,7 +233,7 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
     return (Step(verb="release.install", args=args, title=title, call=call),)
 
 
-def newer(request: Request) -> tuple[str, ...]:
+def upgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be upgraded to, oldest first."""
     low, high, current = (f(request.snapshot) for f in (lowest, highest, cluster_version))
     if low is None or high is None or current is None or not isinstance(request.provider, Upgradable):
@@ -284,7 +284,7 @@ V2_UNKNOWN = (
 def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple[Step, ...]:
     """Return the steps that check these nodes for data of the v2 API, if the target does not support it."""
     provider = request.provider
-    if not _drops_v2(request, target) or not isinstance(provider, OldStoreChecked):
+    if not _drops_v2(request, target) or not isinstance(provider, CanCheckV2Store):
         return ()
     return tuple(
         Step(
@@ -312,7 +312,7 @@ def _require_gates(gates: Iterable[Gate]) -> None:
 
 def plan_upgrade(request: Request) -> Plan:
     """Plan a rolling upgrade with the leader last. If all nodes are stopped, switch them all at once."""
-    text, target = _target_version(request, newer(request))
+    text, target = _target_version(request, upgrade_choices(request))
     _require_gates(upgrade_gates(request.snapshot, target))
     settings = check_settings(request, target)
     if is_stopped(request):
@@ -359,12 +359,12 @@ UPGRADE = Action(
     scope=Scope.CLUSTER,
     offered=can_switch,
     plan=plan_upgrade,
-    fields=_version_fields(newer, "one minor version at a time", _recommended_upgrade),
+    fields=_version_fields(upgrade_choices, "one minor version at a time", _recommended_upgrade),
     group="rolling",
 )
 
 
-def older(request: Request) -> tuple[str, ...]:
+def downgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be downgraded to, or else all older ones."""
     low, high = lowest(request.snapshot), highest(request.snapshot)
     if low is None or high is None or not isinstance(request.provider, Upgradable):
@@ -378,7 +378,7 @@ def older(request: Request) -> tuple[str, ...]:
 
 def plan_downgrade(request: Request) -> Plan:
     """Plan to enable the downgrade if etcd requires it, then to switch one node at a time."""
-    choices = older(request)
+    choices = downgrade_choices(request)
     if not choices and not request.options.get("version"):
         _require_switchable(request, "")
         installs = isinstance(request.provider, ReleaseInstaller)
@@ -413,13 +413,13 @@ def plan_downgrade(request: Request) -> Plan:
     )
 
 
-def _downgrade_sentences(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]:
+def _downgrade_sentences(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
     low = lowest(snapshot)
     if low is not None and target.minor < low.minor == (3, 5):
         return (
             "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
             "so it only works without users and authentication",
-            f"keep {COMPATIBLE} as long as the cluster runs 3.4: its WAL refers to 3.5 for a while",
+            f"keep {DOWNGRADE_COMPAT_FLAG} as long as the cluster runs 3.4: its WAL refers to 3.5 for a while",
         )
     if not needs_api(snapshot, target):
         return ("the cluster version does not change: members of both versions work together",)
@@ -439,7 +439,7 @@ DOWNGRADE = Action(
     scope=Scope.CLUSTER,
     offered=can_switch,
     plan=plan_downgrade,
-    fields=_version_fields(older, "the release the members ran before"),
+    fields=_version_fields(downgrade_choices, "the release the members ran before"),
     group="rolling",
 )
 

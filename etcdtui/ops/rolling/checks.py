@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import (
@@ -18,14 +18,14 @@ from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 
-FAILING = 20.0
+NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""
 
 
 # -- leadership ----------------------------------------------------------------------------
 
 
-def leads(args: Args, snapshot: ClusterSnapshot) -> bool:
+def leads(args: Args, snapshot: ClusterState) -> bool:
     """Return whether the transfer described by the ``leader.move`` arguments has happened."""
     leader, source = snapshot.leader_id, args.get("from")
     if leader is None:
@@ -34,7 +34,7 @@ def leads(args: Args, snapshot: ClusterSnapshot) -> bool:
 
 
 @verification("leader-moved")
-def _leader_moved(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _leader_moved(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the target is the leader. Takes the arguments of ``leader.move``."""
     leader = snapshot.leader_id
     if leader is None:
@@ -44,7 +44,7 @@ def _leader_moved(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @guard("leader-target")
-def _leader_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _leader_target(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the target is a healthy voter in sync with the leader.
 
     Takes the arguments of ``leader.move``.
@@ -67,7 +67,7 @@ def _leader_target(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @verification("release-switched")
-def _switched(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _switched(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the stopped node will start with the given version. Args: ``node``, ``version``."""
     node = snapshot.node(args["node"])
     if node is None:
@@ -83,7 +83,7 @@ def _switched(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 # -- settling ------------------------------------------------------------------------------
 
 
-def unhealthy_members(snapshot: ClusterSnapshot, exclude: set[int]) -> list[str]:
+def unhealthy_members(snapshot: ClusterState, exclude: set[int]) -> list[str]:
     """Return a description of each unhealthy member.
 
     Args:
@@ -96,7 +96,7 @@ def unhealthy_members(snapshot: ClusterSnapshot, exclude: set[int]) -> list[str]
     ]
 
 
-def is_healthy(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
+def is_healthy(snapshot: ClusterState, row: EndpointRow) -> bool:
     """Return whether a row's member is a healthy voter, or a learner that knows the leader."""
     status = row.reading.status
     if row.member is not None and row.member.is_learner:
@@ -105,7 +105,7 @@ def is_healthy(snapshot: ClusterSnapshot, row: EndpointRow) -> bool:
 
 
 @guard("others-well")
-def _others_healthy(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _others_healthy(args: Args, snapshot: ClusterState) -> Answer:
     """Check that all members are healthy. Args: ``apart``, IDs of members to ignore."""
     if not snapshot.members_known:
         return Answer(False, "the member list is not known, and so neither is the members' health", True)
@@ -115,7 +115,7 @@ def _others_healthy(args: Args, snapshot: ClusterSnapshot) -> Answer:
 
 
 @verification("settled")
-def _healthy_again(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _healthy_again(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that a member and all others have been continuously healthy for some seconds.
 
     etcd treats a member as connected only after 5 s (``server/etcdserver/cluster_util.go``).
@@ -158,12 +158,12 @@ def _not_renewed(args: Args, node: Node | None) -> CheckResult | None:
     if node.run == args["run"]:
         return CheckResult(False, f"{name} has not been restarted yet{detail}")
     if node.run_state is RunState.FAILED:
-        return CheckResult(False, f"{name} has failed{detail}", lost=True, stable_for=FAILING)
+        return CheckResult(False, f"{name} has failed{detail}", lost=True, stable_for=NODE_FAILURE_GRACE)
     return None if node.run_state is RunState.RUNNING else CheckResult(False, describe_node(node))
 
 
 @verification("renewed")
-def _upgraded(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _upgraded(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the node was restarted, and that its member is healthy and in sync with the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
@@ -199,7 +199,7 @@ ALL_RUN = "all-run"
 
 
 @verification(ALL_RUN)
-def _all_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _all_run(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all members run the given minor version, and that no downgrade is in progress.
 
     Args: ``version``; ``apart``, IDs of members to ignore.
@@ -226,7 +226,7 @@ def _all_run(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @verification("downgrade-ready")
-def _ready(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
+def _ready(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that all members have enabled the downgrade and converted their data.
 
     Args: ``version``, major and minor; ``enabled``, False to wait until a cancellation has taken effect;
@@ -257,20 +257,20 @@ def _ready(args: Args, snapshot: ClusterSnapshot) -> CheckResult:
 
 
 @guard(UPGRADE_GATES)
-def _upgrade_gates(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _upgrade_gates(args: Args, snapshot: ClusterState) -> Answer:
     """Check the preconditions of an upgrade. Args: ``version``; ``stopped``, True if no node runs."""
     gates = version_gates if args.get("stopped") else upgrade_gates
     return _evaluated(gates(snapshot, _version(args)))
 
 
 @guard(DOWNGRADE_GATES)
-def _downgrade_gates(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _downgrade_gates(args: Args, snapshot: ClusterState) -> Answer:
     """Check the preconditions of a downgrade. Args: ``version``."""
     return _evaluated(downgrade_gates(snapshot, _version(args)))
 
 
 @guard("way-back")
-def _can_switch_back(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _can_switch_back(args: Args, snapshot: ClusterState) -> Answer:
     """Check that a member can go back to an older version. Args: ``version``.
 
     The cluster version is raised a few seconds after all members run a higher minor version. From then on,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import Version, minor_version
@@ -35,7 +35,7 @@ def enable_steps(target: Version) -> tuple[Step, ...]:
     )
 
 
-def stale_downgrade(snapshot: ClusterSnapshot, target: Version) -> str:
+def stale_downgrade(snapshot: ClusterState, target: Version) -> str:
     """Return the version of an enabled downgrade that differs from `target`, or an empty string.
 
     Such a downgrade would pin the cluster version, regardless of the version that the members run.
@@ -44,13 +44,13 @@ def stale_downgrade(snapshot: ClusterSnapshot, target: Version) -> str:
     return "" if minor_version(enabled) == target.minor else enabled
 
 
-def cancel_steps(snapshot: ClusterSnapshot, target: Version, rolling: RollingPlan) -> tuple[Step, ...]:
+def cancel_steps(snapshot: ClusterState, target: Version, rolling: RollingPlan) -> tuple[Step, ...]:
     """Return the step that cancels an interrupted downgrade to a different version, if there is one."""
     enabled = stale_downgrade(snapshot, target)
     return (_cancel_step(enabled, sorted(rolling.exclude | rolling.broken)),) if enabled else ()
 
 
-def cancel_sentences(snapshot: ClusterSnapshot, target: Version) -> tuple[str, ...]:
+def cancel_sentences(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
     """Return the review text for `cancel_steps`."""
     if not (enabled := stale_downgrade(snapshot, target)):
         return ()

@@ -7,11 +7,17 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, FRESH, Context, executor, report_progress
+from etcdtui.ops.engine.executors import (
+    CALL_TIMEOUT,
+    FRESH_SNAPSHOT_TIMEOUT,
+    Context,
+    executor,
+    report_progress,
+)
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.rolling.checks import leads
 from etcdtui.providers.base import Provider, StartStop
-from etcdtui.providers.capabilities import OldStoreChecked, ReleaseInstaller, Upgradable
+from etcdtui.providers.capabilities import CanCheckV2Store, ReleaseInstaller, Upgradable
 from etcdtui.providers.orchestrated import orchestrated
 
 
@@ -22,7 +28,7 @@ def _move_leader(args: Args, context: Context) -> str:
     Args: ``target`` (member ID), ``from`` (member ID or None). If ``from`` is set, the step is satisfied as
     soon as any other member is the leader.
     """
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     if leads(args, snapshot):
         return f"{sanitize(snapshot.label(snapshot.leader_id))} leads already"
     leader = snapshot.leader_id
@@ -32,7 +38,7 @@ def _move_leader(args: Args, context: Context) -> str:
         context.writer(leader).move_leader(args["target"], CALL_TIMEOUT)
     except (DeadlineExceeded, Unreachable, Refused):
         # The transfer may have succeeded even though the response was lost or an election interfered.
-        if not leads(args, context.fresh(FRESH)):
+        if not leads(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
             raise
     return (
         f"leadership moved from {sanitize(snapshot.label(leader))} to "
@@ -93,7 +99,7 @@ def _upgrade(args: Args, context: Context) -> str:
 @executor("data.check-v2")
 def _check_v2(args: Args, context: Context) -> str:
     """Check that a node holds no data of the v2 API. Args: ``node``."""
-    if not isinstance(context.provider, OldStoreChecked):
+    if not isinstance(context.provider, CanCheckV2Store):
         raise NotOffered(
             f"{context.provider.name}: {context.provider.kind} providers cannot check the v2 store"
         )
@@ -108,7 +114,7 @@ def _enabled_downgrade(context: Context) -> str:
 
     Raises Refused if a member's status lacks the downgrade field, e.g. when read through an old etcdctl.
     """
-    snapshot = context.fresh(FRESH)
+    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
     for row in snapshot.rows:
         status = row.reading.status
         if status is None or not row.reading.answered or minor_version(status.version) < (3, 6):

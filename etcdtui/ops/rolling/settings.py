@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import BACK_TO_34, COMPATIBLE, highest, lowest
+from etcdtui.model.upgrade import DOWNGRADE_COMPAT_FLAG, MIN_DOWNGRADE_TO_34, highest, lowest
 from etcdtui.model.upgrade_settings import Setting, ignored, refused
 from etcdtui.model.versions import Version
 from etcdtui.ops.engine.action import Request
@@ -42,25 +42,25 @@ def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
 
 
 def _require_compatible(
-    snapshot: ClusterSnapshot, target: Version, given: Mapping[str, tuple[Setting, ...]]
+    snapshot: ClusterState, target: Version, given: Mapping[str, tuple[Setting, ...]]
 ) -> None:
     """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
 
     Raises GuardRefused if any node lacks it.
     """
     low, high = lowest(snapshot), highest(snapshot)
-    if low is None or high is None or target.minor != BACK_TO_34.minor or high < (3, 5, 0):
+    if low is None or high is None or target.minor != MIN_DOWNGRADE_TO_34.minor or high < (3, 5, 0):
         return
     without = [name for name, settings in given.items() if not any(map(_is_compatible, settings))]
     # During an unfinished upgrade from 3.4 the data is still in 3.4 format, so the setting is not needed. If
     # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
     if without and (low.minor > target.minor or len(without) < len(given)):
-        variable = "ETCD_" + COMPATIBLE.upper().replace("-", "_")
+        variable = "ETCD_" + DOWNGRADE_COMPAT_FLAG.upper().replace("-", "_")
         raise GuardRefused(
             f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
-            f"set the variable, or {COMPATIBLE}: true in the configuration file; 3.5 ignores both",
+            f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",
         )
 
 
 def _is_compatible(setting: Setting) -> bool:
-    return setting.name == COMPATIBLE and setting.value.lower() in ("", "true", "1", "t")
+    return setting.name == DOWNGRADE_COMPAT_FLAG and setting.value.lower() in ("", "true", "1", "t")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Node, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import quorum_status, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
@@ -17,7 +17,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import Upgradable
 from etcdtui.providers.orchestrated import Orchestrated
 
-STABLE_FOR = 5.0
+MIN_HEALTHY_PERIOD = 5.0
 """Time in seconds that the cluster must stay healthy between nodes. etcd treats members as connected after 5
 s.
 """
@@ -41,10 +41,10 @@ class RollingPlan:
     """IDs of unhealthy members that have a node. They are restarted first."""
     transferee: EndpointRow | None
     """The voter that takes over leadership while the leader restarts, or None if no voter can."""
-    stable_for: float = STABLE_FOR
+    stable_for: float = MIN_HEALTHY_PERIOD
 
 
-def plan_order(snapshot: ClusterSnapshot, stable_for: float = STABLE_FOR) -> RollingPlan:
+def plan_order(snapshot: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> RollingPlan:
     """Order the nodes: unhealthy members first, then learners, followers and the leader.
 
     Raises:
@@ -54,10 +54,10 @@ def plan_order(snapshot: ClusterSnapshot, stable_for: float = STABLE_FOR) -> Rol
     name = sanitize(snapshot.name)
     if not snapshot.members_known:
         raise UsageError(f"{name}: the member list is not known", sanitize(snapshot.members_error))
-    if stable_for < STABLE_FOR:
+    if stable_for < MIN_HEALTHY_PERIOD:
         raise UsageError(
-            f"--pause {stable_for:g}: etcd only treats a member as connected after {STABLE_FOR:g} s",
-            f"use at least {STABLE_FOR:g}",
+            f"--pause {stable_for:g}: etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
+            f"use at least {MIN_HEALTHY_PERIOD:g}",
         )
     if not quorum_status(snapshot).has_quorum:
         raise GuardRefused(f"{name}: {quorum_status(snapshot).sentence()}", "start the stopped members first")
@@ -81,7 +81,7 @@ def plan_order(snapshot: ClusterSnapshot, stable_for: float = STABLE_FOR) -> Rol
     return RollingPlan(tuple(pairs), exclude, broken, transferee(snapshot), stable_for)
 
 
-def _rank(snapshot: ClusterSnapshot, row: EndpointRow) -> int:
+def _rank(snapshot: ClusterState, row: EndpointRow) -> int:
     if not is_healthy(snapshot, row):
         return 0
     if row.member_id == snapshot.leader_id:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import closing
 
 from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.engine.action import Request, make_plan
@@ -14,7 +14,7 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.keys import to_text
-from etcdtui.ops.maintenance.checks import FULL
+from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
 from etcdtui.ops.undelete.compare import LiveCluster, Source
@@ -85,11 +85,11 @@ def _plan(request: Request, source: Source, review: Review, count: int, size: in
 
 
 @guard("undelete-fits")
-def _fits(args: Args, snapshot: ClusterSnapshot) -> Answer:
+def _fits(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the keys do not raise the alarm NOSPACE. Args: ``bytes``."""
     for row, space in spaces(snapshot):
         grown = max(space.size, (space.in_use or space.size) + args["bytes"])
-        if space.quota and grown * 100 >= space.quota * FULL and grown > space.size:
+        if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
             text = (
                 f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
             )

@@ -15,7 +15,7 @@ from etcdtui.errors import NotOffered, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
-from etcdtui.model.cluster import ClusterSnapshot, Node, RunState
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
@@ -25,7 +25,15 @@ from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
-from etcdtui.providers.kube.siblings import Merge, Method, PartCall, Siblings, add_up, join_texts, leave_out
+from etcdtui.providers.kube.siblings import (
+    Merge,
+    Method,
+    PartCall,
+    Siblings,
+    concat_unique,
+    discard_results,
+    join_texts,
+)
 from etcdtui.providers.kube.statefulset.logs import PodLogs
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
@@ -40,7 +48,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.tls_files import TlsLayout
 
-CONNECT = 5.0
+CONNECT_TIMEOUT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
 
 
@@ -50,7 +58,7 @@ class KubePods(PodLogs):
     reading: Sequence[permissions.Permission] = permissions.READING
     """Permissions required for read access."""
 
-    def connect(self, timeout: float = CONNECT) -> str:
+    def connect(self, timeout: float = CONNECT_TIMEOUT) -> str:
         """Connect to the API server, find the pods and open port-forwards to them.
 
         Args:
@@ -206,10 +214,10 @@ class KubePods(PodLogs):
             why = self._failure_reason(node)
         else:
             self.failures.pop(node.name, None)
-            why = self._unbound(node, state) if node.run_state is RunState.STARTING else ""
+            why = self._unbound_pvc_reason(node, state) if node.run_state is RunState.STARTING else ""
         return replace(node, detail=f"{why} · {node.detail}") if why else node
 
-    def _unbound(self, node: Node, state: StatefulSetState) -> str:
+    def _unbound_pvc_reason(self, node: Node, state: StatefulSetState) -> str:
         """Return the reason why a pod's PVC is not bound. Empty if it is bound or the reason is unknown."""
         for name in state.etcd.pvc_names(node.name):
             phase = ((state.pvcs or {}).get(name, {}).get("status") or {}).get("phase")
@@ -279,15 +287,15 @@ class KubeProvider(KubePods):
     upgrade_node = _delegate(lambda kube: kube.lifecycle.upgrade_node)
     loss_reason = _delegate(lambda kube: kube.lifecycle.loss_reason)
     return_blocked_reason = _delegate(lambda kube: kube.lifecycle.return_blocked_reason)
-    owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, add_up)
+    owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, concat_unique)
     removal_remark = _delegate(lambda kube: kube.lifecycle.removal_remark, join_texts)
 
     budget_remarks = _delegate(lambda kube: kube.budgets.budget_remarks, lambda _: ())
-    min_available = _delegate(lambda kube: kube.budgets.min_available, leave_out)
+    min_available = _delegate(lambda kube: kube.budgets.min_available, discard_results)
     describe_min_available = _delegate(lambda kube: kube.budgets.describe_min_available)
     set_min_available = _delegate(lambda kube: kube.budgets.set_min_available)
 
-    removal_order = _delegate(lambda kube: kube.scaling.removal_order, add_up)
+    removal_order = _delegate(lambda kube: kube.scaling.removal_order, concat_unique)
     propose_nodes = _delegate(lambda kube: kube.scaling.propose_nodes)
     next_nodes = _delegate(lambda kube: kube.scaling.next_nodes)
     describe_prepare = _delegate(lambda kube: kube.scaling.describe_prepare)
@@ -448,18 +456,18 @@ class KubeProvider(KubePods):
 
         return Lease(self)
 
-    def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""
         if self.siblings.found:
             from etcdtui.providers.kube.statefulset.findings import shared_budgets
 
             providers = self.siblings.all()
             shared = tuple(shared_budgets([item.state() for item in providers], len(snapshot.voters)))
-            merged = add_up([shared, *(item._findings(snapshot) for item in providers)])
+            merged = concat_unique([shared, *(item._findings(snapshot) for item in providers)])
             return tuple(item for item in merged if item.severity is not Severity.OK) or merged[:1]
         return self._findings(snapshot)
 
-    def _findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def _findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         state = self._state
         if state is None:
             return ()

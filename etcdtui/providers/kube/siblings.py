@@ -22,12 +22,12 @@ def join_texts(results: Sequence[str]) -> str:
     return "; ".join(dict.fromkeys(filter(None, results)))
 
 
-def add_up(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
+def concat_unique(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
     """Concatenate the results of all StatefulSets, dropping duplicates."""
     return tuple(dict.fromkeys(item for result in results for item in result))
 
 
-def leave_out(results: Sequence[Any]) -> None:
+def discard_results(results: Sequence[Any]) -> None:
     """Return None, for values that are defined only for a single StatefulSet."""
     del results
 

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
@@ -171,7 +171,7 @@ class StaticPods(KubePods):
         options = etcd.options.get(pod, ()) if isinstance(etcd, StaticSet) else ()
         return etcdctl_endpoint(self.container(pod), url, options)
 
-    def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return a finding that explains the limits of static pods and the alternative."""
         del snapshot
         return (Finding("nodes", Severity.OK, f"{REASON}; {HINT}"),)

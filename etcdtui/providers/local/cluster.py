@@ -12,7 +12,7 @@ from pathlib import Path
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.quorum import quorum_of
-from etcdtui.model.untrusted import MOST_JSON, read_json
+from etcdtui.model.untrusted import MAX_JSON_LENGTH, read_json
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.paths import cache_dir
 from etcdtui.providers.data_dir import LocalFiles, find_gap, inspect
@@ -87,7 +87,7 @@ def cluster_version(client_url: str) -> str:
     connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=_VERSION_TIMEOUT)
     try:
         connection.request("GET", "/version")
-        answer = read_json(connection.getresponse().read(MOST_JSON))
+        answer = read_json(connection.getresponse().read(MAX_JSON_LENGTH))
         return str(answer.get("etcdcluster", "")) if isinstance(answer, dict) else ""
     except (OSError, ValueError, http.client.HTTPException):
         return ""
@@ -95,7 +95,7 @@ def cluster_version(client_url: str) -> str:
         connection.close()
 
 
-LOCK_WAIT = 10.0
+DIRECTORY_LOCK_TIMEOUT = 10.0
 """Seconds to wait for another console that is starting or stopping nodes of the same cluster."""
 
 
@@ -133,7 +133,7 @@ class LocalCluster:
         self._binary = binary
         self._spec_file = SpecFile(directory)
         self.spec = self._read()
-        self._take(self.spec)
+        self._apply_spec(self.spec)
 
     def refresh(self) -> ClusterSpec:
         """Reload ``cluster.json`` if it has changed, and return the current spec.
@@ -142,7 +142,7 @@ class LocalCluster:
         """
         spec = self._read()
         if spec is not self.spec:
-            self._take(spec)
+            self._apply_spec(spec)
         return spec
 
     def _read(self) -> ClusterSpec:
@@ -151,7 +151,7 @@ class LocalCluster:
             raise ProviderError(f"{self.directory}: there is no {CLUSTER_FILE}", "run etcdtui demo")
         return spec
 
-    def _take(self, spec: ClusterSpec) -> None:
+    def _apply_spec(self, spec: ClusterSpec) -> None:
         previous = self.nodes
         self.nodes = {
             node.name: previous[node.name]
@@ -208,7 +208,7 @@ class LocalCluster:
 
         Raises ProviderError if no etcd is found or the directory cannot be used.
         """
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             self.refresh()
             names = self._launchable() if node is None else (node,)
             result = Started(ran_before=self.running())

@@ -20,7 +20,7 @@ from etcdtui.model.versions import minor_version
 from etcdtui.providers.data_dir import LocalFiles, StoredData, inspect
 from etcdtui.providers.disks import Disk
 from etcdtui.providers.local.binaries import Binary
-from etcdtui.providers.local.cluster import LOCK_WAIT, LocalCluster
+from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
 from etcdtui.providers.local.node import LocalNode
 from etcdtui.providers.sole_member import PART
@@ -86,7 +86,7 @@ class LocalArchive:
             ProviderError: if the directory cannot be moved.
         """
         archive = self.archive_dir(node, archive_id)
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             local = self._cluster.node(node)
             local.check_stopped()
@@ -121,7 +121,7 @@ class LocalArchive:
             ProviderError: if the directory cannot be moved, or the archive's `NOTE` file is damaged.
         """
         archive = self.archive_dir(node, archive_id)
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             note = JsonFile(archive / NOTE).read()
             if note is None:
@@ -225,7 +225,7 @@ class LocalRestores:
             NodeError: if the node is running or holds other data, or if the restore tool fails.
             ProviderError: if the tool is not installed or the files cannot be written.
         """
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             local = self._cluster.node(node)
             local.check_stopped()
@@ -260,7 +260,7 @@ class LocalRestores:
             with tempfile.TemporaryDirectory(prefix=f".restore-{node.name}-", dir=place.parent) as work:
                 data_dir = Path(work) / "data"
                 argv = [*command, "snapshot", "restore", *args, "--data-dir", str(data_dir)]
-                if bump and knows(command, "--bump-revision"):
+                if bump and restore_supports_flag(command, "--bump-revision"):
                     argv += ["--bump-revision", str(bump), "--mark-compacted"]
                 _run(node.name, argv)
                 if place.is_dir():
@@ -288,7 +288,7 @@ def _environment() -> dict[str, str]:
     return {**kept, "ETCDCTL_API": "3"}
 
 
-def knows(command: list[str], flag: str) -> bool:
+def restore_supports_flag(command: list[str], flag: str) -> bool:
     """Return whether the tool's ``snapshot restore`` command supports a flag."""
     argv = [*command, "snapshot", "restore", "--help"]
     result = subprocess.run(

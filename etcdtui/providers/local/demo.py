@@ -11,7 +11,7 @@ from etcdtui.config.profiles import MAX_NODES
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.providers.local.cluster_file import ClusterSpec, SpecFile, bootstrap_spec, locked, save_spec
 from etcdtui.providers.local.ports import free_ports
-from etcdtui.providers.local.provider import SETTLE, LocalProvider
+from etcdtui.providers.local.provider import STARTUP_FAILURE_WINDOW, LocalProvider
 
 DEFAULT_NODES = 3
 
@@ -24,7 +24,7 @@ def open_demo(
     launch: bool = True,
     binary: Path | None = None,
     options: Sequence[str] = (),
-    settle: float = SETTLE,
+    settle: float = STARTUP_FAILURE_WINDOW,
 ) -> LocalProvider:
     """Open the demo cluster, creating it if it does not exist.
 

@@ -31,7 +31,7 @@ SHA256 = {
 }
 """Maps `platform.machine()` to etcd's architecture name and the checksum of the archive."""
 RELEASES = "https://github.com/etcd-io/etcd/releases/download"
-PROGRAMS = ("etcd", "etcdctl", "etcdutl")
+ETCD_BINARIES = ("etcd", "etcdctl", "etcdutl")
 SILENCE_TIMEOUT = 8.0
 """Abort the download if no data arrives for this many seconds."""
 DOWNLOAD_TIMEOUT = 180.0
@@ -123,7 +123,7 @@ def fetch(
         unpacked = Path(staging) / "whole"
         unpacked.mkdir()
         with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
-            for program in PROGRAMS:
+            for program in ETCD_BINARIES:
                 content = tar.extractfile(f"{folder}/{program}")
                 (unpacked / program).write_bytes(content.read() if content is not None else b"")
                 (unpacked / program).chmod(0o755)

@@ -103,7 +103,11 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
     """
     try:
         process = psutil.Process(run.pid)
-        ours = is_running(process) and serves(process.cmdline(), data_dir) and _may_write(process, data_dir)
+        ours = (
+            is_running(process)
+            and uses_data_dir(process.cmdline(), data_dir)
+            and _may_write(process, data_dir)
+        )
         return process if ours else None
     except (psutil.NoSuchProcess, psutil.AccessDenied):
         # AccessDenied means that the process belongs to another user, so it is not our etcd.
@@ -112,7 +116,7 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
         raise ProviderError(f"pid {run.pid}: {error}") from None
 
 
-def serves(command: Sequence[str], data_dir: Path) -> bool:
+def uses_data_dir(command: Sequence[str], data_dir: Path) -> bool:
     """Return whether a command line sets ``--data-dir`` to this directory."""
     wanted = str(data_dir)
     if f"--data-dir={wanted}" in command:
@@ -127,7 +131,7 @@ def search_process(data_dir: Path) -> psutil.Process | None:
             command = process.cmdline()
             # etcd's first argument is a flag. This excludes ``etcdutl snapshot restore``, which starts with a
             # subcommand.
-            etcd = command[1:2] and command[1].startswith("-") and serves(command, data_dir)
+            etcd = command[1:2] and command[1].startswith("-") and uses_data_dir(command, data_dir)
             if etcd and is_running(process) and _may_write(process, data_dir):
                 return process
     return None
@@ -159,7 +163,7 @@ def describe_exit(code: int, reason: str = "") -> str:
     return f"{text}: {reason}" if reason else text
 
 
-def wait_gone(processes: Sequence[psutil.Process], timeout: float) -> list[psutil.Process]:
+def wait_for_exit(processes: Sequence[psutil.Process], timeout: float) -> list[psutil.Process]:
     """Wait for the processes to exit and reap them. Return any still running after `timeout` seconds."""
     deadline = time.monotonic() + timeout
     alive = list(processes)
@@ -279,7 +283,7 @@ class LocalNode:
             pid, version = process.pid, run.version
             state, detail = _live_state(process)
         else:
-            state, detail = self._ended(run)
+            state, detail = self._exit_state(run)
         return Node(
             name=self.name,
             run_state=state,
@@ -300,7 +304,7 @@ class LocalNode:
             return ()
         return ((disk.free, disk.total),)
 
-    def _ended(self, run: Run) -> tuple[RunState, str]:
+    def _exit_state(self, run: Run) -> tuple[RunState, str]:
         code = exit_code(run)
         if code is not None and run.exit_code is None:
             self._record_exit(run, code)

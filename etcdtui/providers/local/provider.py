@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterSnapshot, Node
+from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.versions import OLDEST_PATCHED, known_defect, minor_version, parse_version, version_key
@@ -25,8 +25,8 @@ from etcdtui.providers.endpoints import target
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, find_releases, how_to_get_newer, version_of
 from etcdtui.providers.local.cluster import (
+    DIRECTORY_LOCK_TIMEOUT,
     JOIN_TIMEOUT,
-    LOCK_WAIT,
     LocalCluster,
     Started,
     check_data,
@@ -35,7 +35,7 @@ from etcdtui.providers.local.cluster import (
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalRestores
-from etcdtui.providers.local.node import LocalNode, send, wait_gone
+from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
 from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
@@ -48,7 +48,7 @@ if TYPE_CHECKING:
 
 
 class LocalLogs:
-    """`LocalProvider` mixin that reads node logs; see `Logged`."""
+    """`LocalProvider` mixin that reads node logs; see `HasLogs`."""
 
     _cluster: LocalCluster
 
@@ -78,7 +78,7 @@ class LocalLogs:
 
 
 class LocalReleases:
-    """`LocalProvider` mixin that implements `Upgradable` and `OldStoreChecked`."""
+    """`LocalProvider` mixin that implements `Upgradable` and `CanCheckV2Store`."""
 
     directory: Path
     _cluster: LocalCluster
@@ -96,10 +96,10 @@ class LocalReleases:
         return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
 
     def note(self) -> str:
-        """Return an empty string, because a local cluster has no provider summary; see `Inspected`."""
+        """Return an empty string, because a local cluster has no provider summary; see `HasFindings`."""
         return ""
 
-    def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
         del snapshot
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
@@ -182,7 +182,7 @@ class LocalReleases:
             installed = ", ".join(binaries) or "none"
             raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
         binary = binaries[version]
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             local = self._cluster.node(node)
             if spec.next_version(local.spec) == version:
@@ -192,7 +192,7 @@ class LocalReleases:
         return f"{node}: starts with etcd {version} ({binary.path}) from now on"
 
 
-SETTLE = 0.3
+STARTUP_FAILURE_WINDOW = 0.3
 """Time in seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data.
 """
 KILL_WAIT = 5.0
@@ -302,7 +302,7 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
 
     # -- start -----------------------------------------------------------------------------
 
-    def launch(self, settle: float = SETTLE) -> None:
+    def launch(self, settle: float = STARTUP_FAILURE_WINDOW) -> None:
         """Start every node that is not running.
 
         If no node was running, this provider owns the whole cluster and stops it again if a node fails to
@@ -340,7 +340,7 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
         """
         local = self._cluster.node(node)
         before = local.process()
-        if before is not None and local.ending() and not wait_gone([before], STOP_TIMEOUT):
+        if before is not None and local.ending() and not wait_for_exit([before], STOP_TIMEOUT):
             # The process was still stopping and has now exited, so start it again. This happens when a stop
             # is undone.
             before = None
@@ -353,7 +353,9 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
     def _start_with_retries(self, node: str) -> None:
         """Start one node. Like systemd, restart it as long as it fails to fetch the cluster version."""
         deadline = time.monotonic() + JOIN_TIMEOUT
-        while error := self._start(node, SETTLE).get(node) or join_error(self._cluster.node(node)):
+        while error := self._start(node, STARTUP_FAILURE_WINDOW).get(node) or join_error(
+            self._cluster.node(node)
+        ):
             if not may_join_later(error) or time.monotonic() >= deadline:
                 raise error
             time.sleep(_RESTART_DELAY)
@@ -404,12 +406,12 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
 
     def _end(self, node: str, how: str, timeout: float) -> str:
         local = self._cluster.node(node)
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             process = local.process()
             if process is None:
                 return f"{node}: is not running"
             local.signal(process, how)
-        if wait_gone([process], timeout):
+        if wait_for_exit([process], timeout):
             stopped = how == "stopped"
             text = f"is still running {timeout:g} s after {'SIGTERM' if stopped else 'SIGKILL'}"
             hint = "wait, or kill it" if stopped else "check its disk"
@@ -465,10 +467,10 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
         running = {name: etcd for name in names if (etcd := nodes[name].known_process())}
         for name, etcd in running.items():
             nodes[name].signal(etcd, "stopped")
-        left = wait_gone(list(running.values()), patience)
+        left = wait_for_exit(list(running.values()), patience)
         for etcd in left:
             send(etcd, signal.SIGKILL)
-        if still := wait_gone(left, 2.0):
+        if still := wait_for_exit(left, 2.0):
             pids = ", ".join(str(process.pid) for process in still)
             raise ProviderError(f"{self.name}: still running after SIGKILL: pid {pids}")
         return tuple(running)

@@ -11,7 +11,7 @@ from pathlib import Path
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.local.cluster import LOCK_WAIT, LocalCluster
+from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, ClusterSpec, NodeSpec, locked
 from etcdtui.providers.local.data_dir import ASIDE, check_no_member, move_away
 from etcdtui.providers.local.ports import free_ports, port_of
@@ -74,7 +74,7 @@ class LocalProvisioning:
             NodeError: if the node is running or its data directory holds member data.
             ProviderError: if ``cluster.json`` cannot be written.
         """
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             old = spec.node(node.name)
             new = _joining(node, initial_cluster, old)
@@ -92,7 +92,7 @@ class LocalProvisioning:
         return f"set --initial-cluster of {node} in {self.directory / CLUSTER_FILE} to itself alone"
 
     def require_data(self, node: str) -> str:
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             own = self._cluster.node(node).spec
             alone = replace(own, initial_cluster=initial_cluster_flag({own.name: own.peer_url}))
@@ -113,7 +113,7 @@ class LocalProvisioning:
             NodeError: if the node is running or is the last node.
             ProviderError: if the files cannot be moved or written.
         """
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             if spec.node(node) is None:
                 return f"{node}: is no longer in {CLUSTER_FILE}"
@@ -137,7 +137,7 @@ class LocalProvisioning:
             NodeError: if the node is running or does not exist.
             ProviderError: if the data cannot be moved.
         """
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             local = self._cluster.node(node)
             local.check_stopped()

@@ -14,7 +14,7 @@ import psutil
 
 from etcdtui.errors import NodeError
 from etcdtui.model.settings import changed_flags, of_argv
-from etcdtui.providers.local.cluster import LOCK_WAIT, LocalCluster
+from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
 from etcdtui.providers.node_files import MIN_FREE_BYTES, Changes, FileEdit, mode_of_new_file
 
@@ -97,7 +97,7 @@ class LocalSettings(LocalFiles):
     def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
         del node, paths
         file = self.directory / CLUSTER_FILE
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec, backup = self._cluster.refresh(), _backups(file, backup_id)[0]
             if spec.options == self._options_with(changes):
                 return f"{file} has the settings already"
@@ -108,7 +108,7 @@ class LocalSettings(LocalFiles):
 
     def revert_settings(self, node: str, paths: Sequence[str], backup_id: str) -> str:
         del paths
-        with locked(self.directory, LOCK_WAIT), self._file(node, CLUSTER_FILE) as file:
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT), self._file(node, CLUSTER_FILE) as file:
             backup = _backups(file, backup_id)[0]
             if (old := JsonFile(backup).read()) is None:
                 return "no file had to be restored"

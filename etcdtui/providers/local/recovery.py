@@ -13,7 +13,7 @@ from pathlib import Path
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.providers import sole_member
 from etcdtui.providers.data_dir import LocalFiles, inspect_survivor
-from etcdtui.providers.local.cluster import LOCK_WAIT, LocalCluster
+from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked
 from etcdtui.providers.local.data_dir import (
     NOTE,
@@ -21,11 +21,11 @@ from etcdtui.providers.local.data_dir import (
     restore_tool,
     start_settings,
 )
-from etcdtui.providers.sole_member import Means, SoleMember
+from etcdtui.providers.sole_member import RecoveryTools, SoleMember
 
 
 class LocalRecovery(LocalArchive):
-    """`LocalProvider` mixin that recovers from quorum loss; see `ForcingNew`."""
+    """`LocalProvider` mixin that recovers from quorum loss; see `CanForceNewCluster`."""
 
     directory: Path
     _cluster: LocalCluster
@@ -43,7 +43,7 @@ class LocalRecovery(LocalArchive):
             (tool,) = restore_tool(binary)
         size = sum(path.stat().st_size for path in data_dir.rglob("*") if path.is_file())
         copies = int(shutil.disk_usage(self.directory).free / (size * 1.1 + 1))
-        means = Means(binary.path, binary.version, tool, copies)
+        means = RecoveryTools(binary.path, binary.version, tool, copies)
         token = self._cluster.node(node).spec.token or spec.token
         return sole_member.choose(node, node, held, token, f"recovered-{archive_id}", means), means.etcd
 
@@ -53,7 +53,7 @@ class LocalRecovery(LocalArchive):
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
         archive, archived = self.archive_dir(node, archive_id), self.archived(node, archive_id)
-        with locked(self.directory, LOCK_WAIT):
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec, local = self._cluster.refresh(), self._cluster.node(node)
             local.check_stopped()
             settings = start_settings(JsonFile(archive / NOTE).read() or {}, archive)

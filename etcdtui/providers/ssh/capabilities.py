@@ -42,7 +42,7 @@ class NodeCapabilities:
             raise NodeError(f"{node}: unknown host", f"known hosts: {', '.join(hosts)}")
         return hosts[node]
 
-    def _own(self, node: str) -> EtcdHost:
+    def _configurable_host(self, node: str) -> EtcdHost:
         """Return a node's host.
 
         Raises GuardRefused if etcdtui may not change etcd's settings or data there.
@@ -106,28 +106,28 @@ class NodeCapabilities:
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         """Return the file systems that a restore writes to. See `HasDisks`."""
-        return self._own(node).data_dir.restore_disks()
+        return self._configurable_host(node).data_dir.restore_disks()
 
     def describe_archive(self, node: str, archive_id: str) -> str:
-        return self._own(node).data_dir.describe_archive(f"shelf-{archive_id}")
+        return self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
 
     def archive(self, node: str, archive_id: str) -> str:
         """Archive a stopped node's data under `archive_id`."""
-        return self._own(node).data_dir.archive(archive_id)
+        return self._configurable_host(node).data_dir.archive(archive_id)
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
-        return self._own(node).data_dir.describe_unarchive(archive_id)
+        return self._configurable_host(node).data_dir.describe_unarchive(archive_id)
 
     def unarchive(self, node: str, archive_id: str) -> str:
         """Move archived data back, and restore the node's previous initial-cluster settings."""
-        return self._own(node).data_dir.unarchive(archive_id)
+        return self._configurable_host(node).data_dir.unarchive(archive_id)
 
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
         """Return the shell commands that are equivalent to `restore_node`."""
         members = self._by_member(initial_cluster)
-        return self._own(node).data_dir.describe_restore(snapshot, members, token)
+        return self._configurable_host(node).data_dir.describe_restore(snapshot, members, token)
 
     def _by_member(self, nodes: Mapping[str, str]) -> dict[str, str]:
         """Convert a mapping keyed by hostname to one keyed by member name."""
@@ -137,7 +137,7 @@ class NodeCapabilities:
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> str:
         """Upload a snapshot and restore it into the empty data directory of a stopped node."""
-        data, members = self._own(node).data_dir, self._by_member(initial_cluster)
+        data, members = self._configurable_host(node).data_dir, self._by_member(initial_cluster)
         return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
@@ -146,12 +146,12 @@ class NodeCapabilities:
         """
         from etcdtui.providers.ssh.host import recovery
 
-        return recovery.check(self._own(node), archive_id)
+        return recovery.check(self._configurable_host(node), archive_id)
 
     def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
         from etcdtui.providers.ssh.host import recovery
 
-        return recovery.describe_copy(self._own(node), archive_id, sole)
+        return recovery.describe_copy(self._configurable_host(node), archive_id, sole)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
         """Copy archived data into a stopped node's empty data directory, as the data of
@@ -159,7 +159,7 @@ class NodeCapabilities:
         """
         from etcdtui.providers.ssh.host import recovery
 
-        return recovery.copy_archived(self._own(node), archive_id, keep=keep, bump=bump)
+        return recovery.copy_archived(self._configurable_host(node), archive_id, keep=keep, bump=bump)
 
     # -- HasNodeFiles ----------------------------------------------------------------------------------
 
@@ -234,7 +234,7 @@ class NodeCapabilities:
         order = sorted(common, key=version_key)
         return tuple(Release(version, per_host[0][version]) for version in order)
 
-    def _running(self) -> list[EtcdHost]:
+    def _connected_hosts(self) -> list[EtcdHost]:
         """Return the connected hosts that run a member."""
         from etcdtui.providers.ssh.connection.connection import Status
 
@@ -242,13 +242,16 @@ class NodeCapabilities:
         return [host for host in hosts if host.connection.status is Status.UP and not host.available]
 
     def _installed(self) -> list[Releases]:
-        return [host.releases for host in self._running()]
+        return [host.releases for host in self._connected_hosts()]
 
     def describe_install(self, version: str, source: str, sha256: str) -> str:
         """Describe the source and destination of the release to install."""
         from etcdtui.providers.ssh.host.releases import release_at
 
-        release, names = release_at(version, source, sha256), ", ".join(host.name for host in self._running())
+        release, names = (
+            release_at(version, source, sha256),
+            ", ".join(host.name for host in self._connected_hosts()),
+        )
         if not source:
             return f"{names}: look for etcd {version} and the symlink to the current version"
         checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""

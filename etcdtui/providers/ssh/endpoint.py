@@ -28,7 +28,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
-from etcdtui.etcd.etcdctl import CtlEndpoint, Ran
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
@@ -36,7 +36,7 @@ from etcdtui.providers.ssh.connection.tunnel import AutoTlsConnection, Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 from etcdtui.providers.ssh.urls import served_at
 
-WAIT = 1.0
+CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
 LIVENESS_TIMEOUT = 0.7
 """Timeout in seconds for the SSH liveness check that follows a failed etcd request."""
@@ -244,7 +244,7 @@ class TunneledEndpoint:
 
     def _ready(self, host: EtcdHost) -> EtcdWriter:
         self._host = host
-        host.connection.transport(WAIT)
+        host.connection.transport(CONNECT_WAIT)
         if self._dialed_before_probe and host.probed:
             self._reconnect()
         with self._making:
@@ -305,7 +305,7 @@ class TunneledEndpoint:
             inner.close()
 
     def _connect(self, auto_tls: bool) -> Any:
-        from etcdtui.providers.ssh.connection.connection import ChannelException, refused
+        from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 
         host = self._host
         pid, began = host.latest.pid, time.monotonic()
@@ -318,7 +318,7 @@ class TunneledEndpoint:
         except ChannelException as refusal:
             label = host.connection.hop.label
             if refusal.code == 1:
-                raise Forbidden(refused(refusal, label)) from None
+                raise Forbidden(describe_channel_error(refusal, label)) from None
             if refusal.code == 2 and time.monotonic() - began < 1.0:
                 why = f"connection refused: nothing listens on {name}:{port} of {host.name}"
                 # Back off only while the PID is the same. A newly started etcd is tried immediately.
@@ -364,7 +364,7 @@ def etcdctl_endpoint(
         beside = str(PurePosixPath(binary).with_name("etcdctl")) if binary.startswith("/") else ""
         return ["sh", "-c", SAFELY + script, "sh", beside, *user(), *argv]
 
-    def run(argv: Sequence[str], stdin: str, timeout: float) -> Ran:
+    def run(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
         try:
             done = command(whole(_RUN, argv), stdin=f"{password()}{stdin}".encode(), timeout=timeout)
         except OutcomeUnknown as error:
@@ -372,13 +372,13 @@ def etcdctl_endpoint(
             raise DeadlineExceeded(error.message, error.hint) from None
         if done.code == 127:
             raise NodeError(f"{host.name}: forwarding is not allowed, and etcdctl is not installed")
-        return Ran(done.code, done.text, done.err)
+        return EtcdctlResult(done.code, done.text, done.err)
 
-    def save(argv: Sequence[str], timeout: float) -> Generator[bytes, None, Ran]:
+    def save(argv: Sequence[str], timeout: float) -> Generator[bytes, None, EtcdctlResult]:
         root = bool(files.key) and host.shell.has_passwordless_root()
         stream = host.shell.stream(whole(_SAVE, argv), root=root, stdin=password().encode(), timeout=timeout)
         done = yield from stream
-        return Ran(done.code, "", done.err)
+        return EtcdctlResult(done.code, "", done.err)
 
     def published(timeout: float) -> str:
         checked = ["--insecure"] if flags else []

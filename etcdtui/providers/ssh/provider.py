@@ -20,7 +20,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
@@ -290,7 +290,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         free = [host.name for host in list(self._hosts.values()) if host.available]
         return f"free: {sanitize(', '.join(free))}" if free else ""
 
-    def findings(self, snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
         from etcdtui.providers.ssh.host.drift import drift
 
@@ -365,7 +365,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     # -- endpoints -----------------------------------------------------------------------------------
 
-    def _usual_url(self, host: EtcdHost) -> str:
+    def _default_url(self, host: EtcdHost) -> str:
         """Return the default client URL of a host."""
         scheme = "https" if self._tls or self.host_tls(host) else "http"
         name = host.connection.hop.host
@@ -375,7 +375,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the client URLs of a host's etcd, with loopback addresses replaced so that
         they are unique.
         """
-        return tuple(own_urls(host)) or self._member_urls.get(host.name) or (self._usual_url(host),)
+        return tuple(own_urls(host)) or self._member_urls.get(host.name) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
@@ -389,7 +389,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             if not host.probed and url in self._member_urls.get(host.name, ()):
                 # The login to a discovered host may never succeed. Until it does, the seed is the way in.
                 return next(iter(hosts.values()))
-            if host not in serving and not host.probed and url == self._usual_url(host) and not self._tls:
+            if host not in serving and not host.probed and url == self._default_url(host) and not self._tls:
                 self._verify_default_url(host)
             return host
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
@@ -402,7 +402,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         host.wait(1.0)
         if why := host.unprobed():
             raise why
-        if self._usual_url(host) not in self._urls(host):
+        if self._default_url(host) not in self._urls(host):
             raise ProviderError(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
@@ -537,7 +537,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def describe_prepare(self, node: NewNode) -> str:
         """Describe the files that will be written, and name the host that serves as their template."""
-        host = self._own(node.name)
+        host = self._configurable_host(node.name)
         return self._provisioning.describe_prepare(host, self._advertising(host, node))
 
     def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
@@ -563,20 +563,20 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Describe which files are moved, and to where."""
         from etcdtui.providers.ssh.host.provisioning import describe_decommission
 
-        return describe_decommission(self._own(node))
+        return describe_decommission(self._configurable_host(node))
 
     def decommission_node(self, node: str) -> str:
         """Archive a stopped node's data and the files that start its etcd."""
         from etcdtui.providers.ssh.host.provisioning import decommission
 
-        host = self._own(node)
+        host = self._configurable_host(node)
         return f"{node}: already decommissioned" if host.available else decommission(host)
 
     def describe_archive_old_data(self, node: str) -> str:
-        return self._own(node).data_dir.describe_archive("aside-<time>")
+        return self._configurable_host(node).data_dir.describe_archive("aside-<time>")
 
     def archive_old_data(self, node: str) -> str:
-        return self._own(node).data_dir.archive_old_data()
+        return self._configurable_host(node).data_dir.archive_old_data()
 
 
 def _addresses(member: Member) -> list[str]:

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from textual.binding import Binding
 
 from etcdtui.model.charts import CHARTS, Chart, Values, latest, steady
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import duration, sanitize
-from etcdtui.ui.plots import age_of, axis, fit_to_data, limit_of, plot, small
+from etcdtui.ui.plots import age_of, axis, compact_chart, fit_to_data, limit_of, plot
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span, cut, spread, width_of
@@ -28,7 +28,7 @@ PERIODS = {900.0: "15 minutes", 3600.0: "hour", 21_600.0: "6 hours", 86_400.0: "
 """Selectable chart periods in seconds, with their labels."""
 PROMETHEUS_PERIODS = {604_800.0: "week", 2_419_200.0: "4 weeks"}
 """Additional periods if the metrics come from Prometheus."""
-_TITLE_WIDTH, _VALUE = 16, 9
+_TITLE_WIDTH, _VALUE_WIDTH = 16, 9
 """Widths of a chart's title and value, in cells."""
 _INTERVAL = 5.0
 """Interval in seconds for reloading the history."""
@@ -54,7 +54,7 @@ def _colored(drawing: str, values: Values, limit: float, tone: str) -> Line:
 
 
 def _sparkline_width(width: int) -> int:
-    return max(1, width // 2 - _TITLE_WIDTH - _VALUE - 3)
+    return max(1, width // 2 - _TITLE_WIDTH - _VALUE_WIDTH - 3)
 
 
 def _period_label(label: str, seconds: float, covered: float, until: float) -> str:
@@ -78,11 +78,11 @@ def strip_lines(
     cells = []
     for chart in CHARTS:
         values, (limit, _) = steady(chart, charts[chart.key][-room:]), limit_of(chart, None)
-        line = _colored(small(values).ljust(room), values, 0 if old else limit, "dim" if old else "")
+        line = _colored(compact_chart(values).ljust(room), values, 0 if old else limit, "dim" if old else "")
         value = _text(chart, now[chart.key])
         tone = "dim" if old else "warn" if _exceeds([now[chart.key]], limit) else "strong"
         cells.append(
-            (Span(f" {chart.title:<{_TITLE_WIDTH}}", "dim"), *line, Span(f" {value:<{_VALUE}} ", tone))
+            (Span(f" {chart.title:<{_TITLE_WIDTH}}", "dim"), *line, Span(f" {value:<{_VALUE_WIDTH}} ", tone))
         )
     half = len(cells) // 2
     return [(*one, *other) for one, other in zip(cells[:half], cells[half:], strict=True)]
@@ -131,7 +131,11 @@ class ChartStrip:
         current = {chart.key: latest(charts[chart.key]) for chart in CHARTS}
         if subject != self._drawn[0]:
             self._shown = current
-        changed = {c.key: current[c.key] for c in CHARTS if c.tells(self._shown[c.key], current[c.key])}
+        changed = {
+            c.key: current[c.key]
+            for c in CHARTS
+            if c.is_significant_change(self._shown[c.key], current[c.key])
+        }
         if subject == self._drawn[0] and not changed and time.monotonic() - self._drawn[1] < _MAX_AGE:
             return
         self._drawn = (subject, time.monotonic())
@@ -228,7 +232,7 @@ class ChartsScreen(Panel[None], AboutMember):
     def on_mount(self) -> None:
         self._read()
 
-    def update_snapshot(self, snapshot: ClusterSnapshot) -> None:
+    def update_snapshot(self, snapshot: ClusterState) -> None:
         """Reload the history if a reload is due."""
         del snapshot
         if self._at is None and time.monotonic() - self._read_at > _INTERVAL:

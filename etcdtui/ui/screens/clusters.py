@@ -114,7 +114,7 @@ class ClustersScreen(ModalScreen[None]):
         self._title.show([spread(self._heading(everything), [self._state(len(shown))], self.size.width)])
         self._start.show(start := self._first_steps())
         self._start.styles.height = len(start)
-        keys = KEYS if self._first else KEYS[:-1]
+        keys = KEYS if self._is_start_screen else KEYS[:-1]
         self._keys.show([tuple(span for key in keys for span in _key(*key))])
 
     def _first_steps(self) -> list[Line]:
@@ -196,13 +196,13 @@ class ClustersScreen(ModalScreen[None]):
 
     async def action_close(self) -> None:
         """Quit if the console was started on this list. Otherwise return to the current cluster."""
-        if self._first:
+        if self._is_start_screen:
             await self.run_action("app.quit")
         else:
             self.dismiss(None)
 
     @property
-    def _first(self) -> bool:
+    def _is_start_screen(self) -> bool:
         """Whether the console was started on this list."""
         return cast("Console", self.app).from_list
 

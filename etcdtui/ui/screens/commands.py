@@ -12,7 +12,7 @@ from textual.binding import Binding
 
 from etcdtui.model.text import sanitize
 from etcdtui.ui.filter import FilterField
-from etcdtui.ui.keymap import KEYS, shown
+from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
@@ -101,7 +101,7 @@ def commands(
         run: runs a Textual action string.
     """
     for action in actions:
-        key = shown(bound[action.id]) if bound.get(action.id) else ""
+        key = format_key(bound[action.id]) if bound.get(action.id) else ""
         yield Command(
             sanitize(action.title),
             partial(run, f"perform('{action.id}')"),
@@ -116,7 +116,7 @@ def commands(
                 item.title.capitalize(),
                 partial(run, item.action),
                 "",
-                shown(keys[item.id]),
+                format_key(keys[item.id]),
                 SYNONYMS.get(item.id, ""),
                 item.id in _ON_ROW,
             )

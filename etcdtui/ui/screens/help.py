@@ -9,7 +9,7 @@ from textual.binding import Binding
 
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
-from etcdtui.ui.keymap import GROUPS, KEYS, shown
+from etcdtui.ui.keymap import GROUPS, KEYS, format_key
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
@@ -42,7 +42,7 @@ def help_lines(
         lines.append((Span(group, "title"),))
         for key in KEYS:
             if key.group == group:
-                every = "  ".join(shown(k) for k in keys[key.id].split(","))
+                every = "  ".join(format_key(k) for k in keys[key.id].split(","))
                 lines.append(entry(every, key.title))
         if group == "Cluster":
             lines.append((Span("Actions", "title"),))
@@ -51,12 +51,12 @@ def help_lines(
                     (Span("  Read-only mode: actions that change the cluster are disabled", "warn"),)
                 )
             for action in actions:
-                key_text = shown(bound[action.id]) if bound.get(action.id) else ""
+                key_text = format_key(bound[action.id]) if bound.get(action.id) else ""
                 lines.append(entry(key_text, sanitize(action.title), sanitize(action.help)))
     if own:
         lines.append((Span("Own commands", "title"),))
         lines += [
-            entry(shown(command.key), sanitize(command.name), sanitize(" ".join(command.run)))
+            entry(format_key(command.key), sanitize(command.name), sanitize(" ".join(command.run)))
             for command in own
         ]
     lines.append((Span("Symbols", "title"),))

@@ -12,7 +12,7 @@ from textual.widgets import TextArea
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.stored_values import StoredValue, compare, describe
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.ops.engine.plan import Outcome, Result
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 HIDDEN = "This Secret is hidden. x: show it"
 
 
-class Opened(NamedTuple):
+class DecodedKey(NamedTuple):
     """A key with its decoded value."""
 
     kv: KeyValue
@@ -43,12 +43,12 @@ class Opened(NamedTuple):
         return b"/secrets/" in self.kv.key or (self.value.object is not None and self.value.object.is_secret)
 
 
-def opened(reader: KeyReader, kv: KeyValue) -> Opened:
+def decode_key(reader: KeyReader, kv: KeyValue) -> DecodedKey:
     """Decode a key's value and query the TTL of its lease."""
-    return Opened(kv, describe(kv.value), reader.lease_ttl(kv.lease) if kv.lease else None)
+    return DecodedKey(kv, describe(kv.value), reader.lease_ttl(kv.lease) if kv.lease else None)
 
 
-def about_lines(shown: Opened) -> list[Line]:
+def about_lines(shown: DecodedKey) -> list[Line]:
     """Return the description of a key: revisions, lease, size, Kubernetes object."""
     kv, kube_object = shown.kv, shown.value.object
     parts = [
@@ -103,7 +103,7 @@ class ValueScreen(Sheet[bool]):
         self._reader = reader
         self._key = key
         self._kubernetes = kubernetes
-        self._shown: Opened | None = None
+        self._shown: DecodedKey | None = None
         self._later: list[KeyValue] = []
         """The revisions that are newer than the displayed one, newest first."""
         self._marked: KeyValue | None = None
@@ -145,11 +145,11 @@ class ValueScreen(Sheet[bool]):
     def _read(self, read: Callable[[], KeyValue | None], missing: str) -> None:
         reader = self._reader
 
-        def work() -> Opened | None:
+        def work() -> DecodedKey | None:
             kv = read()
-            return None if kv is None else opened(reader, kv)
+            return None if kv is None else decode_key(reader, kv)
 
-        def done(decoded: Opened | None) -> None:
+        def done(decoded: DecodedKey | None) -> None:
             if decoded is None:
                 self._say(missing)
                 return
@@ -181,11 +181,11 @@ class ValueScreen(Sheet[bool]):
         view.wrap = not shown.value.is_dump
         view.show([HIDDEN] if self._hidden else shown.value.lines or ["(empty)"])
 
-    def _draw_about(self, shown: Opened) -> None:
+    def _draw_about(self, shown: DecodedKey) -> None:
         self._stale_warning = warning = self._reader.stale_warning()
         self.about([*about_lines(shown), *([(Span(warning, "warn"),)] if warning else [])])
 
-    def update_snapshot(self, _: ClusterSnapshot) -> None:
+    def update_snapshot(self, _: ClusterState) -> None:
         """Warn if the member that served the value has fallen behind."""
         if self._shown is not None and self._reader.stale_warning() != self._stale_warning:
             self.while_open(self._draw_about)(self._shown)

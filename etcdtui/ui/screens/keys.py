@@ -14,7 +14,7 @@ from textual.timer import Timer
 
 from etcdtui.errors import EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.values import prefix_end, prefix_range
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.keys import Entry, Size, ordered, parent_of
 from etcdtui.model.tables import Cell
 from etcdtui.model.tables import Sheet as Table
@@ -216,7 +216,7 @@ class KeysScreen(ListSheet[None]):
         latest = max((status.revision for status in self._session.snapshot().answers), default=0)
         return self._reader.stale_warning(), 0 < self._reader.revision < latest
 
-    def update_snapshot(self, _: ClusterSnapshot) -> None:
+    def update_snapshot(self, _: ClusterState) -> None:
         """Show when the list has become outdated."""
         if self._current_freshness() != self._freshness and self.query("#sheet-hint"):
             self._draw_title()
@@ -335,11 +335,11 @@ class KeysScreen(ListSheet[None]):
         view.show(())
         if entry.is_prefix:
             return
-        from etcdtui.ui.screens.key_value import HIDDEN, opened
+        from etcdtui.ui.screens.key_value import HIDDEN, decode_key
 
         def read() -> tuple[list[str], bool]:
             kv = reader.get(entry.key)
-            decoded = opened(reader, kv) if kv is not None else None
+            decoded = decode_key(reader, kv) if kv is not None else None
             if decoded is None:
                 return [], False
             return ([HIDDEN], True) if decoded.is_secret else (decoded.value.lines, not decoded.value.is_dump)

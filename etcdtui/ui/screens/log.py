@@ -23,7 +23,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.log_line import read_line, stamp_of
 from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.log_time import EXAMPLES, parse_time
-from etcdtui.ui.logfeed import RING, LogFeed
+from etcdtui.ui.logfeed import MAX_LOG_LINES, LogFeed
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.widgets import strip_of
@@ -200,7 +200,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         return (Span(clock, "dim"), Span(f"{_MARKS.get(entry.level, ' ')} ", style), Span(text, style))
 
 
-@lru_cache(maxsize=2 * RING)
+@lru_cache(maxsize=2 * MAX_LOG_LINES)
 def _wrap_line(line: str, room: int) -> list[str]:
     """Split the text of a log line into pieces of at most `room` cells."""
     text = sanitize(read_line(line).text)
@@ -211,7 +211,7 @@ def _wrap_line(line: str, room: int) -> list[str]:
 
 def _trim(lines: list[str]) -> int:
     """Remove the oldest lines if the buffer is too large, and return the number removed."""
-    surplus = len(lines) - RING
+    surplus = len(lines) - MAX_LOG_LINES
     if surplus < _TRIM_BATCH:
         return 0
     del lines[:surplus]

@@ -14,13 +14,13 @@ from textual.geometry import Size
 from textual.screen import Screen
 from textual.widget import Widget
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Event
 from etcdtui.model.tables import Column, ColumnLayout, Sheet
 from etcdtui.model.topology import moved
 from etcdtui.ui import render
 from etcdtui.ui.headline import Headline, headline
-from etcdtui.ui.render import Slot, everything, fit
+from etcdtui.ui.render import Slot, all_column_slots, fit
 from etcdtui.ui.spans import Line, Span, rule, width_of
 from etcdtui.ui.terminal import PartialCompositor
 from etcdtui.ui.tour import tour
@@ -40,7 +40,7 @@ FINDING_LINES = range(5, 16)
 """Allowed heights of the findings pane in lines, including its title."""
 TIMELINE_WITH_MEMBERS = 4
 """Minimum timeline height in lines below the member list. With less space, only one of the two is shown."""
-OVERDUE = 5.0
+STALE_GRACE = 5.0
 """Values are marked as stale if no snapshot arrives for two refresh intervals plus this many seconds."""
 
 
@@ -54,7 +54,7 @@ class MainScreen(Screen[None]):
 
     def __init__(
         self,
-        snapshot: ClusterSnapshot,
+        snapshot: ClusterState,
         read_only: bool,
         footer: Callable[[int], Line],
         key_of: Callable[[str], str],
@@ -159,7 +159,7 @@ class MainScreen(Screen[None]):
             self._pane = self.focused.id
         return self._pane
 
-    def show(self, snapshot: ClusterSnapshot) -> None:
+    def show(self, snapshot: ClusterState) -> None:
         """Draw a snapshot."""
         follow = moved(self.selected, snapshot)
         if snapshot is not self.snapshot:
@@ -184,19 +184,19 @@ class MainScreen(Screen[None]):
         self.show_detail()
         self._arrange()
 
-    def turn_to(self, snapshot: ClusterSnapshot, read_only: bool) -> None:
+    def turn_to(self, snapshot: ClusterState, read_only: bool) -> None:
         """Switch to another cluster and select its first row."""
         self._read_only, self._past, self.interrupted = read_only, "", ""
         self.unfilter()
         for grid in (self.endpoints, self._members):
             grid.show((), Sheet())
-        self.snapshot = ClusterSnapshot(snapshot.name)
+        self.snapshot = ClusterState(snapshot.name)
         self.timeline.replace(())
         self.show_charts((), [])
         self.show(snapshot)
         self.action_pane("endpoints")
 
-    def show_moment(self, snapshot: ClusterSnapshot, events: Iterable[Event], past: str = "") -> None:
+    def show_moment(self, snapshot: ClusterState, events: Iterable[Event], past: str = "") -> None:
         """Show a snapshot together with the events that preceded it.
 
         Args:
@@ -228,7 +228,7 @@ class MainScreen(Screen[None]):
     def _outdated(self) -> float:
         """Return the age of the snapshot in seconds if the next one is overdue, otherwise 0."""
         age = 0 if self._past else time.monotonic() - self._arrived
-        return age if age > 2 * self.snapshot.refresh + OVERDUE else 0
+        return age if age > 2 * self.snapshot.refresh + STALE_GRACE else 0
 
     def show_detail(self) -> None:
         """Draw the details of the selected row."""
@@ -275,7 +275,7 @@ class MainScreen(Screen[None]):
         """
         lines = 2 if pane == "endpoints" else 1
         room = self._area.width
-        new = everything(columns, texts, lines) if self._wide else fit(columns, texts, room, lines)
+        new = all_column_slots(columns, texts, lines) if self._wide else fit(columns, texts, room, lines)
         fitted_to = (sheet.columns, sheet.keys, self._area.width, self._wide)
         before, old = self._fitted.get(pane, (None, ()))
         widths = {s.key: s.width for s in old}

@@ -12,7 +12,7 @@ from textual.binding import Binding
 from textual.events import Key
 from textual.timer import Timer
 
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
@@ -27,7 +27,7 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
 
-def details(snapshot: ClusterSnapshot, row: EndpointRow) -> list[tuple[str, str]]:
+def details(snapshot: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
     """Return all known details of a member as (title, sanitized value) pairs."""
     member, node, status = row.member, row.node, row.reading.status
     out = [(c.title, c.text(snapshot, row)) for c in STATUS_COLUMNS]
@@ -94,11 +94,11 @@ class ValuesScreen(Panel[None]):
 class DetailsScreen(ValuesScreen, AboutMember):
     """Shows all details of a member, and updates them while the panel is open."""
 
-    def __init__(self, snapshot: ClusterSnapshot, row: EndpointRow) -> None:
+    def __init__(self, snapshot: ClusterState, row: EndpointRow) -> None:
         super().__init__(sanitize(row.name, 40), details(snapshot, row))
         self.row_key = row.key
 
-    def update_snapshot(self, snapshot: ClusterSnapshot) -> None:
+    def update_snapshot(self, snapshot: ClusterState) -> None:
         """Show the values of a new snapshot."""
         row = snapshot.row_by_key(self.row_key)
         if row is None:
@@ -111,7 +111,7 @@ WAITING = EndpointHealth("", "", None, note="waiting for its answer")
 """Placeholder result for an endpoint that has not responded yet."""
 
 
-def known_already(snapshot: ClusterSnapshot, *, checked: bool) -> HealthReport:
+def preliminary_report(snapshot: ClusterState, *, checked: bool) -> HealthReport:
     """Build a preliminary health report from a snapshot, for display while the check is running.
 
     Args:

@@ -22,7 +22,7 @@ from etcdtui.ui.screens.action import Choice
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.threads import run
 from etcdtui.ui.wizard import pages
-from etcdtui.ui.wizard.pages import ROWS, Cell, FieldPage, MemberTable, place_of
+from etcdtui.ui.wizard.pages import MAX_MEMBER_ROWS, Cell, FieldPage, MemberTable, place_of
 
 if TYPE_CHECKING:
     from etcdtui.providers.bootstrap import PreflightResult
@@ -231,7 +231,7 @@ class WizardApp(InputApp[Draft]):
 
     def action_add_row(self) -> None:
         """Add a member."""
-        if self.page_id == "member-table" and len(self.draft.rows) < ROWS:
+        if self.page_id == "member-table" and len(self.draft.rows) < MAX_MEMBER_ROWS:
             self.draft.rows.append({})
             table = self.query_one(MemberTable)
             table.fill()
@@ -329,13 +329,13 @@ class WizardApp(InputApp[Draft]):
         run(
             self,
             lambda: self._backend.preflight(draft),
-            self._checked,
+            self._on_preflight_done,
             self._on_preflight_error,
             "etcdtui-checks",
         )
         self._draw()
 
-    def _checked(self, results: Sequence[PreflightResult]) -> None:
+    def _on_preflight_done(self, results: Sequence[PreflightResult]) -> None:
         self._checking, self._preflight_error = False, ""
         self.results = {result.place: result for result in results}
         self._preflight_if_needed()

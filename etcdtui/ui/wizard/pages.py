@@ -20,7 +20,7 @@ from etcdtui.ui.spans import Line, Span
 if TYPE_CHECKING:
     from etcdtui.providers.bootstrap import PreflightResult
 
-ROWS = 9
+MAX_MEMBER_ROWS = 9
 """Maximum number of members; etcd recommends at most seven."""
 
 
@@ -96,7 +96,7 @@ class MemberTable(VerticalScroll, can_focus=False):
             yield Static("", classes="mark")
             for column in COLUMNS:
                 yield Static(COLUMNS[column].label, classes=f"column-{column}")
-        for row in range(ROWS):
+        for row in range(MAX_MEMBER_ROWS):
             with Horizontal(classes="row", id=f"row-{row}"):
                 yield Static("", classes="mark", id=f"mark-{row}")
                 for column in COLUMNS:
@@ -104,7 +104,7 @@ class MemberTable(VerticalScroll, can_focus=False):
 
     def fill(self) -> None:
         """Show the rows of the draft."""
-        for row in range(ROWS):
+        for row in range(MAX_MEMBER_ROWS):
             values = self._draft.rows[row] if row < len(self._draft.rows) else None
             self.query_one(f"#row-{row}").display = values is not None
             for column in COLUMNS:

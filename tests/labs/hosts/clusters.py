@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.releases import DEBIAN
 from tests.support.tools import release
 
@@ -268,7 +268,7 @@ class LabCluster:
 
     def wait_healthy(self, timeout: float = 40) -> None:
         """Wait until every member serves a linearizable read."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         for machine in self.lab.nodes:
             while True:
                 try:

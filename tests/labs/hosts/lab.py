@@ -15,7 +15,7 @@ from pathlib import Path
 from tests.labs.hosts.base import build
 from tests.labs.hosts.machines import RUN, Machine, Nic, sh
 from tests.support.account import environment
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 OUTER, INNER = "etl0", "etl1"
 GATEWAY = "10.213.0.1/24"
@@ -95,7 +95,7 @@ class Lab:
 
     def wait_ssh(self, *names: str, timeout: float = 30) -> None:
         """Wait until sshd responds on these machines (default: all), as seen from the jump host."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         for machine in [self[name] for name in names] or list(MACHINES):
             while not self._answers(machine):
                 if time.monotonic() > deadline:

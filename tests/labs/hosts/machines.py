@@ -16,7 +16,7 @@ from pathlib import Path
 
 from tests.labs.hosts import old_tools
 from tests.labs.hosts.base import BASE, CACHE, releases
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 LAB = os.environ.get("HOSTS_LAB", "etl")
 """The lab's name. A second concurrent lab needs a different name and its own network namespace."""
@@ -138,7 +138,7 @@ class Machine:
 
     def connect(self, timeout: float = 15) -> None:
         """Wait for the machine's interfaces and attach them to their bridges."""
-        deadline = time.monotonic() + patience(timeout)
+        deadline = time.monotonic() + scaled_timeout(timeout)
         for name, nic in zip(self._interfaces(), self.nics, strict=True):
             # Do not use /sys/class/net, which still shows the outer namespace after `unshare -n`.
             while name not in dict(socket.if_nameindex()).values():
@@ -221,7 +221,7 @@ class Machine:
                     os.kill(self.init(), number)
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(pid, number)
-            deadline = time.monotonic() + patience(timeout)
+            deadline = time.monotonic() + scaled_timeout(timeout)
             while self.pid is not None and time.monotonic() < deadline:
                 with contextlib.suppress(ChildProcessError):
                     os.waitpid(pid, os.WNOHANG)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.remote import SshProfile
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.store import PlanStore
@@ -19,7 +19,7 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.lab import Lab
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 class Answers:
@@ -48,14 +48,14 @@ class Seen:
         self._cv = threading.Condition()
         session.subscribe(self._arrived)
 
-    def _arrived(self, snapshot: ClusterSnapshot) -> None:
+    def _arrived(self, snapshot: ClusterState) -> None:
         del snapshot
         with self._cv:
             self._cv.notify_all()
 
-    def until(self, true: Callable[[ClusterSnapshot], Any], timeout: float = 20) -> float:
+    def until(self, true: Callable[[ClusterState], Any], timeout: float = 20) -> float:
         """Wait until the condition holds for the cluster state, and return the seconds waited."""
-        began, timeout = time.monotonic(), patience(timeout)
+        began, timeout = time.monotonic(), scaled_timeout(timeout)
         with self._cv:
             while not true(self.session.snapshot()):
                 left = began + timeout - time.monotonic()
@@ -120,7 +120,7 @@ def opened(
     seen = Seen(session, provider)
     try:
         if connect:
-            provider.connect(patience(connect))
+            provider.connect(scaled_timeout(connect))
         session.start()
         yield seen
     finally:

@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
-from etcdtui.providers.local.node import serves
+from etcdtui.providers.local.node import uses_data_dir
 from etcdtui.providers.ssh.host import data_dir
 from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab
@@ -105,7 +105,7 @@ def test_other_users_process_is_not_a_local_node(tmp_path: Path) -> None:
         argv += ["perl", "-e", "$| = 1; print 1; sleep 60", "--", flag]
         with subprocess.Popen(argv, stdout=subprocess.PIPE) as stranger:
             assert stranger.stdout is not None and stranger.stdout.read(1) == b"1"
-            assert serves(psutil.Process(stranger.pid).cmdline(), tmp_path.resolve() / "n1")
+            assert uses_data_dir(psutil.Process(stranger.pid).cmdline(), tmp_path.resolve() / "n1")
             assert node(provider, "n1").run_state is RunState.STOPPED
             stranger.kill()
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import ClusterSnapshot, Node, RunState
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.capabilities import Upgradable
@@ -22,8 +22,8 @@ from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Answers, Seen, opened
 from tests.providers.local.support import wait_until
-from tests.support.ladder import climb, see_nothing_lost
-from tests.support.patience import patience
+from tests.support.ladder import assert_no_writes_lost, follow_upgrade_path
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT, DEBIAN
 from tests.support.writer import Writer
@@ -31,7 +31,7 @@ from tests.support.writer import Writer
 pytestmark = pytest.mark.timeout(150)
 
 
-def node_of(snapshot: ClusterSnapshot, name: str) -> Node:
+def node_of(snapshot: ClusterState, name: str) -> Node:
     row = snapshot.find(name)
     assert row is not None
     assert row.node is not None
@@ -42,11 +42,11 @@ def runs_none(machine: Machine) -> bool:
     return machine.run("pgrep", "-x", "etcd", check=False) == ""
 
 
-def stopped(name: str, snapshot: ClusterSnapshot) -> bool:
+def stopped(name: str, snapshot: ClusterState) -> bool:
     return node_of(snapshot, name).run_state is RunState.STOPPED
 
 
-def detail_of(snapshot: ClusterSnapshot, name: str) -> str:
+def detail_of(snapshot: ClusterState, name: str) -> str:
     return node_of(snapshot, name).detail
 
 
@@ -193,7 +193,7 @@ def test_following_a_fast_log_does_not_slow_down_polling(lab: Lab, mixed: LabClu
     with opened(lab, tmp_path) as seen:
         seen.settled()
         feed = LogFeed(seen.provider, "n3")
-        deadline = time.monotonic() + patience(20)
+        deadline = time.monotonic() + scaled_timeout(20)
         followed = 0
         while followed < 2:
             # The first line may come from the initial tail. The second proves that following has started.
@@ -210,7 +210,7 @@ def test_following_a_fast_log_does_not_slow_down_polling(lab: Lab, mixed: LabClu
             good.append(len(answers) == 3 and time.monotonic() - began < 1.5)
             got += feed.take()
         writer.join()
-        deadline = time.monotonic() + patience(20)
+        deadline = time.monotonic() + scaled_timeout(20)
         while sum("of many" in line for line in got) < 40_000 and time.monotonic() < deadline:
             time.sleep(0.1)
             got += feed.take()
@@ -319,8 +319,8 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
         assert isinstance(seen.provider, Upgradable)
         assert [release.version for release in seen.provider.releases()] == [DEBIAN, *BUILT.values()]
         with Writer(seen.provider.seeds(), reach=seen.provider.dial) as writer:
-            climb(seen.session)
-            see_nothing_lost(writer)
+            follow_upgrade_path(seen.session)
+            assert_no_writes_lost(writer)
         for machine in lab.nodes:
             assert machine.run("readlink", "/opt/etcd").strip().endswith(f"etcd-v{BUILT['3.5']}")
         for name in ("n1", "n2", "n3"):

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import loss_sentence
 from etcdtui.ops.engine.plan import Outcome
@@ -40,7 +40,7 @@ cp -a kept/. default/
 EMPTY = "systemctl stop etcd; cd /var/lib/etcd && umount default && rmdir default && mv kept default"
 
 
-def row_of(snapshot: ClusterSnapshot, name: str) -> EndpointRow:
+def row_of(snapshot: ClusterState, name: str) -> EndpointRow:
     found = snapshot.find(name)
     assert found is not None
     return found
@@ -170,7 +170,7 @@ def test_polling_tolerates_network_latency_and_stalls(lab: Lab, cluster: LabClus
         assert all(each is not None and each > 0.1 for each in rtt)
 
 
-def told_by(snapshot: ClusterSnapshot, name: str) -> tuple[int, int]:
+def told_by(snapshot: ClusterState, name: str) -> tuple[int, int]:
     """Return the cluster ID and leader that a member reports, or zeros if it has not responded."""
     status = row_of(snapshot, name).reading.status
     return (status.cluster_id, status.leader) if status else (0, 0)

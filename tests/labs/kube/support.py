@@ -26,24 +26,24 @@ import yaml
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import GuardRefused, MembersUnknown
 from etcdtui.model.bootstrap import KubeBootstrap
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.runner import GUARD_WAIT, PAUSE
+from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli
 from tests.runtime.watch import Watch, settled
 from tests.support.kube import CHECKOUT, Place, wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
-READING = 4.0
+POLL_TIMEOUT = 4.0
 """Poll timeout in seconds. It is generous because the pods of several tests start on the same two cores."""
 EXPECTED_FAILURE_TIMEOUT = 4.0
 """Verification timeout in seconds for steps that are expected to fail."""
-PATIENT = 400.0
+LAB_COMMAND_TIMEOUT = 400.0
 """Timeout in seconds for a command that waits for pods to terminate. A busy kubelet takes one or two minutes.
 """
 
@@ -88,7 +88,7 @@ def prepared(session: Session, action: str, name: str = "", **options: Any) -> P
         except (GuardRefused, MembersUnknown):
             if not is_temporary(shot) or time.monotonic() >= deadline:
                 raise
-        time.sleep(PAUSE)
+        time.sleep(CHECK_INTERVAL)
 
 
 def hurried(plan: Plan) -> Plan:
@@ -116,14 +116,14 @@ class Console:
         self.since = 0.0
         session.subscribe(self.watch)
 
-    def until(self, wanted: Callable[[ClusterSnapshot], bool], timeout: float = 120) -> ClusterSnapshot:
+    def until(self, wanted: Callable[[ClusterState], bool], timeout: float = 120) -> ClusterState:
         return self.watch.until(wanted, timeout, self.since)[1]
 
     def from_now(self) -> None:
         """Make `until` ignore all earlier snapshots."""
         self.since = time.monotonic()
 
-    def ready(self, count: int) -> ClusterSnapshot:
+    def ready(self, count: int) -> ClusterState:
         return self.until(lambda shot: settled(count)(shot) and len(shot.nodes) == count)
 
     def row(self, name: str) -> EndpointRow:
@@ -156,7 +156,7 @@ def console_on(place: Place, root: Path, **more: Any) -> Iterator[Console]:
         KubeProvider(where(place, **more)),
         profile="test",
         refresh=0.5,
-        timeout=READING,
+        timeout=POLL_TIMEOUT,
         audit=AuditLog(root / "audit.jsonl"),
         store=PlanStore(root / "plans"),
     )
@@ -191,7 +191,7 @@ def setting_back(place: Place, replicas: int) -> Iterator[None]:
 
 def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
     """Return a CLI with a profile ``new`` that has this bootstrap section."""
-    cli = Cli(root, timeout=PATIENT)
+    cli = Cli(root, timeout=LAB_COMMAND_TIMEOUT)
     said = {
         "image": boot.image,
         "members": boot.members,
@@ -240,7 +240,7 @@ def on_a_terminal(cli: Cli, *words: str) -> Iterator[int]:
 
 def read_until(master: int, wanted: bytes, timeout: float = 60) -> None:
     """Read from the pty until the console has written `wanted`."""
-    got, deadline = b"", time.monotonic() + patience(timeout)
+    got, deadline = b"", time.monotonic() + scaled_timeout(timeout)
     while wanted not in got:
         assert time.monotonic() < deadline, got[-3000:]
         if select.select([master], [], [], 0.2)[0]:

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from tests.cli.command import Cli
-from tests.labs.kube.support import PATIENT, on_a_terminal, read_until
+from tests.labs.kube.support import LAB_COMMAND_TIMEOUT, on_a_terminal, read_until
 from tests.support.kube import Place
 from tests.support.tools import release
 
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 @pytest.mark.long
 def test_adopted_profile_works_without_the_original_flags(three: Place, tmp_path: Path) -> None:
-    cli = Cli(tmp_path, timeout=PATIENT)
+    cli = Cli(tmp_path, timeout=LAB_COMMAND_TIMEOUT)
     file = cli.config("# mine\nprofiles:\n  old: {kind: endpoints, endpoints: ['127.0.0.1:1']}\n")
     env = {"KUBECONFIG": three.kube.kubeconfig} if three.kube.kubeconfig else {}
     where = ("--context", three.kube.context, "-n", three.name, "--timeout", "10s")

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.reader import READ_INTERVAL
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
@@ -32,11 +32,11 @@ from tests.support.kube import Place, wait_until
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
-def all_are(*states: State) -> Callable[[ClusterSnapshot], bool]:
+def all_are(*states: State) -> Callable[[ClusterState], bool]:
     return lambda shot: len(shot.rows) == 3 and all(row.state in states for row in shot.rows)
 
 
-def well(shot: ClusterSnapshot) -> bool:
+def well(shot: ClusterState) -> bool:
     return settled(3)(shot) and not shot.provider_error
 
 

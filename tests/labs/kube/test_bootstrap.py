@@ -20,7 +20,7 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
-from tests.labs.kube.support import READING, cli_on, specs
+from tests.labs.kube.support import POLL_TIMEOUT, cli_on, specs
 from tests.support.consoles import bring_up, cut_off, done, ready
 from tests.support.kube import Place, wait_until
 
@@ -57,7 +57,7 @@ def session_on(
         open_provider(profile),
         profile=name,
         refresh=0.5,
-        timeout=READING,
+        timeout=POLL_TIMEOUT,
         audit=AuditLog(root / "audit.jsonl"),
         store=PlanStore(root / "plans"),
     )

@@ -26,7 +26,7 @@ from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.kube.images import name
-from tests.labs.kube.support import READING, prepared
+from tests.labs.kube.support import POLL_TIMEOUT, prepared
 from tests.labs.kube.test_bootstrap import objects, plan_for
 from tests.support.consoles import bring_up
 from tests.support.etcd import TlsFiles
@@ -120,7 +120,7 @@ def session_for(place: Place, root: Path, way: Combination) -> Iterator[Session]
     )
     audit, store = AuditLog(root / "audit.jsonl"), PlanStore(root / "plans")
     session = Session(
-        open_provider(profile), profile="new", refresh=0.5, timeout=READING, audit=audit, store=store
+        open_provider(profile), profile="new", refresh=0.5, timeout=POLL_TIMEOUT, audit=audit, store=store
     )
     session.start()
     try:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.session import Session
 from tests.labs.kube.support import prepared
@@ -41,7 +41,7 @@ class Life:
     def voters(self) -> list[str]:
         """Wait until all members are healthy voters, and return their names."""
 
-        def well(shot: ClusterSnapshot) -> bool:
+        def well(shot: ClusterState) -> bool:
             return len(shot.answers) == len(shot.voters) == len(shot.members) and shot.leader_id is not None
 
         wait_until(lambda: well(self.session.snapshot()), "all are well", 60, 0.3)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, State
+from etcdtui.model.cluster import ClusterState, State
 from tests.labs.kube.support import as_somebody, console_on, documented_rules
 from tests.providers.local.support import wait_until
 from tests.support.kube import Kube, Place
@@ -44,7 +44,7 @@ def test_tls_from_a_secret_verifies_each_pods_hostname(kube: Kube, place: Place,
     place.wait_ready(2)
     with console_on(place, tmp_path, tls_secret="etcd-tls") as console:
 
-        def told(shot: ClusterSnapshot) -> bool:
+        def told(shot: ClusterState) -> bool:
             rows = {row.endpoint.split("//")[1].split(".")[0]: row for row in shot.rows}
             first, other = rows.get("etcd-0"), rows.get("etcd-1")
             return bool(first and first.reading.answered and other and BAD in other.reading.reason)

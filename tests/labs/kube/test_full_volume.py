@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from tests.labs.kube import settings
 from tests.labs.kube.procs import Processes
 from tests.labs.kube.support import console_on
@@ -52,7 +52,7 @@ def test_full_pvc_shows_the_etcd_error_and_the_member_recovers(place: Place, tmp
         with no_room(place, "etcd-0"):
             place.run("delete", "pod", "etcd-0", "--wait=false")
 
-            def failed(shot: ClusterSnapshot) -> bool:
+            def failed(shot: ClusterState) -> bool:
                 return any(n.run_state is RunState.FAILED and FULL in n.detail for n in shot.nodes)
 
             shot = console.until(failed, 90)

@@ -8,7 +8,7 @@ import pytest
 
 from tests.labs.kube.support import console_on
 from tests.support.kube import Place
-from tests.support.ladder import climb, see_nothing_lost
+from tests.support.ladder import assert_no_writes_lost, follow_upgrade_path
 from tests.support.releases import DEBIAN
 from tests.support.writer import Writer
 
@@ -27,5 +27,5 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(place: Place, 
         console.ready(3)
         provider = console.session.provider
         with Writer(provider.seeds(), reach=provider.dial, pause=0.05) as writer:
-            climb(console.session)
-            see_nothing_lost(writer)
+            follow_upgrade_path(console.session)
+            assert_no_writes_lost(writer)

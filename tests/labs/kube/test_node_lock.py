@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(200)]
 def test_lease_is_exclusive_until_it_is_released_or_expires(
     three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(node_lock, "DURATION", 4.0)
+    monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)
     with provider_on(three) as first, provider_on(three) as second:
         assert second.nodes_locked() is None
         lock = first.lock_nodes("the first")
@@ -31,7 +31,7 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
         monkeypatch.setattr(node_lock.NodeLock, "_renew", lambda _self: None)
         first.lock_nodes("a dead one")
         monkeypatch.undo()
-        monkeypatch.setattr(node_lock, "DURATION", 4.0)
+        monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)
         second.lock_nodes("the second").release()
         # A console whose clock is years behind still keeps its lock.
         renewed = node_lock._renewed

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import State
 from etcdtui.providers.discovery import in_context
 from etcdtui.providers.kube.statefulset.selection import SYSTEM
 from etcdtui.runtime.fleet import Fleet
-from etcdtui.ui.input import DRAWN_WAIT
+from etcdtui.ui.input import CURSOR_QUERY_TIMEOUT
 from tests.cli.command import Cli
 from tests.labs.kube import settings
 from tests.labs.kube.support import as_printed, on_a_terminal, read_until
@@ -121,6 +121,6 @@ def test_console_prompts_for_a_cluster_and_opens_the_choice(place: Place, tmp_pa
     with on_a_terminal(cli, "launch", "--context", place.kube.context, "-n", place.name) as master:
         read_until(master, b"Select an etcd cluster")
         # This pty never confirms that the panel is drawn, so keys are only accepted after a timeout.
-        time.sleep(3 * DRAWN_WAIT)
+        time.sleep(3 * CURSOR_QUERY_TIMEOUT)
         os.write(master, b"j\r")
         read_until(master, f"StatefulSet {place.name}/two: 0 wanted".encode())

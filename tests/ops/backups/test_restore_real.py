@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import Refused
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.maintenance import compare
@@ -92,7 +92,7 @@ def test_superseded_restore_does_not_return_and_leaves_no_decrypted_copy(demo, t
     # Earlier versions left the failed plan in place. In an outage, no cluster ID hides it.
     failed.write_bytes(content)
     failed.chmod(0o600)
-    outage = ClusterSnapshot("demo")
+    outage = ClusterState("demo")
     assert not interrupted_plans(PlanStore(plans), outage)
 
     # A restore that fails after the successful one must stay.

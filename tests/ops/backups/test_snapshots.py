@@ -18,7 +18,7 @@ import pytest
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 DAY = 86_400.0
 NOW = 1_790_000_000.0
@@ -245,14 +245,14 @@ def test_concurrent_writers_leave_one_complete_file(saved: Path, tmp_path: Path)
 
     def chunks() -> Iterator[bytes]:
         yield whole[:5000]
-        both.wait(patience(20))
+        both.wait(scaled_timeout(20))
         yield whole[5000:]
 
     writers = [threading.Thread(target=write, args=(file, chunks())) for _ in range(2)]
     for writer in writers:
         writer.start()
     for writer in writers:
-        writer.join(patience(30))
+        writer.join(scaled_timeout(30))
     assert file.read_bytes() == whole
     assert [item.name for item in tmp_path.iterdir()] == ["daily.db"]
 

@@ -23,7 +23,7 @@ from tests.cli.command import Cli
 from tests.cli.conftest import cli
 from tests.ops.backups.conftest import SavedMember, names, save
 from tests.support.object_storage import BUCKET, SECRET, ObjectStorage
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 __all__ = ["cli"]
 
@@ -112,14 +112,14 @@ def test_concurrent_saves_do_not_prune_each_other(store: SnapshotStore, member: 
 
     class Slow(SavedMember):
         def snapshot(self, timeout: float) -> Iterator[bytes]:
-            both.wait(patience(20))
+            both.wait(scaled_timeout(20))
             yield from super().snapshot(timeout)
 
     done: list[str] = []
 
     def job() -> None:
         name, _ = save(store, Slow(member.whole))
-        both.wait(patience(20))
+        both.wait(scaled_timeout(20))
         store.prune(name, "c1", 1, 0, 0)
         done.append(name)
 
@@ -127,7 +127,7 @@ def test_concurrent_saves_do_not_prune_each_other(store: SnapshotStore, member: 
     for thread in jobs:
         thread.start()
     for thread in jobs:
-        thread.join(patience(40))
+        thread.join(scaled_timeout(40))
     assert sorted(names(store)) == sorted(done) and len(done) == 2
 
 

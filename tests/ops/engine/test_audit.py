@@ -16,9 +16,9 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import AuditError
-from etcdtui.model.cluster import ClusterSnapshot, Member
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing
 
 
@@ -113,7 +113,7 @@ def test_many_writers_never_mix_their_lines(tmp_path: Path) -> None:
         thread.start()
     for thread in threads:
         thread.join()
-    assert [p.wait(patience(30)) for p in procs] == [0, 0, 0]
+    assert [p.wait(scaled_timeout(30)) for p in procs] == [0, 0, 0]
     lines = [json.loads(line) for line in path.read_bytes().splitlines()]
     assert len(lines) == 150
     for name in {line["who"] for line in lines}:
@@ -165,7 +165,7 @@ def test_secrets_are_redacted(tmp_path: Path, text: str) -> None:
 
 
 def test_control_sequences_from_the_cluster_are_escaped(tmp_path: Path) -> None:
-    snapshot = ClusterSnapshot("lab", members=(Member(1, "\x1b[31mred\n{}"),), members_known=True)
+    snapshot = ClusterState("lab", members=(Member(1, "\x1b[31mred\n{}"),), members_known=True)
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write(record(members_before=members_of(snapshot)))
     raw = log.path.read_bytes()

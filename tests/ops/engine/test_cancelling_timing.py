@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.cancelling import can_end_wait, end_if_cancelled
@@ -19,7 +19,7 @@ from tests.ops.scripted import Clock, Cluster, Signal, clock
 __all__ = ["clock"]
 
 
-def running(snapshot: ClusterSnapshot) -> set[str]:
+def running(snapshot: ClusterState) -> set[str]:
     return {node.name for node in snapshot.nodes if node.run_state is RunState.RUNNING}
 
 

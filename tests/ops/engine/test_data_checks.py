@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
-from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
+from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.quorum import TRANSFER_LAG
 from etcdtui.ops.engine import last_seen
 from etcdtui.ops.engine.data_checks import (
@@ -59,13 +59,13 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
-def unlisted(snapshot: ClusterSnapshot) -> ClusterSnapshot:
+def unlisted(snapshot: ClusterState) -> ClusterState:
     """Return the state in which no member responds and no member list was ever read."""
     rows = tuple(replace(row, member=None) for row in snapshot.rows)
     return replace(snapshot, rows=rows, members=(), members_known=False)
 
 
-def never_started(snapshot: ClusterSnapshot) -> ClusterSnapshot:
+def never_started(snapshot: ClusterState) -> ClusterState:
     """Return the state in which n3 was added but has never run."""
     added = Member(3, "", (peer(3),))
     rows = tuple(replace(r, member=added) if r.member and r.member.id == 3 else r for r in snapshot.rows)
@@ -107,7 +107,7 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
     ],
 )  # fmt: skip
 def test_voter_that_lost_its_data_does_not_start(
-    snapshot: ClusterSnapshot, site: Disks, problem: str, asked: list[str] | None
+    snapshot: ClusterState, site: Disks, problem: str, asked: list[str] | None
 ) -> None:
     found = check_start(site, snapshot, "n3")
     assert found.problem.startswith(problem) and bool(found.problem) == bool(problem), found.problem
@@ -167,7 +167,7 @@ def test_node_with_unknown_state_is_checked_too() -> None:
     assert check_start(Hangs(), shot, "n3") == StartCheck("n3")
 
 
-def read(wall_time: float, index: int, term: int = 5, taken_at: float = 0.0) -> ClusterSnapshot:
+def read(wall_time: float, index: int, term: int = 5, taken_at: float = 0.0) -> ClusterState:
     """Return a state with all members at this raft index."""
     shot = simple(3)
     answers = [
@@ -213,7 +213,7 @@ def test_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
     ],
 )
 def test_removing_a_member_that_had_newer_data_needs_override(
-    snapshot: ClusterSnapshot, had: int, asked: bool
+    snapshot: ClusterState, had: int, asked: bool
 ) -> None:
     row = snapshot.row_of_node("n3")
     assert row is not None and check_removal(snapshot, row) == ()
@@ -299,7 +299,7 @@ OTHER = replace(full(1), cluster_id=7)
     ],
 )
 def test_data_of_another_cluster_or_member_is_not_moved(
-    verb: str, held: StoredData | None, snapshot: ClusterSnapshot, fields: dict[str, Any], problem: str
+    verb: str, held: StoredData | None, snapshot: ClusterState, fields: dict[str, Any], problem: str
 ) -> None:
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)
     said = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), snapshot)

@@ -7,21 +7,21 @@ from typing import Any
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.guards import Verdict, evaluate, is_down, is_temporary
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from tests.ops.worlds import CLUSTER, NOW, answer, member, node, picture, silent, simple, url
 
-NOBODY = ClusterSnapshot("lab", nodes=(node(1),))
+NOBODY = ClusterState("lab", nodes=(node(1),))
 DENIED = silent(State.NOT_PERMITTED, "permission denied")
 
 
-def changed(snapshot: ClusterSnapshot, **fields: Any) -> ClusterSnapshot:
+def changed(snapshot: ClusterState, **fields: Any) -> ClusterState:
     return replace(snapshot, **fields)
 
 
-def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None) -> ClusterSnapshot:
+def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None) -> ClusterState:
     """Return voters with these statuses. Their nodes are running unless `states` overrides that."""
     found = states or {}
     return picture(
@@ -88,7 +88,7 @@ def loss(*nodes: str, members: tuple[int, ...] = ()) -> Check:
     return Check("quorum-after-loss", {"nodes": list(nodes), "members": list(members), "doing": "stopping"})
 
 
-def aged(seconds: float, refresh: float = 1.0) -> ClusterSnapshot:
+def aged(seconds: float, refresh: float = 1.0) -> ClusterState:
     return changed(simple(3), taken_at=NOW + seconds, refresh=refresh)
 
 
@@ -146,7 +146,7 @@ STRANGER = picture(
     ],
 )  # fmt: skip
 def test_guard_boundary_cases(
-    check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
+    check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(check, snapshot)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
@@ -171,7 +171,7 @@ OFF, RUNS = RunState.STOPPED, RunState.RUNNING
         (seen({1: silent(), 2: silent(), 3: silent(State.UNKNOWN)}, {1: OFF, 2: OFF}), False),
     ],
 )
-def test_voter_is_down_only_if_it_certainly_cannot_vote(snapshot: ClusterSnapshot, down: bool) -> None:
+def test_voter_is_down_only_if_it_certainly_cannot_vote(snapshot: ClusterState, down: bool) -> None:
     row = snapshot.row_of_member(3)
     assert row is not None
     assert is_down(snapshot, row) is down
@@ -211,5 +211,5 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
         (seen({1: answer(1), 2: answer(2), 3: answer(7, 1, 4)}), False),
     ],
 )
-def test_temporary_refusals_are_recognized(snapshot: ClusterSnapshot, temporary: bool) -> None:
+def test_temporary_refusals_are_recognized(snapshot: ClusterState, temporary: bool) -> None:
     assert is_temporary(snapshot) is temporary

@@ -10,7 +10,7 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from etcdtui.errors import UsageError
-from etcdtui.model.cluster import ClusterSnapshot, Member, Node, RunState, State
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState, State
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.guards import Verdict, evaluate, initial_checks, is_temporary, review
 from etcdtui.ops.engine.plan import Check, Plan
@@ -33,12 +33,12 @@ from tests.ops.worlds import (
 BY_ID = {a.id: a for a in ACTIONS}
 
 
-def stopping(snapshot: ClusterSnapshot, *numbers: int) -> Verdict:
+def stopping(snapshot: ClusterState, *numbers: int) -> Verdict:
     args = {"members": list(numbers), "nodes": [f"n{n}" for n in numbers], "doing": "stopping"}
     return evaluate(Check("quorum-after-loss", args), snapshot)
 
 
-def make(action: str, snapshot: ClusterSnapshot, node_name: str = "") -> Plan:
+def make(action: str, snapshot: ClusterState, node_name: str = "") -> Plan:
     row = snapshot.row_of_node(node_name) if node_name else None
     return BY_ID[action].plan(Request(snapshot, PlanningProvider(), row, {}, "p1"))
 
@@ -260,7 +260,7 @@ def test_node_guards(name: str, state: RunState, ok: bool) -> None:
 
 
 def test_node_listing_error_is_quoted_and_sanitized() -> None:
-    snapshot = ClusterSnapshot("lab", provider_error="no route\x1b[0m to host")
+    snapshot = ClusterState("lab", provider_error="no route\x1b[0m to host")
     verdict = evaluate(Check("node-running", {"node": "n1"}), snapshot)
     assert "no route" in verdict.reason
     assert "\x1b" not in verdict.reason

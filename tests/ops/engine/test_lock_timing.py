@@ -32,7 +32,7 @@ ELECTION = Refused("no leader", details="etcdserver: no leader")
 SILENCE = DeadlineExceeded("no answer in 1.5 s")
 BUSY = Refused("too many requests", details="etcdserver: too many requests")
 DENIED = Refused("permission denied", details="etcdserver: permission denied")
-PARENT = replace(HERE, pid=os.getppid(), started=store._started(os.getppid()) or "")
+PARENT = replace(HERE, pid=os.getppid(), started=store._start_time(os.getppid()) or "")
 HELD = f"{KEY} is held until the plan ends"
 ALL = ["lock with lease 1", "stop n2", "start n2", "revoke lease 1"]
 

@@ -18,7 +18,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.etcd import etcdctl
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 HOLDER = """
 import sys, time
@@ -53,7 +53,7 @@ def test_node_lock_blocks_plans_without_quorum_until_its_holder_exits(tmp_path: 
             assert not refused.overridable
         finally:
             other.kill()
-            other.wait(patience(10))
+            other.wait(scaled_timeout(10))
         done(session.execute(plan))
         notes = [line["result"] for line in session.audit.read() if line["phase"] == "lock"]
         assert any("the nodes are locked until the plan ends; no endpoint answers" in each for each in notes)

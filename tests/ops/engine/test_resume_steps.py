@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import StoreError, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, Node, RunState
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.ops.engine import resume, store
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
@@ -48,11 +48,11 @@ def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any)
     return InterruptedPlan(StoredPlan(plan, states, "lab", "paper", ENDED, {}, "", before), "why")
 
 
-def rest(found: InterruptedPlan, snapshot: ClusterSnapshot) -> list[str]:
+def rest(found: InterruptedPlan, snapshot: ClusterState) -> list[str]:
     return [step.title for step in resume.finish_plan(found, snapshot, "p2").steps]
 
 
-def undone(found: InterruptedPlan, snapshot: ClusterSnapshot) -> list[str]:
+def undone(found: InterruptedPlan, snapshot: ClusterState) -> list[str]:
     return [step.title for step in resume.undo_plan(found, snapshot, "p2").steps]
 
 
@@ -89,7 +89,7 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
     ],
 )  # fmt: skip
 def test_resume_runs_the_remaining_steps(
-    found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]
+    found: InterruptedPlan, snapshot: ClusterState, titles: list[str]
 ) -> None:
     assert rest(found, snapshot) == titles
 
@@ -127,7 +127,7 @@ def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
     ],
 )  # fmt: skip
 def test_resume_is_refused_if_others_changed_the_added_member(
-    found: InterruptedPlan, snapshot: ClusterSnapshot, problem: str
+    found: InterruptedPlan, snapshot: ClusterState, problem: str
 ) -> None:
     if not problem:
         assert rest(found, snapshot)[-1] == "start n3"
@@ -180,7 +180,7 @@ ADD = member("add", 3, undo=member("remove", 3))
     ],
 )  # fmt: skip
 def test_undo_reverts_the_completed_steps(
-    found: InterruptedPlan, snapshot: ClusterSnapshot, titles: list[str]
+    found: InterruptedPlan, snapshot: ClusterState, titles: list[str]
 ) -> None:
     assert undone(found, snapshot) == titles
 
@@ -246,21 +246,21 @@ def test_only_plans_of_this_cluster_are_listed(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     fields: dict[str, Any],
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     offered: bool,
 ) -> None:
     kept = stored(tmp_path, **fields)
     assert interrupted_plans(kept, snapshot) == ()
-    monkeypatch.setattr(store, "_started", lambda pid: None)
+    monkeypatch.setattr(store, "_start_time", lambda pid: None)
     found = interrupted_plans(kept, snapshot)
     assert [each.why for each in found] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
 
 def test_interruption_reason_names_the_step() -> None:
     entry = left("d-", STOP, START).entry
-    assert resume._why(entry) == "its console exited before step 2 of 2 (start n3)"
+    assert resume._describe_interruption(entry) == "its console exited before step 2 of 2 (start n3)"
     failed = replace(left("df", STOP, START).entry, outcome=Outcome.FAILED, message="no route")
-    assert resume._why(failed) == "failed at step 2 of 2 (start n3): no route"
+    assert resume._describe_interruption(failed) == "failed at step 2 of 2 (start n3): no route"
 
 
 def test_fully_completed_plan_is_moved_to_finished(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -268,7 +268,7 @@ def test_fully_completed_plan_is_moved_to_finished(tmp_path: Path, monkeypatch: 
     file = kept.begin(left("--", STOP, START).entry.plan, "lab", "paper", ())
     for index in (0, 1):
         file.mark(index, StepStatus.DONE)
-    monkeypatch.setattr(store, "_started", lambda pid: None)
+    monkeypatch.setattr(store, "_start_time", lambda pid: None)
     with monkeypatch.context() as patch:
         patch.setattr(PlanStore, "retire", _full)
         assert interrupted_plans(kept, UP) == ()
@@ -315,7 +315,7 @@ ALONE = Check("alone", {"node": "n1"})
     ],
 )  # fmt: skip
 def test_serves_again_detects_the_old_cluster(
-    plan: dict[str, Any], snapshot: ClusterSnapshot, serves: bool
+    plan: dict[str, Any], snapshot: ClusterState, serves: bool
 ) -> None:
     found = left("dd", STOP, FORCE, **plan).entry.plan
     assert resume.serves_again(found, snapshot) == serves

@@ -7,18 +7,18 @@ from typing import Any
 
 import pytest
 
-from etcdtui.model.cluster import ClusterSnapshot, Node, RunState, State
-from etcdtui.ops.bootstrap import FAILED_FOR
+from etcdtui.model.cluster import ClusterState, Node, RunState, State
+from etcdtui.ops.bootstrap import NODE_FAILURE_GRACE
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from tests.ops.worlds import answer, member, node, picture, silent, simple, url
 
 
-def see(name: str, snapshot: ClusterSnapshot, **args: Any) -> CheckResult:
+def see(name: str, snapshot: ClusterState, **args: Any) -> CheckResult:
     return run_check(Check(name, args), snapshot)
 
 
-def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) -> ClusterSnapshot:
+def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) -> ClusterState:
     """Build three nodes in these states. `answers` maps each responding member to the leader it reports."""
     numbers = (1, 2, 3)
     return picture(
@@ -125,7 +125,7 @@ def test_quorum_and_cluster_healthy_verifications() -> None:
     found = see("cluster-healthy", simple(3, down=(2,)))
     assert not found.done
     assert "n2 is down" in found.text
-    assert not see("cluster-healthy", ClusterSnapshot("lab", members_error="refused")).done
+    assert not see("cluster-healthy", ClusterState("lab", members_error="refused")).done
 
 
 def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -> None:
@@ -133,9 +133,9 @@ def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -
     check = Check("founded", {"members": names})
     why = "no pod: exceeded quota"
     nodes = [Node(name, RunState.STOPPED, why, member_name=name) for name in names[:2]]
-    seen = run_check(check, ClusterSnapshot("t", nodes=(*nodes, Node("spare", RunState.STOPPED, "no unit"))))
-    assert (seen.text, seen.lost, seen.stable_for) == (f"n0, n1: {why}", True, FAILED_FOR)
-    spare = run_check(check, ClusterSnapshot("t", nodes=(Node("spare", RunState.STOPPED, "no unit"),)))
+    seen = run_check(check, ClusterState("t", nodes=(*nodes, Node("spare", RunState.STOPPED, "no unit"))))
+    assert (seen.text, seen.lost, seen.stable_for) == (f"n0, n1: {why}", True, NODE_FAILURE_GRACE)
+    spare = run_check(check, ClusterState("t", nodes=(Node("spare", RunState.STOPPED, "no unit"),)))
     assert not spare.lost and "no unit" not in spare.text
 
 

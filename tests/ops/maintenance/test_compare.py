@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.values import HashKv
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from tests.ops.rolling.test_checks import says
@@ -42,7 +42,7 @@ class Member:
         return SimpleNamespace(count=found)
 
 
-def do(snapshot: ClusterSnapshot, step: Any, *members: Member) -> str:
+def do(snapshot: ClusterState, step: Any, *members: Member) -> str:
     apis = {url(number): member for number, member in enumerate(members, 1)}
     context = SimpleNamespace(
         fresh=lambda _timeout: snapshot, snapshot=lambda: snapshot, reader=lambda endpoint: apis[endpoint]

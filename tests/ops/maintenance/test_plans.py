@@ -7,7 +7,7 @@ import json
 from hypothesis import given, settings
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.cluster import ClusterSnapshot, revision_at, with_revision
+from etcdtui.model.cluster import ClusterState, revision_at, with_revision
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.action import Request
@@ -34,7 +34,7 @@ def test_compacting_member_is_detected_by_its_bytes_in_use() -> None:
     would not shrink.
     """
 
-    def used(*megabytes: float | None) -> ClusterSnapshot:
+    def used(*megabytes: float | None) -> ClusterState:
         sizes = [None if each is None else int(each * 1e6) for each in megabytes]
         return snapshot([up(n, db_size=40_000_000, db_size_in_use=each) for n, each in enumerate(sizes, 1)])
 

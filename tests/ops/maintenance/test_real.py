@@ -27,7 +27,7 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
 from tests.support.etcd import freeze, raise_alarm
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.releases import DEBIAN
 from tests.support.tools import OLD_TOO
 from tests.support.writer import Writer
@@ -39,7 +39,7 @@ def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> Non
     """Overwrite one key repeatedly to create history that a compaction can discard."""
     api = provider.dial(provider.seeds()[0])
     left = megabytes * 1_000_000 // len(BLOCK)
-    deadline = time.monotonic() + patience(40)
+    deadline = time.monotonic() + scaled_timeout(40)
     try:
         while left:
             try:
@@ -93,7 +93,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
         assert moved.startswith(words) or "leads already" in moved, moved
         assert {m["id"]: m["state"] for m in lines["begin", 4]["members_before"]}[f"{leader:x}"] != "leader"
         assert tally.lost == ()
-        assert tally.acknowledged > 50 / patience(1)
+        assert tally.acknowledged > 50 / scaled_timeout(1)
         with pytest.raises(UsageError, match="no member needs defragmenting"):
             prepare(session, "defrag")
         assert session.changes.interrupted() == ()
@@ -365,7 +365,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
             return api
 
         monkeypatch.setattr(session, "writer", late)
-        monkeypatch.setattr(executors, "CATCH_UP", 0.0)
+        monkeypatch.setattr(executors, "CATCH_UP_TIMEOUT", 0.0)
         plan = prepare(session, "defrag-member", last.name)
         assert any(
             "can corrupt a member that is catching up (fixed in 3.4.38)" in s for s in plan.consequences
@@ -373,7 +373,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
         result = session.execute(plan)
         assert result.outcome is Outcome.FAILED
         assert f"{last.name} is catching up" in result.message
-        monkeypatch.setattr(executors, "CATCH_UP", 30.0)
+        monkeypatch.setattr(executors, "CATCH_UP_TIMEOUT", 30.0)
         result = session.execute(prepare(session, "defrag-member", last.name))
         assert result.outcome is Outcome.DONE, result.message
         assert behind == 0

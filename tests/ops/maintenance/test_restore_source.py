@@ -11,7 +11,7 @@ from typing import cast
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.lineage import Lineage, _behind, lineage
 from etcdtui.ops.backups.snapshots import Origin, snapshot_status
@@ -46,7 +46,7 @@ def no_tool(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(snapshots, "find", lambda: None)
 
 
-def at(path: Path, snapshot: ClusterSnapshot) -> ClusterSnapshot:
+def at(path: Path, snapshot: ClusterState) -> ClusterState:
     """Return a cluster with the peer URLs of the snapshot's members but different member IDs."""
     database = snapshot_status(path).database
     assert database is not None
@@ -55,7 +55,7 @@ def at(path: Path, snapshot: ClusterSnapshot) -> ClusterSnapshot:
     return replace(snapshot, members=(first, *snapshot.members[1:]))
 
 
-def planned(path: Path, snapshot: ClusterSnapshot, provider: PlanningProvider) -> RestoreSource:
+def planned(path: Path, snapshot: ClusterState, provider: PlanningProvider) -> RestoreSource:
     return restore_source(Request(snapshot, provider, plan_id="p"), path, NODES, {})
 
 

@@ -8,19 +8,19 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import NotOffered
-from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
+from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.members.checks import ENDED_FOR, LOOPS, called
+from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
 from etcdtui.ops.members.executors import growable
 from etcdtui.providers.capabilities import Growable
 from tests.model.test_membership import at, seen, since
 from tests.ops.random_worlds import peer
 from tests.ops.worlds import PlanningProvider
 
-NOBODY = ClusterSnapshot("lab", members_error="no answer")
+NOBODY = ClusterState("lab", members_error="no answer")
 OLD_LIST = replace(seen(3), members_error="no answer")
 
 
@@ -105,13 +105,13 @@ LEARNER = seen(3, learner="answers")
         (Check("holds-no-vote", ref(20)), seen(3, unstarted=1), True, False, "n20 does not count for quorum"),
     ],
 )  # fmt: skip
-def test_guards(check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str) -> None:
+def test_guards(check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str) -> None:
     verdict = evaluate(check, snapshot)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
 
 
-def with_node(snapshot: ClusterSnapshot, number: int, **fields: Any) -> ClusterSnapshot:
+def with_node(snapshot: ClusterState, number: int, **fields: Any) -> ClusterState:
     """Return the snapshot with one member's node fields changed."""
     nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in snapshot.nodes)
     by_name = {node.name: node for node in nodes}
@@ -119,7 +119,7 @@ def with_node(snapshot: ClusterSnapshot, number: int, **fields: Any) -> ClusterS
     return replace(snapshot, nodes=nodes, rows=rows)
 
 
-def follows(snapshot: ClusterSnapshot, number: int, leader: int) -> ClusterSnapshot:
+def follows(snapshot: ClusterState, number: int, leader: int) -> ClusterState:
     rows = []
     for row in snapshot.rows:
         status = row.reading.status
@@ -142,7 +142,7 @@ BEHIND = 100_000
         (Check("etcd-allows", new(change="add", learner=True)), since(seen(3), {2: 4.5}),
          (False, False, 0), "etcd requires members to be connected for 5 s"),
         (Check("etcd-allows", new(change="add", learner=True)), seen(3, down=(3,)),
-         (False, True, ENDED_FOR), "etcd says"),
+         (False, True, RESTART_GRACE), "etcd says"),
         (Check("member-listed", ref(9, voter=False)), LEARNER, (True, False, 0), "n9 is learner 9: 3 of 3"),
         (Check("member-listed", ref(9, voter=True)), LEARNER, (False, False, 0), "n9 is still a learner"),
         (Check("member-listed", ref(2, voter=True)), LEARNER, (True, False, 0), "n2 is voter 2"),
@@ -156,8 +156,8 @@ BEHIND = 100_000
          (False, False, 0), "n7 is still in the node list"),
         (Check("learner-in-sync", ref(9)), LEARNER, (True, False, 0), "n9 is in sync with the leader"),
         (Check("learner-in-sync", ref(2)), LEARNER, (True, False, 0), "n2 is already a voter"),
-        (Check("learner-in-sync", ref(7)), LEARNER, (False, True, ENDED_FOR), "n7 is not a member"),
-        (Check("learner-in-sync", ref(7)), OLD_LIST, (False, False, ENDED_FOR), "n7 is not a member"),
+        (Check("learner-in-sync", ref(7)), LEARNER, (False, True, RESTART_GRACE), "n7 is not a member"),
+        (Check("learner-in-sync", ref(7)), OLD_LIST, (False, False, RESTART_GRACE), "n7 is not a member"),
         (Check("learner-in-sync", ref(9)), seen(3, learner="silent"), (False, False, 0), "n9 is not respond"),
         (Check("learner-in-sync", ref(9)), seen(3, learner="answers", leader=0),
          (False, False, 0), "the leader is not responding"),
@@ -169,21 +169,21 @@ BEHIND = 100_000
         (Check("learner-in-sync", ref(9)), follows(LEARNER, 9, 0),
          (False, False, 0), "n9 is at raft index 1000 of 1000 and does not know the leader yet"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.STOPPED, detail="exit 1"),
-         (False, True, ENDED_FOR), "n9 is stopped (exit 1)"),
+         (False, True, RESTART_GRACE), "n9 is stopped (exit 1)"),
         # The plan does not specify the member's node.
         (Check("learner-in-sync", {**ref(9), "node": None}), with_node(LEARNER, 9, run_state=FAILED),
-         (False, True, ENDED_FOR), "n9 is failed"),
+         (False, True, RESTART_GRACE), "n9 is failed"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED),
-         (False, True, ENDED_FOR), "n9 is failed"),
+         (False, True, RESTART_GRACE), "n9 is failed"),
         # Its service manager restarts it, so a few failures are tolerated.
-        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=LOOPS - 1),
-         (False, False, ENDED_FOR), "n9 is failed"),
-        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=LOOPS),
-         (False, True, ENDED_FOR), "n9 is failed"),
+        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=MAX_NODE_RESTARTS - 1),
+         (False, False, RESTART_GRACE), "n9 is failed"),
+        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED, restarts=MAX_NODE_RESTARTS),
+         (False, True, RESTART_GRACE), "n9 is failed"),
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.FROZEN, restarts=1),
-         (False, True, ENDED_FOR), "n9 is frozen"),
+         (False, True, RESTART_GRACE), "n9 is frozen"),
         (Check("joined", ref(3, **JOINED)), seen(3), (True, False, 6), "n3 is a healthy voter for 6 s: 3 of"),
-        (Check("joined", ref(7, **JOINED)), seen(3), (False, True, ENDED_FOR), "n7 is not a member"),
+        (Check("joined", ref(7, **JOINED)), seen(3), (False, True, RESTART_GRACE), "n7 is not a member"),
         (Check("joined", ref(9, **JOINED)), LEARNER, (False, False, 0), "n9 is still a learner"),
         (Check("joined", ref(3, **JOINED)), seen(3, denied=(3,)),
          (False, False, 0), "n3 is not healthy yet: permission denied"),
@@ -191,14 +191,14 @@ BEHIND = 100_000
          (False, False, 0), "n3 is not healthy yet: it does not know the current leader yet"),
         (Check("joined", ref(3, **JOINED)), seen(3, down=(2,)), (False, False, 0), "n3 is healthy; n2 is do"),
         (Check("joined", {**ref(3, **JOINED), "apart": [2]}), seen(3, down=(2,)), (True, False, 6), "n3 is"),
-        (Check("joined", ref(3, **JOINED)), seen(3, down=(3,)), (False, True, ENDED_FOR), "n3 is stopped"),
+        (Check("joined", ref(3, **JOINED)), seen(3, down=(3,)), (False, True, RESTART_GRACE), "n3 is stopped"),
         (Check("peer-urls-set", ref(2)), seen(3), (True, False, 0), "n2 has http://10.0.0.2:2380"),
         (Check("peer-urls-set", {**ref(2), "peer_urls": [peer(3)]}), seen(3), (False, False, 0), "n2"),
-        (Check("peer-urls-set", ref(7)), seen(3), (False, True, ENDED_FOR), "7 is not a member"),
+        (Check("peer-urls-set", ref(7)), seen(3), (False, True, RESTART_GRACE), "7 is not a member"),
     ],
 )  # fmt: skip
 def test_verifications(
-    check: Check, snapshot: ClusterSnapshot, found: tuple[bool, bool, float], text: str
+    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, snapshot)
     assert (result.done, result.lost, result.stable_for) == found, result.text
@@ -207,10 +207,10 @@ def test_verifications(
 
 def test_member_label_falls_back_from_name_to_node_id_and_urls() -> None:
     unnamed = replace(seen(3), members=(Member(5, "", (peer(5),)),))
-    assert called(ref(2), seen(3)) == "n2"
-    assert called(ref(5), unnamed) == "n5"
-    assert called({"member": 31, "peer_urls": [peer(5)]}, unnamed) == "1f"
-    assert called({"peer_urls": [peer(5), peer(6)]}, seen(1)) == f"{peer(5)}, {peer(6)}"
+    assert member_name_in(ref(2), seen(3)) == "n2"
+    assert member_name_in(ref(5), unnamed) == "n5"
+    assert member_name_in({"member": 31, "peer_urls": [peer(5)]}, unnamed) == "1f"
+    assert member_name_in({"peer_urls": [peer(5), peer(6)]}, seen(1)) == f"{peer(5)}, {peer(6)}"
 
 
 def test_growing_requires_a_provider_that_can_stop_nodes() -> None:

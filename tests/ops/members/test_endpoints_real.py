@@ -18,7 +18,7 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.support.consoles import do, done, members, prepare, ready, session_on
 from tests.support.etcd import EtcdCluster, Proc, free_ports, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.writer import ELECTIONS, Writer
 
@@ -124,4 +124,4 @@ def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version:
             prepare(session, "promote", "later")
         tally = writer.verify()
         assert tally.lost == ()
-        assert tally.longest_gap < patience(ELECTIONS)
+        assert tally.longest_gap < scaled_timeout(ELECTIONS)

@@ -10,7 +10,7 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
+from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.membership import initial_cluster, joining_flags
 from etcdtui.ops.engine import resume, store
 from etcdtui.ops.engine.action import Request, prompts
@@ -35,9 +35,7 @@ KEYS = {
 }  # fmt: skip
 
 
-def world(
-    count: int, *down: int, leader: int = 1, version: str = "3.5.1", learner: int = 0
-) -> ClusterSnapshot:
+def world(count: int, *down: int, leader: int = 1, version: str = "3.5.1", learner: int = 0) -> ClusterState:
     seats = [Seat(n, n) for n in range(1, count + 1)]
     for n in down:
         seats[n - 1].up, seats[n - 1].seen, seats[n - 1].run = False, "silent", RunState.STOPPED
@@ -47,7 +45,7 @@ def world(
 
 
 def make(
-    action: str, snapshot: ClusterSnapshot, name: str = "", provider: Provider | None = None, **given: Any
+    action: str, snapshot: ClusterState, name: str = "", provider: Provider | None = None, **given: Any
 ) -> Plan:
     row = snapshot.find(name) if name else None
     return BY_ID[action].plan(Request(snapshot, provider or GrowingProvider(), row, given, "p1"))
@@ -410,7 +408,7 @@ def test_scale_down_removes_unhealthy_then_newest_members() -> None:
     ],
 )
 def test_invalid_scale_request_is_refused_with_a_reason(
-    snapshot: ClusterSnapshot, voters: Any, text: str
+    snapshot: ClusterState, voters: Any, text: str
 ) -> None:
     with pytest.raises((UsageError, GuardRefused)) as caught:
         make("scale", snapshot, voters=voters)

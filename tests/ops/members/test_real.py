@@ -22,7 +22,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import demo, healthy, wait_healthy, wait_until
 from tests.support.consoles import console, cut_off, do, done, leads, members, prepare, ready
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import BOTH, CURRENT, etcd
 from tests.support.writer import ELECTIONS, Tally, Writer
 
@@ -51,8 +51,8 @@ def lab(root: Path, count: int, version: str = CURRENT) -> Iterator[tuple[LocalP
 
 def nothing_lost(tally: Tally) -> None:
     assert tally.lost == ()
-    assert tally.acknowledged > 100 / patience(1)
-    assert tally.longest_gap < patience(ELECTIONS)
+    assert tally.acknowledged > 100 / scaled_timeout(1)
+    assert tally.longest_gap < scaled_timeout(ELECTIONS)
 
 
 @pytest.mark.timeout(120)
@@ -76,7 +76,7 @@ def test_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: t
         # one election and an occasional failed put.
         now = session.fresh(5).raft_term
         assert term is not None and now is not None and now <= term + 1
-        assert now > term or tally.longest_gap < patience(3)
+        assert now > term or tally.longest_gap < scaled_timeout(3)
         assert len(list((tmp_path / "c" / "aside").iterdir())) == max(sizes) - 1
         with pytest.raises(UsageError, match="demo has 1 voter already"):
             session.prepare("scale", None, {"voters": 1})

@@ -322,7 +322,7 @@ def test_removal_is_confirmed_only_by_the_remaining_members(
     context = SimpleNamespace(
         fresh=lambda _timeout: shot, writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others)
     )
-    assert executors._who_lists({"member": 3}, cast("Context", context)) == found
+    assert executors._poll_member_lists({"member": 3}, cast("Context", context)) == found
 
 
 def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -> None:

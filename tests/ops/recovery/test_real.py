@@ -13,12 +13,12 @@ import pytest
 from etcdtui.errors import EtcdError, NodeError, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.membership import cluster_id, member_id
-from etcdtui.model.versions import Version, forces_soundly, parse_version
+from etcdtui.model.versions import Version, force_new_cluster_is_safe, parse_version
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers import sole_member
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.local.data_dir import knows, restore_tool
+from etcdtui.providers.local.data_dir import restore_supports_flag, restore_tool
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, node, wait_until
@@ -270,8 +270,8 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
-        jumps = knows(restore_tool(provider._cluster.binary_for("n3")), "--bump-revision")
-        assert (session.snapshot().answers[0].revision > BUMP) == jumps
+        jumps = restore_supports_flag(restore_tool(provider._cluster.binary_for("n3")), "--bump-revision")
+        assert (session.snapshot().answers[0].revision > REVISION_BUMP) == jumps
         result = do(session, "scale", voters=3)
         assert "3 members hold the same data" in done(result).message
         for name in provider.node_names():
@@ -303,7 +303,7 @@ def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version: str) -> None:
     """A restore with the old cluster ID would not know about the added member."""
-    same = forces_soundly(parse_version(release(version)) or Version())
+    same = force_new_cluster_is_safe(parse_version(release(version)) or Version())
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         done(do(session, "scale", voters=2))

@@ -11,7 +11,7 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.errors import NotOffered, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, RunState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.ops.engine import last_seen
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
@@ -19,7 +19,7 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import steps
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.sole_member import SoleMember
 from tests.model.test_membership import seen
@@ -36,7 +36,7 @@ ALONE = seen(1)
 GONE = Check("quorum-gone")
 
 
-def hidden(snapshot: ClusterSnapshot, *numbers: int) -> ClusterSnapshot:
+def hidden(snapshot: ClusterState, *numbers: int) -> ClusterState:
     """Mark the hosts of these nodes as unreachable."""
     for number in numbers:
         snapshot = with_node(snapshot, number, run_state=UNKNOWN, unreachable=True)
@@ -79,7 +79,7 @@ def running(*names: str) -> Check:
     ],
 )  # fmt: skip
 def test_recovery_verification_results(
-    check: Check, snapshot: ClusterSnapshot, found: tuple[bool, bool, float], text: str
+    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, snapshot)
     assert (result.done, result.lost, result.stable_for) == found, result.text
@@ -100,7 +100,7 @@ def test_recovery_verification_results(
     ],
 )
 def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
-    snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
+    snapshot: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(GONE, snapshot)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
@@ -114,12 +114,12 @@ def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
 
 
-def asked(snapshot: ClusterSnapshot) -> Request:
+def asked(snapshot: ClusterState) -> Request:
     return Request(snapshot, PlanningProvider(), plan_id="p1")
 
 
 def test_recovery_includes_only_reachable_member_nodes() -> None:
-    def names(snapshot: ClusterSnapshot) -> list[str]:
+    def names(snapshot: ClusterState) -> list[str]:
         return [node.name for _, node in steps.pairs_of(asked(snapshot))]
 
     assert names(seen(3)) == ["n1", "n2", "n3"]
@@ -134,7 +134,7 @@ def test_recovery_includes_only_reachable_member_nodes() -> None:
 
 
 def test_review_warns_about_unreachable_members() -> None:
-    def said(snapshot: ClusterSnapshot, survivor: str = "") -> str:
+    def said(snapshot: ClusterState, survivor: str = "") -> str:
         return " / ".join(steps.absent_sentences(asked(snapshot), survivor))
 
     assert said(seen(3)) == ""
@@ -147,7 +147,7 @@ def test_review_warns_about_unreachable_members() -> None:
     assert "n3 alone cannot" in said(replace(hidden(seen(3, down=(2, 3)), 3), members_known=False))
     rows = tuple(replace(row, node=None) if row.name == "n3" else row for row in seen(3).rows)
     shot = replace(seen(3), rows=rows, nodes=seen(3).nodes[:2])
-    assert steps.elsewhere(asked(shot)) == {"n3": True}
+    assert steps.unmanaged_members(asked(shot)) == {"n3": True}
     assert "keep their old data: n3" in said(shot)
 
 
@@ -308,8 +308,8 @@ class Forces(Archives):
 @pytest.mark.parametrize(
     ("held", "did"),
     [
-        (full(1), ["archive copied-1", f"copy copied-1 False {BUMP}", "start"]),
-        (EMPTY, ["archive copied", f"copy copied False {BUMP}", "start"]),
+        (full(1), ["archive copied-1", f"copy copied-1 False {REVISION_BUMP}", "start"]),
+        (EMPTY, ["archive copied", f"copy copied False {REVISION_BUMP}", "start"]),
         # The step was interrupted after the copy and is being resumed.
         (full(1, members=1), ["start"]),
     ],

@@ -12,11 +12,11 @@ import pytest
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
-from etcdtui.model.cluster import ClusterSnapshot
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import rest, undo
-from etcdtui.ops.recovery.executors import BUMP
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.data_dir import StoredData
 from tests.model.test_membership import seen
 from tests.ops.engine.test_data_checks import Disks, full
@@ -24,7 +24,7 @@ from tests.ops.engine.test_resume_steps import left
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
 from tests.providers.local.support import wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 UP, DOWN = seen(3), seen(3, down=(1, 2, 3))
 NOW = max(status.revision for status in UP.answers)
@@ -47,7 +47,7 @@ UNUSED = "new-cluster-unused"
     ],
 )
 def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
-    snapshot: ClusterSnapshot, args: dict[str, object], reason: str
+    snapshot: ClusterState, args: dict[str, object], reason: str
 ) -> None:
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, **args}
     found = guards.evaluate(Check(UNUSED, asked), snapshot)
@@ -71,8 +71,8 @@ def test_writes_are_estimated_from_a_stopped_members_data(data: StoredData, coun
 
 
 def test_revision_bump_is_not_counted_as_writes() -> None:
-    assert undo._since(100 + 2 * BUMP + 7, [100]) == 7
-    assert undo._since(100 + BUMP, [100]) > 0
+    assert undo._revisions_since_start(100 + 2 * REVISION_BUMP + 7, [100]) == 7
+    assert undo._revisions_since_start(100 + REVISION_BUMP, [100]) > 0
 
 
 BACK = Step("data.unshelve", {"node": "n1"}, "back n1", "")
@@ -92,7 +92,7 @@ START = Step("node.start", {"node": "n1"}, "start n1", "")
     ],
 )
 def test_undo_is_guarded_only_if_the_new_cluster_has_run(
-    marks: str, steps: tuple[Step, ...], snapshot: ClusterSnapshot, guarded: bool
+    marks: str, steps: tuple[Step, ...], snapshot: ClusterState, guarded: bool
 ) -> None:
     interrupted = left(marks, *steps, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
@@ -164,12 +164,12 @@ CHANGES = (
 def test_client_writes_are_counted(
     provider: PlanningProvider,
     begins: int,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     revision: int,
     changes: int | None,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(undo, "_COUNT_TIME", 600.0)
+    monkeypatch.setattr(undo, "_COUNT_TIMEOUT", 600.0)
     restored = [replace(RESTORE, args={"node": name, "revision": begins}) for name in ("n1", "n2")]
     interrupted = left("ddd", *restored, START, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
@@ -190,14 +190,14 @@ def test_counting_times_out_if_the_watch_sends_nothing(monkeypatch: pytest.Monke
         ended = threading.Event()
 
         def __iter__(self) -> Iterator[KeyEvents]:
-            assert self.ended.wait(patience(30))
+            assert self.ended.wait(scaled_timeout(30))
             return iter(())
 
         def close(self) -> None:
             self.ended.set()
 
-    monkeypatch.setattr(undo, "_COUNT_TIME", 0.05)
-    assert undo._count(Silent(), "url", 6, 10, b"lock") == 5
+    monkeypatch.setattr(undo, "_COUNT_TIMEOUT", 0.05)
+    assert undo._count_client_changes(Silent(), "url", 6, 10, b"lock") == 5
 
 
 def test_guard_uses_the_new_cluster_id_or_else_the_old_one() -> None:

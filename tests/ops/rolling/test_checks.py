@@ -9,13 +9,13 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, NotOffered, Refused, Unreachable
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState, State
 from etcdtui.model.quorum import TRANSFER_LAG
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.rolling.checks import FAILING, is_healthy
+from etcdtui.ops.rolling.checks import NODE_FAILURE_GRACE, is_healthy
 from tests.model.test_membership import at, seen
 from tests.ops.members.test_checks import follows, with_node
 from tests.ops.scripted import Cluster, clock, cluster
@@ -27,7 +27,7 @@ LEARNER = seen(3, learner="answers")
 FAR = 10 * TRANSFER_LAG
 
 
-def says(snapshot: ClusterSnapshot, *numbers: int, **fields: Any) -> ClusterSnapshot:
+def says(snapshot: ClusterState, *numbers: int, **fields: Any) -> ClusterState:
     """Override status fields of the given members, or of all members."""
     rows = []
     for row in snapshot.rows:
@@ -38,7 +38,7 @@ def says(snapshot: ClusterSnapshot, *numbers: int, **fields: Any) -> ClusterSnap
     return replace(snapshot, rows=tuple(rows))
 
 
-def lost(snapshot: ClusterSnapshot) -> ClusterSnapshot:
+def lost(snapshot: ClusterState) -> ClusterState:
     """Mark the last member as down while keeping its previous status."""
     row = snapshot.rows[-1]
     row = replace(row, reading=replace(row.reading, outcome=State.DOWN))
@@ -68,11 +68,11 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
         (Check("others-well", {"apart": []}), LEARNER, True, False, "all other members are healthy"),
         (Check("others-well", {"apart": []}), lost(LEARNER), False, True, "not all members are healthy"),
         (Check("others-well", {"apart": []}), follows(LEARNER, 9, 0), False, True, "not all members are hea"),
-        (Check("others-well", {"apart": []}), ClusterSnapshot("lab"), False, True, "the member list is not"),
+        (Check("others-well", {"apart": []}), ClusterState("lab"), False, True, "the member list is not"),
     ],
 )  # fmt: skip
 def test_rolling_guard_verdicts(
-    check: Check, snapshot: ClusterSnapshot, ok: bool, overridable: bool, reason: str
+    check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(check, snapshot)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
@@ -92,7 +92,7 @@ def ready(enabled: bool) -> Check:
     return Check("downgrade-ready", {"version": "3.5", "enabled": enabled})
 
 
-def new_run(snapshot: ClusterSnapshot, state: RunState = RUNNING, run: str = "new") -> ClusterSnapshot:
+def new_run(snapshot: ClusterState, state: RunState = RUNNING, run: str = "new") -> ClusterState:
     return with_node(snapshot, 3, run=run, run_state=state)
 
 
@@ -123,7 +123,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
         (settled(version="3.5.2"), seen(3), (False, True, 3), "n3 runs etcd 3.5.1, not 3.5.2"),
         (settled(**RUN), new_run(seen(3)), (True, False, 5), "n3 is healthy"),
         (settled(**RUN), new_run(seen(3), run="old"), (False, False, 0), "n3 has not been restarted yet"),
-        (settled(**RUN), new_run(seen(3), FAILED), (False, True, FAILING), "n3 has failed"),
+        (settled(**RUN), new_run(seen(3), FAILED), (False, True, NODE_FAILURE_GRACE), "n3 has failed"),
         (settled(**RUN), new_run(seen(3), STOPPED), (False, False, 0), "n3 is not there yet"),
         (settled(**RUN), new_run(seen(3), RunState.STARTING), (False, False, 0), "n3 is starting"),
         (settled("n7", 7, **RUN), seen(3), (False, False, 0), "n7 is not there yet"),
@@ -164,7 +164,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
     ],
 )  # fmt: skip
 def test_rolling_verification_results(
-    check: Check, snapshot: ClusterSnapshot, found: tuple[bool, bool, float], text: str
+    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, snapshot)
     assert (result.done, result.lost, result.stable_for) == found, result.text
@@ -239,7 +239,7 @@ def test_downgrade_executors_are_idempotent(
 def test_downgrade_is_refused_if_its_status_is_not_reported(cluster: Cluster) -> None:
     """etcdctl before 3.6 omits the field. etcd before 3.6 does not have it, which is fine."""
 
-    def cancel(snapshot: ClusterSnapshot) -> str:
+    def cancel(snapshot: ClusterState) -> str:
         cluster.fields["rows"] = snapshot.rows
         return EXECUTORS["downgrade.cancel"]({}, cluster)
 
@@ -270,7 +270,7 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
         (SPARE, "3.5.9", False, "every member runs etcd 3.6"),
         (lost(NEWER), "3.5.9", True, "the cluster still accepts members with etcd 3.5.9"),
         (says(NEWER, 2, version="3.5.9"), "3.5.9", True, "the cluster still accepts"),
-        (ClusterSnapshot("lab"), "3.5.9", True, "the cluster still accepts"),
+        (ClusterState("lab"), "3.5.9", True, "the cluster still accepts"),
         (
             says(NEWER, downgrade_enabled=True, downgrade_target_version="3.5.0"),
             "3.5.9",
@@ -286,7 +286,7 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
     ],
 )
 def test_switching_back_requires_that_the_cluster_accepts_the_version(
-    snapshot: ClusterSnapshot, version: str, ok: bool, reason: str
+    snapshot: ClusterState, version: str, ok: bool, reason: str
 ) -> None:
     verdict = evaluate(Check("way-back", {"version": version}), snapshot)
     assert verdict.ok == ok
@@ -307,7 +307,7 @@ def test_executor_raises_not_offered_without_the_capability(cluster: Cluster, ve
 
 
 def test_learner_is_healthy_once_it_knows_the_leader() -> None:
-    def well(snapshot: ClusterSnapshot) -> bool:
+    def well(snapshot: ClusterState) -> bool:
         row = snapshot.row_of_member(9)
         assert row is not None
         return is_healthy(snapshot, row)

@@ -17,7 +17,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.rolling.test_plans import verbs
 from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy, wait_until
 from tests.support.etcd import freeze
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.provider import DirectContext
 from tests.support.writer import ELECTIONS, Writer
 
@@ -48,8 +48,8 @@ def test_rolling_restart_loses_no_writes(tmp_path: Path, count: int, version: st
         again = EXECUTORS["leader.move"]({"from": leader, "target": plan.member_ids[0]}, context)
         assert again.endswith("leads already")
         assert tally.lost == ()
-        assert tally.acknowledged > 100 / patience(1)
-        assert tally.longest_gap < patience(ELECTIONS)
+        assert tally.acknowledged > 100 / scaled_timeout(1)
+        assert tally.longest_gap < scaled_timeout(ELECTIONS)
         context.close()
 
 

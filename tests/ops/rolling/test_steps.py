@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import NotOffered, UsageError
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling.steps import order_sentences, plan_order, steps
 from etcdtui.providers.base import Provider
@@ -57,11 +57,11 @@ class Hosts(Releases, PlanningProvider):
     """A fake provider that stops and starts nodes separately."""
 
 
-def made(snapshot: ClusterSnapshot, provider: Provider, version: str = "") -> tuple[Step, ...]:
+def made(snapshot: ClusterState, provider: Provider, version: str = "") -> tuple[Step, ...]:
     return steps(provider, plan_order(snapshot), version)
 
 
-def runs(snapshot: ClusterSnapshot) -> ClusterSnapshot:
+def runs(snapshot: ClusterState) -> ClusterState:
     for number in (1, 2, 3):
         snapshot = with_node(snapshot, number, run=f"run {number}")
     return snapshot

@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, Refused, UsageError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import Alarm, ClusterSnapshot
+from etcdtui.model.cluster import Alarm, ClusterState
 from etcdtui.model.upgrade_settings import Setting, of_command, of_environment
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.audit import AuditLog
@@ -54,7 +54,7 @@ class ReleasesProvider(PlanningProvider):
         raise AssertionError("planning must not act")
 
 
-def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterSnapshot:
+def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterState:
     """Return a healthy cluster whose members n1, n2, ... run these versions."""
     snapshot = simple(len(texts), leader=leader)
     rows = []
@@ -68,7 +68,7 @@ def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterSnapshot:
 def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1", "3.6.4")
     request = Request(versions("3.4.23", "3.4.23", "3.4.23"), provider)
-    assert actions.newer(request) == ("3.5.1",)
+    assert actions.upgrade_choices(request) == ("3.5.1",)
     plan = actions.plan_upgrade(request)
     assert verbs(plan)[:6] == ["stop n2", "switch n2", "start n2", "stop n3", "switch n3", "start n3"]
     assert [s.verb for s in plan.steps[6:]] == [
@@ -261,7 +261,7 @@ def test_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
         versions(*("3.6.17",) * 3, **ENABLED),
         versions("3.6.17", "3.5.36", "3.6.17", **ENABLED),
     )
-    assert actions.newer(Request(begun, provider)) == ("3.6.17",)
+    assert actions.upgrade_choices(Request(begun, provider)) == ("3.6.17",)
     with pytest.raises(GuardRefused, match=r"is already 3\.5: upgrade to 3\.6\.17 first"):
         actions.plan_upgrade(Request(begun, provider, options={"version": "3.7.4"}))
     plan = actions.plan_upgrade(Request(begun, provider))
@@ -292,15 +292,15 @@ class OneEndpoint:
     """A Context with a single endpoint that acts as the leader n1."""
 
     api: EtcdWriter
-    state: ClusterSnapshot
+    state: ClusterState
     provider: PlanningProvider = field(default_factory=PlanningProvider)
     audit: AuditLog = field(default_factory=lambda: AuditLog(Path("/nonexistent")))
     profile: str = "lab"
 
-    def snapshot(self) -> ClusterSnapshot:
+    def snapshot(self) -> ClusterState:
         return self.state
 
-    def fresh(self, timeout: float) -> ClusterSnapshot:
+    def fresh(self, timeout: float) -> ClusterState:
         return self.state
 
     def reader(self, url: str) -> EtcdWriter:

@@ -12,7 +12,7 @@ import pytest
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.etcdctl import CtlEndpoint, Ran
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS
@@ -25,7 +25,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.rolling.test_real import context_of
 from tests.providers.local.support import QUICK, demo, wait_healthy, wait_until
 from tests.support.etcd import running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.provider import DirectContext, ProcProvider
 from tests.support.tools import etcd, release
 from tests.support.writer import ELECTIONS, Writer
@@ -37,11 +37,11 @@ class OldEtcdctl(ProcProvider):
     def dial(self, url: str) -> EtcdWriter:
         binary = str(etcd("3.5", "etcdctl"))
 
-        def ask(argv: Sequence[str], stdin: str, timeout: float) -> Ran:
+        def ask(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
             done = subprocess.run(
                 [binary, *argv], input=stdin, capture_output=True, text=True, timeout=timeout, check=False
             )
-            return Ran(done.returncode, done.stdout, done.stderr)
+            return EtcdctlResult(done.returncode, done.stdout, done.stderr)
 
         return CtlEndpoint(Target(url, url), ask)
 
@@ -78,8 +78,8 @@ def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
             tally = writer.verify()
         assert ran(provider) == {"n1": "3.5", "n2": "3.5", "n3": "3.5"}
         assert tally.lost == ()
-        assert tally.acknowledged > 100 / patience(1)
-        assert tally.longest_gap < patience(ELECTIONS)
+        assert tally.acknowledged > 100 / scaled_timeout(1)
+        assert tally.longest_gap < scaled_timeout(ELECTIONS)
         # The leader raises the cluster version within seconds. After that, no downgrade is possible.
         wait_until(lambda: cluster_version(provider.seeds()[0]).startswith("3.5"), "cluster version", 30)
         older = next(r.version for r in provider.releases() if r.version.startswith("3.4"))

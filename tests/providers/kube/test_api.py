@@ -17,8 +17,8 @@ from etcdtui.errors import OutcomeUnknown, ProviderError
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
-from etcdtui.providers.patience import patiently
-from tests.support.patience import patience
+from etcdtui.providers.patience import extended_timeouts
+from tests.support.patience import scaled_timeout
 
 
 class Forgetful(BaseHTTPRequestHandler):
@@ -74,7 +74,7 @@ class Slow(BaseHTTPRequestHandler):
     told: ClassVar[threading.Event]
 
     def do_GET(self) -> None:
-        self.told.wait(patience(60))
+        self.told.wait(scaled_timeout(60))
         self.send_response(200)
         self.send_header("Content-Length", "2")
         self.end_headers()
@@ -90,7 +90,7 @@ def test_plan_step_uses_a_longer_timeout(tmp_path: Path) -> None:
         with pytest.raises(ProviderError, match="no answer in time"):
             api.get("/x", timeout=0.1)
         threading.Timer(0.5, Slow.told.set).start()
-        with patiently():
+        with extended_timeouts():
             assert api.get("/x", timeout=0.1) == {}
 
 

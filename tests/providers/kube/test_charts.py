@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NotOffered
-from etcdtui.model.cluster import ClusterSnapshot, Member
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.findings import drift
 from etcdtui.providers.kube.statefulset.joining import change_settings, peer_url_of
@@ -404,6 +404,6 @@ def test_member_that_advertises_an_ip_address_is_matched_to_its_pod() -> None:
     }
     made["spec"]["replicas"] = 1
     urls = (("http://10.0.0.7:32380",), ("http://10.0.0.7:32379",))
-    snapshot = ClusterSnapshot("t", members=(Member(1, "cilium-etcd-10.0.0.7", *urls),), members_known=True)
+    snapshot = ClusterState("t", members=(Member(1, "cilium-etcd-10.0.0.7", *urls),), members_known=True)
     found = drift(StatefulSetState(read_set(made), {"etcd-cilium-0": pod}), snapshot)
     assert not [each for each in found if "member" in each.message]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.providers.kube.statefulset.data_dir_search import Dirs, of_log, of_open_files
+from etcdtui.providers.kube.statefulset.data_dir_search import Dirs, dirs_from_log, dirs_from_open_files
 from tests.support.releases import BUILT, DEBIAN, FOLDER
 
 NOWHERE = "http://127.0.0.1:0"
@@ -35,12 +35,12 @@ def test_data_dir_is_found_in_log_and_open_files(tmp_path: Path, version: str, o
     finally:
         etcd.kill()
         etcd.wait()
-    assert of_log(text) == Dirs(str(data), own_wal), text
-    assert of_open_files(listing) == Dirs(str(data), own_wal), listing
+    assert dirs_from_log(text) == Dirs(str(data), own_wal), text
+    assert dirs_from_open_files(listing) == Dirs(str(data), own_wal), listing
 
 
 def test_data_dir_is_unknown_for_two_etcds_or_a_relative_path() -> None:
     listing = "l 1 root root 64 Dec 24 10:00 5 -> /{}/member/snap/db\n"
-    assert of_open_files(listing.format("a") + listing.format("b")) is None
-    assert of_open_files("l 1 root root 64 Dec 24 10:00 5 -> /dev/null\n") is None
-    assert of_log('{"msg":"starting an etcd server","data-dir":"default.etcd","wal-dir":""}') is None
+    assert dirs_from_open_files(listing.format("a") + listing.format("b")) is None
+    assert dirs_from_open_files("l 1 root root 64 Dec 24 10:00 5 -> /dev/null\n") is None
+    assert dirs_from_log('{"msg":"starting an etcd server","data-dir":"default.etcd","wal-dir":""}') is None

@@ -15,7 +15,7 @@ import pytest
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import EtcdtuiError, NodeError
-from etcdtui.model.cluster import ClusterSnapshot, Member, Reading
+from etcdtui.model.cluster import ClusterState, Member, Reading
 from etcdtui.model.topology import join_rows
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import review
@@ -136,7 +136,7 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
         provider.close()
 
 
-def seen(provider: KubeProvider, shape: Shape) -> ClusterSnapshot:
+def seen(provider: KubeProvider, shape: Shape) -> ClusterState:
     """Return the cluster state in which every running pod is a healthy member."""
     hosts = {
         pod: f"{pod}.{shape.service(s)}.{SPACE}.svc.cluster.local"
@@ -157,7 +157,7 @@ def seen(provider: KubeProvider, shape: Shape) -> ClusterSnapshot:
         m.client_urls[0]: up(m.id, leader, version=BUILT["3.5"]) for m in members if m.name in run
     }
     rows = join_rows(members, nodes, readings)
-    return ClusterSnapshot("test", rows, members, True, nodes=nodes, taken_at=100.0, refresh=1e9)
+    return ClusterState("test", rows, members, True, nodes=nodes, taken_at=100.0, refresh=1e9)
 
 
 PATCH = re.compile(r"PATCH \S+/statefulsets/(\S+) (\{.*?\})(?=;|$)")
@@ -167,7 +167,7 @@ DELETE = re.compile(r"DELETE \S+/(pods|persistentvolumeclaims)/([^\s;,]+)")
 class Controller:
     """Simulates the calls in a plan's review and collects the unsafe effects in `wrong`."""
 
-    def __init__(self, found: Objects, snapshot: ClusterSnapshot, plan: Plan) -> None:
+    def __init__(self, found: Objects, snapshot: ClusterState, plan: Plan) -> None:
         self.shape = found.shape
         self.wrong: list[str] = []
         self.members = {member.name for member in snapshot.members}
@@ -247,7 +247,7 @@ ASKED: tuple[tuple[str, Mapping[str, Any]], ...] = (
 BY_ID = {action.id: action for action in ACTIONS}
 
 
-def plans(provider: KubeProvider, snapshot: ClusterSnapshot) -> Iterator[tuple[str, Plan | str]]:
+def plans(provider: KubeProvider, snapshot: ClusterState) -> Iterator[tuple[str, Plan | str]]:
     """Yield a description of each requested action, with its plan or refusal."""
     for name, options in ASKED:
         action = BY_ID[name]
@@ -259,7 +259,7 @@ def plans(provider: KubeProvider, snapshot: ClusterSnapshot) -> Iterator[tuple[s
                 yield what, str(error)
 
 
-def said(plan: Plan | str, snapshot: ClusterSnapshot) -> str:
+def said(plan: Plan | str, snapshot: ClusterState) -> str:
     """Return the reason for a refusal during planning or by a guard; empty if there is none."""
     if isinstance(plan, str):
         return plan

@@ -13,11 +13,11 @@ from etcdtui.errors import NotOffered
 from etcdtui.providers.kube.statefulset import data_dir
 from etcdtui.providers.kube.statefulset.helper_pod import failure_reason, helper_pod, is_running, pvc_of
 from etcdtui.providers.kube.statefulset.picture import read_set
-from etcdtui.providers.kube.statefulset.resources import OF_SET
+from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
 from etcdtui.providers.kube.statefulset.selectors import matches
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from tests.support.kube import MANIFESTS
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 FILE = "name: etcd-1\ndata-dir: /var/lib/etcd/data\n"
 
@@ -69,7 +69,7 @@ def test_helper_pod_is_not_selected_or_adopted_by_the_statefulset() -> None:
     data = the_set("config-files")
     pod = helper_pod(data, "etcd-1", place(data), "busybox:1")
     labels = pod["metadata"]["labels"]
-    assert labels[OF_SET] == "etcd" and not matches(data["spec"]["selector"], labels)
+    assert labels[HELPER_POD_LABEL] == "etcd" and not matches(data["spec"]["selector"], labels)
     assert read_set(data).ordinal(pod["metadata"]["name"]) is None
     assert "controller" not in pod["metadata"]["ownerReferences"][0]
     etcd, tools = pod["spec"]["containers"]
@@ -105,7 +105,7 @@ def test_helper_pod_failure_reason_is_reported() -> None:
 
 def sh(script: str, *words: str | Path) -> tuple[int, str]:
     argv = ["sh", "-c", script, "sh", *map(str, words)]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=patience(20))
+    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=scaled_timeout(20))
     return done.returncode, done.stdout
 
 

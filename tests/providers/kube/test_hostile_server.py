@@ -21,7 +21,7 @@ from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.kube.statefulset.reader import PodWatch
 from tests.support.https import serving
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 
 
@@ -63,7 +63,7 @@ def server(root: Path) -> Iterator[Server]:
             state.tokens.append(token)
             if token != state.good:
                 with contextlib.suppress(threading.BrokenBarrierError):
-                    state.together.wait(patience(20))
+                    state.together.wait(scaled_timeout(20))
             status = 307 if state.redirects_to else 200 if token == state.good else 401
             self.send_response(status)
             if state.redirects_to:
@@ -138,7 +138,7 @@ def test_idle_stream_is_closed_as_soon_as_it_is_unwanted(tmp_path: Path) -> None
         reader.join(1)
         assert reader.is_alive()
         unwanted.set()
-        reader.join(patience(30))
+        reader.join(scaled_timeout(30))
         assert not reader.is_alive()
         asked.body = b"{}"
 

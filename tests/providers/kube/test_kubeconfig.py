@@ -26,7 +26,7 @@ from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from tests.support.https import serving
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 
 
@@ -200,7 +200,7 @@ def test_failing_exec_plugin_is_not_rerun_for_every_request(tmp_path: Path) -> N
 def test_token_file_is_reread_and_last_token_is_kept_if_it_disappears(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(login, "REREAD", 0)
+    monkeypatch.setattr(login, "TOKEN_REREAD_INTERVAL", 0)
     token = tmp_path / "token"
     token.write_text("one\n")
     found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", {"tokenFile": "token"}))
@@ -288,7 +288,7 @@ def test_unusable_path_is_rejected_quickly_and_names_the_setting(
     wanted = f"kubeconfig {file}: cluster c: certificate-authority: {no_file}: "
     assert refusal(tmp_path, file).startswith(wanted)
     assert refusal(tmp_path, no_file).startswith(f"kubeconfig {no_file}: ")
-    assert time.monotonic() - began < patience(10)
+    assert time.monotonic() - began < scaled_timeout(10)
 
 
 def test_dev_null_is_an_empty_kubeconfig(tmp_path: Path) -> None:

@@ -10,10 +10,10 @@ import yaml
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.budgets import kept_by
+from etcdtui.providers.kube.statefulset.budgets import min_pods_kept_by
 from etcdtui.providers.kube.statefulset.findings import drift, shared_budgets
 from etcdtui.providers.kube.statefulset.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
@@ -95,7 +95,7 @@ def test_non_persistent_data_volume_is_reported(
 ) -> None:
     state = seen(provider, read_set(made), config=config, budgets=({"metadata": {"name": "b"}},))
     assert lost in state.loss_with_pod("etcd-0") and bool(lost) is bool(provider.loss_reason("etcd-0"))
-    told = [f.message for f in drift(state, ClusterSnapshot("t")) if "the data" in f.message]
+    told = [f.message for f in drift(state, ClusterState("t")) if "the data" in f.message]
     assert len(told) == bool(lost)
     if lost:
         with pytest.raises(ProviderError, match="etcd-0: "):
@@ -134,7 +134,7 @@ def test_pod_actions_are_refused_in_a_terminating_namespace(provider: KubeProvid
     for describe in (provider.describe_restart, provider.describe_kill, provider.describe_start):
         with pytest.raises(ProviderError, match=r"^namespace shop is being deleted: "):
             describe("etcd-2")
-    (only,) = drift(state, ClusterSnapshot("t"))
+    (only,) = drift(state, ClusterState("t"))
     assert only.remedy == "snapshot-save" and "namespace shop is being deleted" in only.message
 
 
@@ -173,7 +173,7 @@ def test_partition_keeps_pods_on_the_old_template() -> None:
     pods = {name: pod(name) for name in ("etcd-0", "etcd-1", "etcd-2")}
     for each in pods.values():
         each["metadata"]["labels"] = {"controller-revision-hash": "old"}
-    found = drift(StatefulSetState(read_set(made), pods), ClusterSnapshot("t"))
+    found = drift(StatefulSetState(read_set(made), pods), ClusterState("t"))
     kept, renewed = (f for f in found if "older template" in f.message)
     assert kept.message.startswith("etcd-0, etcd-1 run ") and "partition 2" in kept.message
     assert kept.remedy == "" and renewed.message.startswith("etcd-2 runs") and renewed.remedy
@@ -192,7 +192,7 @@ def test_partition_keeps_pods_on_the_old_template() -> None:
 def test_budget_that_also_covers_other_pods_protects_fewer_etcd_pods(
     spec: dict[str, Any], expected: int, kept: int
 ) -> None:
-    assert kept_by({"spec": spec, "status": {"expectedPods": expected}}, 3, 3) == kept
+    assert min_pods_kept_by({"spec": spec, "status": {"expectedPods": expected}}, 3, 3) == kept
 
 
 def test_selector_is_formatted_in_kubernetes_syntax() -> None:
@@ -265,7 +265,7 @@ def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider)
         with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):
             provider.resize_remark(replicas)
     assert provider.resize_remark(4) == ""
-    assert any("ignores etcd membership" in f.message for f in drift(state, ClusterSnapshot("t")))
+    assert any("ignores etcd membership" in f.message for f in drift(state, ClusterState("t")))
 
 
 def test_pod_scaled_away_by_another_client_stays_listed(provider: KubeProvider) -> None:
@@ -286,7 +286,7 @@ def test_peers_in_another_statefulset_are_found_from_pod_settings() -> None:
     made["spec"]["template"]["spec"]["containers"][0]["command"] = ["etcd", f"--initial-cluster={text}"]
     for state in (by_file, StatefulSetState(read_set(made), {})):
         assert state.peers == ("etcd-0.etcd.shop.svc", "b-0.b.shop.svc.cluster.local")
-    healthy = ClusterSnapshot("t", members_known=True, members=(member(0, pod="other-0"),))
+    healthy = ClusterState("t", members_known=True, members=(member(0, pod="other-0"),))
     assert not [f for f in drift(by_file, healthy) if "remove the member" in f.message]
 
 

@@ -13,7 +13,7 @@ from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 class Silent:
@@ -40,16 +40,16 @@ def test_broken_port_forward_is_not_reported_as_a_dead_member(tmp_path: Path, me
     forward = PortForward(None, "/api/v1/namespaces/x/pods/etcd-0", 2379, tmp_path / "0.sock")  # type: ignore[arg-type]
 
     def broken() -> None:
-        forward._note("the port-forward broke: reset", lost=True)
+        forward._record_error("the port-forward broke: reset", lost=True)
         if mended:
-            forward._note("", lost=False)
+            forward._record_error("", lost=False)
 
     try:
         endpoint = tunneled(Silent(broken), forward, None, lambda: "")
         with pytest.raises(ProviderError, match="the port-forward broke: reset"):
             endpoint.status(1.0)
         # Once the port-forward has recovered, an earlier failure must not be blamed for a new error.
-        forward._note("", lost=False)
+        forward._record_error("", lost=False)
         later = tunneled(Silent(lambda: None), forward, None, lambda: "")
         with pytest.raises(Unreachable):
             later.status(1.0)
@@ -65,11 +65,11 @@ def test_unused_prepared_connection_is_closed(tmp_path: Path, monkeypatch: pytes
         def shutdown(self) -> None:
             ended.set()
 
-    monkeypatch.setattr(port_forward, "UNUSED", 0.05)
+    monkeypatch.setattr(port_forward, "PREPARED_CONNECTION_TTL", 0.05)
     monkeypatch.setattr(port_forward, "open_websocket", lambda *_: Websocket())
     forward = PortForward(None, "/api/v1/namespaces/x/pods/etcd-0", 2379, tmp_path / "0.sock")  # type: ignore[arg-type]
     try:
         forward.prepare()
-        assert ended.wait(patience(10))
+        assert ended.wait(scaled_timeout(10))
     finally:
         forward.close()

@@ -17,9 +17,9 @@ import yaml
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.cluster import ClusterSnapshot, EndpointRow, Member, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.upgrade_settings import ignored, refused
-from etcdtui.providers.kube.bootstrap.steps import refusal_of
+from etcdtui.providers.kube.bootstrap.steps import explain_apply_error
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.provider import KubeProvider
@@ -240,7 +240,7 @@ def picture(replicas: int, pods: list[dict[str, Any]], pvcs: list[str]) -> State
 
 
 def drifts(picture: StatefulSetState, members: list[Member]) -> list[str]:
-    shot = ClusterSnapshot("t", members=tuple(members), members_known=True)
+    shot = ClusterState("t", members=tuple(members), members_known=True)
     return [finding.message for finding in drift(picture, shot)]
 
 
@@ -271,7 +271,7 @@ def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
     }
     found = replace(picture(3, pods, []), pvcs=pvcs)
     rows = tuple(EndpointRow(m.client_urls[0], member=m) for m in members)
-    shot = ClusterSnapshot("t", members=tuple(members), members_known=True, rows=rows)
+    shot = ClusterState("t", members=tuple(members), members_known=True, rows=rows)
     then = datetime(2026, 3, 1, 0, 3, tzinfo=UTC).timestamp()
     (only,) = drift(found, shot, now=then)
     assert "PVC datadir-etcd-1 was created 3m" in only.message and only.remedy == "replace-member"
@@ -331,7 +331,7 @@ def test_pod_start_failure_finding_has_a_remedy(made: dict[str, str], why: str, 
     restarts = 3 if why else 0
     broken = pod("etcd-2", container={"restartCount": restarts, "state": {"waiting": made}})
     found = picture(3, [pod("etcd-0"), pod("etcd-1"), broken], pvcs)
-    shot = ClusterSnapshot("t", members=tuple(members), members_known=True)
+    shot = ClusterState("t", members=tuple(members), members_known=True)
     (finding,) = drift(found, shot, {"etcd-2": why})
     remedy = f" ({finding.remedy})" if finding.remedy else ""
     assert finding.message.startswith("etcd-2 ") and said in finding.message + remedy, finding
@@ -341,7 +341,7 @@ def test_unschedulable_and_stuck_terminating_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     homeless = pod("etcd-1", phase="Pending", containerStatuses=[], conditions=[UNSCHEDULED])
     found = picture(3, [pod("etcd-0"), homeless, pod("etcd-2", deleted=True)], pvcs)
-    shot = ClusterSnapshot("t", members=tuple(members), members_known=True)
+    shot = ClusterState("t", members=tuple(members), members_known=True)
     ended = 1704067200.0
     (only,) = drift(found, shot, now=ended + 30)
     assert only.message.startswith("etcd-1 is Pending ")
@@ -409,7 +409,7 @@ def test_failed_create_reason_is_cleared_once_the_pod_is_created() -> None:
 
 def test_missing_and_outdated_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
-    found, shot = picture(3, [pod("etcd-0"), pod("etcd-1")], pvcs), ClusterSnapshot("t", members_known=True)
+    found, shot = picture(3, [pod("etcd-0"), pod("etcd-1")], pvcs), ClusterState("t", members_known=True)
     shot = replace(shot, members=tuple(members))
     (absent,) = [f.message for f in drift(found, shot, {"etcd-2": "exceeded quota: few"})]
     assert absent.startswith("etcd-2 has no pod (exceeded quota: few)")
@@ -452,7 +452,7 @@ def test_budget_that_lets_a_drain_break_quorum_is_reported(spec: dict[str, Any],
 def test_conflict_error_names_object_field_manager_and_fix(kind: str, manager: str, way: str) -> None:
     causes = ((".spec.replicas", f'conflict with "{manager}" using apps/v1'),)
     error = ApiError("Apply failed with 1 conflict", "", 409, causes)
-    told = refusal_of({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
+    told = explain_apply_error({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
     assert told.message == f"{kind} etcd: this would change .spec.replicas, managed by {manager}"
     assert way in told.hint and ("force" in told.hint) is (kind == "Service")
 

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import Node
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.support.etcd import etcdctl as run_etcdctl
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import CURRENT, etcd
 
 QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
@@ -24,7 +24,7 @@ QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 20) -> None:
     """Poll every 20 ms until the condition is true."""
-    deadline = time.monotonic() + patience(timeout)
+    deadline = time.monotonic() + scaled_timeout(timeout)
     while not condition():
         if time.monotonic() > deadline:
             raise TimeoutError(f"{what}: not within {timeout} s")

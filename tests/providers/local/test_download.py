@@ -18,7 +18,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.providers.local import download
 from etcdtui.providers.local.binaries import find_etcd
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd, release
 
 NAME = f"etcd-v{download.RELEASE}-linux-amd64"
@@ -41,7 +41,7 @@ def serving(body: bytes, hang: threading.Event | None = None) -> Iterator[str]:
             if found:
                 self.wfile.write(body[: len(body) // 2])
                 if hang is not None:
-                    hang.wait(patience(30))
+                    hang.wait(scaled_timeout(30))
                 self.wfile.write(body[len(body) // 2 :])
 
         def log_message(self, *_: object) -> None:
@@ -62,7 +62,7 @@ def archive(program: Path) -> bytes:
     """Pack a binary into a tarball with the layout of an etcd release."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz", compresslevel=0) as tar:
-        for each in download.PROGRAMS:
+        for each in download.ETCD_BINARIES:
             tar.add(program if each == "etcd" else __file__, f"{NAME}/{each}")
     return packed.getvalue()
 

@@ -15,7 +15,7 @@ from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import find_etcd
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
 from etcdtui.providers.local.ports import free_ports, port_range
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import binaries, etcd
 
 
@@ -40,11 +40,11 @@ def test_directory_lock_excludes_other_threads(tmp_path: Path) -> None:
     def hold() -> None:
         with locked(tmp_path, 0):
             inside.set()
-            leave.wait(patience(60))
+            leave.wait(scaled_timeout(60))
 
     holder = threading.Thread(target=hold)
     holder.start()
-    assert inside.wait(patience(10))
+    assert inside.wait(scaled_timeout(10))
     with (
         pytest.raises(ProviderError, match="another etcdtui is starting or stopping"),
         locked(tmp_path, 0.05),
@@ -52,7 +52,7 @@ def test_directory_lock_excludes_other_threads(tmp_path: Path) -> None:
         raise AssertionError("not excluded")
     leave.set()
     with locked(tmp_path, 10):
-        holder.join(patience(10))
+        holder.join(scaled_timeout(10))
 
 
 def test_ports_are_different_and_outside_the_ephemeral_range() -> None:

@@ -20,7 +20,7 @@ import pytest
 from etcdtui.errors import NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.log_line import stamp_of
-from etcdtui.providers.base import HasNodes, Killable, Logged, Provider, StartStop
+from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartStop
 from etcdtui.providers.local import node as local_node
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import is_taken, port_of
@@ -34,7 +34,7 @@ from tests.providers.local.support import (
     wait_healthy,
     wait_until,
 )
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import OLD_TOO, etcd, release
 
 EXIT_TIMEOUT = 30.0
@@ -91,7 +91,7 @@ def test_dial_returns_a_working_client(tmp_path: Path) -> None:
 
 def test_provider_implements_the_protocols(tmp_path: Path) -> None:
     with demo(tmp_path, 1, launch=False) as provider:
-        for protocol in (Provider, HasNodes, StartStop, Killable, Logged):
+        for protocol in (Provider, HasNodes, StartStop, Killable, HasLogs):
             assert isinstance(provider, protocol)
         assert provider.kind == "local"
         assert provider.name == "demo"
@@ -164,7 +164,7 @@ def test_concurrent_opens_by_processes_start_each_node_once(tmp_path: Path) -> N
         "open_demo(pathlib.Path(sys.argv[1]))"
     )
     openers = [subprocess.Popen([sys.executable, "-c", script, str(tmp_path)]) for _ in range(3)]
-    assert [opener.wait(patience(30)) for opener in openers] == [0, 0, 0]
+    assert [opener.wait(scaled_timeout(30)) for opener in openers] == [0, 0, 0]
     try:
         assert len(left_over(tmp_path)) == 3
     finally:
@@ -199,7 +199,7 @@ def test_reused_pid_is_not_mistaken_for_the_node(tmp_path: Path) -> None:
 def test_exit_code_is_not_applied_to_a_later_process_with_the_same_pid(tmp_path: Path) -> None:
     """Another console's etcd may reuse the pid, and must not be reported as exited."""
     child, created = local_node.spawn(["false"], tmp_path / "n1.log", tmp_path / "n1")
-    child.wait(patience(10))
+    child.wait(scaled_timeout(10))
     assert local_node.exit_code(local_node.Run(child.pid, created, "3.5.1", 0)) == 1
     assert local_node.exit_code(local_node.Run(child.pid, created + 60, "3.5.1", 0)) is None
 
@@ -443,5 +443,5 @@ def test_log_is_read_and_followed(tmp_path: Path) -> None:
 
         wait_until(wrote_and_seen, "following")
         provider.stop_node("n1", 10)
-        reader.join(patience(20))
+        reader.join(scaled_timeout(20))
         assert enough.is_set()

@@ -17,7 +17,7 @@ import pytest
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from tests.providers.local.support import QUICK, left_over, node, pids, wait_until
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 SCRIPT = """
 import sys, time
@@ -79,7 +79,7 @@ def test_termination_signals_leave_no_process(tmp_path: Path, number: signal.Sig
         until(process, "running")
         assert len(left_over(tmp_path)) == 3
         process.send_signal(number)
-        code = process.wait(patience(15))
+        code = process.wait(scaled_timeout(15))
         assert left_over(tmp_path) == []
         # After an unhandled KeyboardInterrupt, Python kills itself with SIGINT.
         assert code == (-number if number is signal.SIGINT else 128 + number)
@@ -92,7 +92,7 @@ def test_signal_in_the_middle_of_the_launch_leaves_no_process(tmp_path: Path, de
         # The sleep is intentional: each delay interrupts the launch at a different point.
         time.sleep(delay_ms / 1000)
         process.send_signal(signal.SIGTERM)
-        code = process.wait(patience(15))
+        code = process.wait(scaled_timeout(15))
         assert code in (143, -signal.SIGTERM), process.stderr.read() if process.stderr else ""
         assert left_over(tmp_path) == []
 
@@ -102,7 +102,7 @@ def test_repeated_signals_do_not_interrupt_the_cleanup(tmp_path: Path) -> None:
         until(process, "running")
         for number in (signal.SIGTERM, signal.SIGTERM, signal.SIGHUP):
             process.send_signal(number)
-        assert process.wait(patience(15)) in (143, 129)
+        assert process.wait(scaled_timeout(15)) in (143, 129)
         assert left_over(tmp_path) == []
 
 
@@ -133,7 +133,7 @@ def test_keep_leaves_the_cluster_running(tmp_path: Path) -> None:
     with console(tmp_path, keep=True) as process:
         until(process, "running")
         process.send_signal(signal.SIGTERM)
-        assert process.wait(patience(15)) == 143
+        assert process.wait(scaled_timeout(15)) == 143
         assert len(left_over(tmp_path)) == 3
         assert attach_demo(tmp_path).shutdown(everything=True) == ("n1", "n2", "n3")
 
@@ -143,7 +143,7 @@ def test_nodes_are_adopted_after_the_console_is_killed(tmp_path: Path) -> None:
         until(process, "running")
         before = left_over(tmp_path)
         process.kill()
-        process.wait(patience(15))
+        process.wait(scaled_timeout(15))
         provider = open_demo(tmp_path)
         assert sorted(pids(provider)) == sorted(before)
         assert provider.started_here == ()

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.providers.ssh.stage import ADDRESSES, VERSION, Stage
-from tests.support.account import at_home, path_with_ssh
+from tests.support.account import getpwuid_with_test_home, path_with_ssh
 from tests.support.sshd import keygen, sshds
 from tests.support.tools import etcd as etcd_binary
 
@@ -31,7 +31,7 @@ def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def stage(tmp_path: Path, release: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.setattr(pwd, "getpwuid", at_home)
+    monkeypatch.setattr(pwd, "getpwuid", getpwuid_with_test_home)
     monkeypatch.setenv("PATH", path_with_ssh(tmp_path))
     key = keygen(tmp_path / "key")
     listening = "\n".join(f"ListenAddress {address}" for address in ADDRESSES)

@@ -26,7 +26,7 @@ from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
 from tests.support.consoles import bring_up
 from tests.support.etcd import free_ports
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd
 from tests.support.tools import release
 
@@ -115,7 +115,7 @@ class Stage:
                 process.wait(KILL_DELAY)
         finally:
             process.kill()
-        return process.wait(patience(10))
+        return process.wait(scaled_timeout(10))
 
     def spread(self) -> None:
         """Give every host its own address."""

@@ -19,7 +19,7 @@ from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.route import Route
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
 
 SEEDS = int(os.environ.get("ETCDTUI_SSH_SEEDS", "12"))
@@ -55,7 +55,7 @@ class World:
         before, quiet = self._logged(), subprocess.DEVNULL
         argv = ["ssh", "-F", str(config), host, "true"]
         process = subprocess.Popen(argv, stdin=quiet, stdout=quiet, stderr=quiet, start_new_session=True)
-        code = process.wait(patience(60))
+        code = process.wait(scaled_timeout(60))
         with contextlib.suppress(ProcessLookupError):
             # A ProxyCommand may outlive ssh.
             os.killpg(process.pid, signal.SIGTERM)
@@ -87,7 +87,7 @@ class World:
 
     def _result(self, before: list[tuple[int, list[str]]]) -> list[list[str]]:
         """Return the keys that each server has accepted since `before`. Waits for sshd to log them."""
-        deadline = time.monotonic() + patience(WAIT)
+        deadline = time.monotonic() + scaled_timeout(WAIT)
         while True:
             pairs = list(zip(before, self._logged(), strict=True))
             keys = [new[1][len(old[1]) :] for old, new in pairs]
@@ -102,14 +102,14 @@ def agent_with(folder: Path) -> Iterator[Path]:
     sock = folder / "agent"
     process = subprocess.Popen(["ssh-agent", "-D", "-a", str(sock)], stdout=subprocess.DEVNULL)
     try:
-        deadline = time.monotonic() + patience(WAIT)
+        deadline = time.monotonic() + scaled_timeout(WAIT)
         while not listens(sock):
             assert time.monotonic() < deadline
             time.sleep(0.02)
         yield sock
     finally:
         process.terminate()
-        process.wait(patience(10))
+        process.wait(scaled_timeout(10))
 
 
 @pytest.fixture(scope="module")

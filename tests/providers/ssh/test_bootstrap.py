@@ -54,7 +54,7 @@ from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import VERSION, Stage, run_to_its_end
 from tests.support.consoles import bring_up, ready
 from tests.support.etcd import running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.tools import etcd as etcd_binary
 
@@ -186,7 +186,7 @@ def test_preflight_is_retried_after_a_lost_connection(stage: Stage) -> None:
     session = stage.session(stage.boot)
     result = bring_up(session)
     session.close()
-    thread.join(patience(10))
+    thread.join(scaled_timeout(10))
     assert cut.exists()
     assert result.outcome is Outcome.FAILED
     assert "n2: the configuration file was not written by etcdtui" in result.message
@@ -236,10 +236,12 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
         text = "\n".join(("machine Linux x86_64", "data absent", "space 50000000", *lines))
         return preflight.parse(f"{text}\nclock {1000.0 + ahead:.3f}\n", 1000.0, 1000.2)
 
-    well = preflight.judge({"a": sight(), "b": sight(ahead=1.1), "c": sight("data empty")}, "t", "")
+    well = preflight.evaluate_host_reports(
+        {"a": sight(), "b": sight(ahead=1.1), "c": sight("data empty")}, "t", ""
+    )
     assert [(s.place, s.wrong, s.advice) for s in well] == [(h, (), ()) for h in "abc"]
     slow = sight(*(f"fsync 0.0{n % 4}5" for n in range(100)))
-    found = preflight.judge(
+    found = preflight.evaluate_host_reports(
         {
             "a": sight("taken 2379", ahead=3),
             "b": sight("data full", "config 1", "set initial-cluster-token: t", "taken 2379", "closed /x"),
@@ -296,8 +298,10 @@ def test_installed_version_is_checked_against_the_plan() -> None:
             (),
         ),
     ):
-        assert preflight.judge_release(found, plan, "t") == (wrong, advice)
-    *_, all_of_them = preflight.judge({"a": look("3.5.1"), "b": look("3.4.23"), "c": look("3.5.1")}, "t", "")
+        assert preflight.check_installed_version(found, plan, "t") == (wrong, advice)
+    *_, all_of_them = preflight.evaluate_host_reports(
+        {"a": look("3.5.1"), "b": look("3.4.23"), "c": look("3.5.1")}, "t", ""
+    )
     text = (
         "the versions differ: etcd 3.4.23 on b, 3.5.1 on a and c; "
         "the cluster is limited to the features of the oldest"
@@ -310,7 +314,7 @@ def test_clock_skew_between_host_and_console_is_reported() -> None:
 
     def said(ahead: float, plan: HostsBootstrap = made) -> list[tuple[bool, str]]:
         look = preflight.parse(f"clock {1000.0 + ahead:.3f}\n", 1000.0, 1000.2)
-        return list(preflight.judge_clock(look, plan))
+        return list(preflight.check_clock_offset(look, plan))
 
     assert said(1.1) == said(-1.1) == []
     assert said(400) == [(False, "its clock is 400.0 s ahead of this machine's")]

@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 from tests.labs.hosts import slow
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
 
 SECRET = f"correct horse {os.getpid()}"  # unique, because `ps` also lists other test runs
@@ -456,7 +456,7 @@ def test_lost_connection_is_reported_and_reestablished(servers: list[Sshd], tmp_
     finally:
         began = time.monotonic()
         close(link)
-        assert time.monotonic() - began < patience(5)
+        assert time.monotonic() - began < scaled_timeout(5)
 
 
 def test_connection_lost_during_login_is_retried_without_the_refusal_delay(
@@ -505,7 +505,7 @@ def test_connection_recovers_from_a_break_while_opening_a_channel(
         first.open_session()
     assert not crashes
     until(lambda: connected._transport not in (None, first))
-    assert connected.answers(patience(WAIT))
+    assert connected.answers(scaled_timeout(WAIT))
 
 
 def test_connection_recovers_after_its_thread_crashes(
@@ -524,7 +524,7 @@ def test_connection_recovers_after_its_thread_crashes(
     first.sock.shutdown(socket.SHUT_RDWR)
     until(lambda: crashes)
     until(lambda: connected._transport not in (None, first))
-    assert connected.answers(patience(WAIT))
+    assert connected.answers(scaled_timeout(WAIT))
 
 
 def test_late_message_for_a_closed_channel_does_not_break_the_connection(
@@ -583,7 +583,7 @@ def test_channel_closes_cleanly_when_the_connection_has_just_broken(
 
 def until(true: object, timeout: float = WAIT) -> None:
     assert callable(true)
-    deadline = time.monotonic() + patience(timeout)
+    deadline = time.monotonic() + scaled_timeout(timeout)
     while not true():
         assert time.monotonic() < deadline
         threading.Event().wait(0.02)

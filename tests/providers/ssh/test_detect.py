@@ -59,7 +59,7 @@ def process(pid: int, uid: int, more: str = "") -> str:
 def test_process_of_an_untrusted_user_is_not_the_member(
     text: str, known: DetectedService, expected: list[int]
 ) -> None:
-    probe = detect.exclude_strangers(parse_probe(text), SshHost(), known, login=77)
+    probe = detect.exclude_unrelated_processes(parse_probe(text), SshHost(), known, login=77)
     assert [p.pid for p in probe.processes] == expected
 
 
@@ -72,7 +72,7 @@ def test_argument_may_be_empty() -> None:
 
 def test_ambiguous_member_processes_are_listed() -> None:
     probe = parse_probe(process(9, 1000) + process(20, 105))
-    probe = detect.exclude_strangers(probe, SshHost(), UNKNOWN, login=77)
+    probe = detect.exclude_unrelated_processes(probe, SshHost(), UNKNOWN, login=77)
     found = detect.detect(probe, SshHost(), UNKNOWN, lambda _: "")
     assert found.manager is ServiceManager.UNKNOWN
     assert "pid 9 of uid 1000, pid 20 of uid 105" in found.why

@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.providers.ssh.host.config_file import changed_file, remade_file, settings_of
+from etcdtui.providers.ssh.host.config_file import changed_file, regenerate_config, settings_of
 from etcdtui.providers.ssh.host.flags import read_environment_file
 from etcdtui.providers.ssh.host.settings import changed_environment
 from tests.support.etcd import free_ports
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import etcd
 
 NAMES = ("name", "data-dir", "initial-cluster", "initial-cluster-state", "discovery-srv", "wal-dir")
@@ -62,7 +62,7 @@ def test_configuration_file_keeps_the_unchanged_settings() -> None:
         changes = {name: how.choice([*VALUES, None]) for name in how.sample(NAMES, how.randint(1, 3))}
         expected = {k: v for k, v in settings_of(text).items() if k not in changes}
         expected |= {k: v for k, v in changes.items() if v is not None}
-        for changed in (changed_file, remade_file):
+        for changed in (changed_file, regenerate_config):
             assert settings_of(changed(text, changes)) == expected, (seed, text, changes)
         if not text.startswith("{"):
             kept = [line for line in text.splitlines() if line and line.partition(":")[0] not in changes]
@@ -92,7 +92,7 @@ def test_environment_file_keeps_the_unchanged_variables() -> None:
         assert read_environment_file(changed_environment(text, changes)) == expected, (seed, text, changes)
 
 
-@pytest.mark.parametrize("changed", [changed_file, remade_file])
+@pytest.mark.parametrize("changed", [changed_file, regenerate_config])
 def test_etcd_accepts_strings_that_look_like_numbers(tmp_path: Path, changed: object) -> None:
     client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
     text = (
@@ -107,10 +107,10 @@ def test_etcd_accepts_strings_that_look_like_numbers(tmp_path: Path, changed: ob
     with log.open("wb") as out:
         process = subprocess.Popen([etcd(), "--config-file", file], stdout=out, stderr=out)
     try:
-        deadline = time.monotonic() + patience(30)
+        deadline = time.monotonic() + scaled_timeout(30)
         while "{Name:n ClientURLs" not in log.read_text():
             assert process.poll() is None and time.monotonic() < deadline, log.read_text()[-600:]
             time.sleep(0.05)
     finally:
         process.kill()
-        process.wait(patience(10))
+        process.wait(scaled_timeout(10))

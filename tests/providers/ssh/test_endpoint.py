@@ -26,19 +26,19 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.api import EtcdWriter, Verbatim
-from etcdtui.etcd.etcdctl import CtlEndpoint, Ran
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.metrics import parse
 from etcdtui.providers.factory import open_provider
-from etcdtui.providers.ssh.connection.done import Done
+from etcdtui.providers.ssh.connection.done import CommandResult
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, free_ports, make_cluster, raise_alarm, running
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.sshd import Sshd, keygen, sshds
 from tests.support.tools import OLD_TOO, release
@@ -67,7 +67,7 @@ def provider(server: Sshd, tmp: Path, connect: bool = True, **more: Any) -> Iter
     finally:
         began = time.monotonic()
         opened.close()
-        assert time.monotonic() - began < patience(5)
+        assert time.monotonic() - began < scaled_timeout(5)
 
 
 def failure(api: EtcdWriter) -> Exception:
@@ -79,7 +79,7 @@ def failure(api: EtcdWriter) -> Exception:
 
 def refused(api: EtcdWriter, words: str) -> None:
     """Retry Status until it fails with this message. At first, a slow host may be reported as lost."""
-    deadline = time.monotonic() + patience(20)
+    deadline = time.monotonic() + scaled_timeout(20)
     while True:
         with pytest.raises(Unreachable) as caught:
             api.status(WAIT)
@@ -115,7 +115,7 @@ def test_tunnel_carries_all_requests_and_reports_failures_behind_it(server: Sshd
         api.on_disconnect(lambda: lost.append(time.monotonic()))
         api.status(WAIT)
         cluster.procs[0].kill()
-        deadline = time.monotonic() + patience(5)
+        deadline = time.monotonic() + scaled_timeout(5)
         while not lost and time.monotonic() < deadline:
             time.sleep(0.01)
         assert lost
@@ -123,7 +123,7 @@ def test_tunnel_carries_all_requests_and_reports_failures_behind_it(server: Sshd
         refused(api, "connection refused: nothing listens on")
         # Now the tunnel is down, not etcd. That is a different error, and the row becomes unknown.
         server.stop()
-        deadline = time.monotonic() + patience(10)
+        deadline = time.monotonic() + scaled_timeout(10)
         while not isinstance(error := failure(api), ProviderError):
             assert time.monotonic() < deadline, str(error)
             time.sleep(0.05)
@@ -156,7 +156,7 @@ def test_truncated_upload_does_not_replace_the_file(
         host.etcd = DetectedService(manager=ServiceManager.PROCESS)
         whole = host.shell.run
 
-        def run(argv: Sequence[str], *, stdin: bytes = b"", timeout: float = WAIT) -> Done:
+        def run(argv: Sequence[str], *, stdin: bytes = b"", timeout: float = WAIT) -> CommandResult:
             return whole(argv, stdin=stdin[:-1], timeout=timeout)
 
         host.keep("this", {"format": 2, "whole": True})
@@ -339,7 +339,7 @@ def test_etcdctl_fallback_authenticates_as_the_etcd_user(server: Sshd, tmp_path:
 def test_etcdctl_and_grpc_agree_on_real_members(tmp_path: Path, version: str) -> None:
     binary = etcd_binary(version, "etcdctl")
 
-    def run(argv: Sequence[str], stdin: str, timeout: float) -> Ran:
+    def run(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
         env = {**{k: v for k, v in os.environ.items() if not k.startswith("ETCD")}, "ETCDCTL_API": "3"}
         done = subprocess.run(
             [str(binary), *argv],
@@ -350,7 +350,7 @@ def test_etcdctl_and_grpc_agree_on_real_members(tmp_path: Path, version: str) ->
             env=env,
             check=False,
         )
-        return Ran(done.returncode, done.stdout, done.stderr)
+        return EtcdctlResult(done.returncode, done.stdout, done.stderr)
 
     with running(tmp_path, 2, version) as cluster:
         url = cluster.urls[0]

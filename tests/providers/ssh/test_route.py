@@ -14,7 +14,7 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.providers.ssh.connection.hop import HostSpec, parse_host
 from etcdtui.providers.ssh.connection.route import Route
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 from tests.support.tools import missing
 
 CONFIG = """\
@@ -77,7 +77,7 @@ def openssh(config: Path, host: str, *words: str) -> dict[str, list[str]]:
     if shutil.which("ssh") is None:
         missing("ssh", "apt-get install openssh-client")
     argv = ["ssh", "-F", str(config), *words, "-G", host]
-    done = subprocess.run(argv, capture_output=True, text=True, timeout=patience(10), check=True)
+    done = subprocess.run(argv, capture_output=True, text=True, timeout=scaled_timeout(10), check=True)
     out: dict[str, list[str]] = {}
     for line in done.stdout.splitlines():
         key, _, value = line.partition(" ")

@@ -19,15 +19,15 @@ from etcdtui.providers.ssh.host.probe import ProbeResult
 from etcdtui.providers.ssh.host.settings import (
     Source,
     _of_unit,
+    adapt_to_host,
     changed,
     changed_environment,
     changed_flags,
     changed_manifest,
+    closest_address,
     exec_start,
     for_data_only,
-    like,
     member_name,
-    nearest,
     with_host,
 )
 
@@ -232,15 +232,15 @@ def test_manifest_edit_changes_only_flags_and_the_kubeadm_annotation() -> None:
 def test_names_and_addresses_follow_the_pattern_of_the_siblings() -> None:
     words = {"n1": "n4", "10.0.0.1": "10.0.0.4"}
     assert (
-        like("http://10.0.0.1:2380,http://10.0.0.11:2380", words)
+        adapt_to_host("http://10.0.0.1:2380,http://10.0.0.11:2380", words)
         == "http://10.0.0.4:2380,http://10.0.0.11:2380"
     )
-    assert like("/etc/etcd/n1.pem", words) == "/etc/etcd/n4.pem"
-    assert like("/srv/n1-old/n11", words) == "/srv/n1-old/n11"
+    assert adapt_to_host("/etc/etcd/n1.pem", words) == "/etc/etcd/n4.pem"
+    assert adapt_to_host("/srv/n1-old/n11", words) == "/srv/n1-old/n11"
     assert member_name("h4", {"h1": "etcd-1", "h2": "etcd-2"}, {"etcd-1", "etcd-2", "etcd-3"}) == "etcd-4"
     assert member_name("h4", {"h1": "h1"}, {"h1"}) == "h4"
-    assert nearest("10.0.0.1", ["192.168.1.4", "10.0.1.4", "10.0.0.4"]) == "10.0.0.4"
-    assert nearest("10.0.0.1", ["192.168.1.4"]) == ""
+    assert closest_address("10.0.0.1", ["192.168.1.4", "10.0.1.4", "10.0.0.4"]) == "10.0.0.4"
+    assert closest_address("10.0.0.1", ["192.168.1.4"]) == ""
     assert with_host("https://a:2379", "fd00::4") == "https://[fd00::4]:2379"
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import psutil
 
 from etcdtui.providers.ssh.host.service import _SPAWN
-from tests.support.patience import patience
+from tests.support.patience import scaled_timeout
 
 
 def test_starting_a_running_process_again_keeps_its_pid(tmp_path: Path) -> None:
@@ -17,7 +17,7 @@ def test_starting_a_running_process_again_keeps_its_pid(tmp_path: Path) -> None:
     def start() -> int:
         argv = ["sh", "-c", _SPAWN, "sh", str(tmp_path / "log"), str(file), str(tmp_path), "A=1 2", "--",
                 "/bin/sleep", "60"]  # fmt: skip
-        done = subprocess.run(argv, capture_output=True, text=True, timeout=patience(10), check=True)
+        done = subprocess.run(argv, capture_output=True, text=True, timeout=scaled_timeout(10), check=True)
         assert done.stderr == ""
         assert done.stdout == file.read_text()
         return int(done.stdout)

@@ -20,7 +20,7 @@ from etcdtui.providers.ssh.host.other_pods import exclude_others
 from etcdtui.providers.ssh.host.probe import bus_path, parse_probe
 from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.service import Service
-from etcdtui.providers.ssh.host.shell_command import look_through
+from etcdtui.providers.ssh.host.shell_command import unwrap_command
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.unit import environment_files
@@ -54,7 +54,7 @@ def found_in(text: str) -> DetectedService:
 def test_etcd_command_is_extracted_from_a_shell_wrapper(script: str, argv: list[str] | None) -> None:
     given = ["/bin/bash", "-o", "pipefail", "-ec", script]
     expected = ["/opt/etcd-v3.5.1/etcd"] if "v3.5.1" in script else argv or given
-    assert [*look_through(given, {"N": "n 1"}, lambda _: "")[0]] == expected
+    assert [*unwrap_command(given, {"N": "n 1"}, lambda _: "")[0]] == expected
 
 
 STARTS = """\
@@ -95,22 +95,22 @@ def test_unit_that_only_mentions_etcd_is_not_a_candidate(command: str) -> None:
 def test_script_arguments_keep_their_word_boundaries() -> None:
     text = '#!/bin/sh\nexec /opt/v3/etcd --name=a "$@" --y "$1" $2\n'
     for given, known in (((), ()), (("--x=b c", "d e"), ("--x=b c", "d e"))):
-        found = look_through(("/opt/start-etcd.sh", *given), {}, lambda _: text)
+        found = unwrap_command(("/opt/start-etcd.sh", *given), {}, lambda _: text)
         rest = ("--x=b c", "d", "e") if given else ("",)
         assert found.argv == ("/opt/v3/etcd", "--name=a", *known, "--y", *rest)
 
 
 def test_container_options_are_not_mistaken_for_the_command() -> None:
     words = "podman run --name etcd -v /srv/etcd:/d quay.io/coreos/etcd:v3.5 /usr/local/bin/etcd --name=a"
-    assert look_through(words.split(), {}, lambda _: "")[0] == ("/usr/local/bin/etcd", "--name=a")
+    assert unwrap_command(words.split(), {}, lambda _: "")[0] == ("/usr/local/bin/etcd", "--name=a")
     words = "docker run --rm -v /srv/etcd:/d --entrypoint=/bin/etcd example.com/rhel7/etcd --name=a"
-    assert look_through(words.split(), {}, lambda _: "")[0] == ("/bin/etcd", "--name=a")
+    assert unwrap_command(words.split(), {}, lambda _: "")[0] == ("/bin/etcd", "--name=a")
     shell = ["podman", "run", "example.com/db:1", "sh", "-c", "exec /start-etcd.sh --name=a"]
-    assert look_through(shell, {}, lambda _: '#!/bin/sh\nexec etcd "$@"').contained
+    assert unwrap_command(shell, {}, lambda _: '#!/bin/sh\nexec etcd "$@"').contained
     shell[-1] = "exec /bin/etcd --name=a"
-    assert look_through(shell, {}, lambda _: "") == (("/bin/etcd", "--name=a"), {}, True)
+    assert unwrap_command(shell, {}, lambda _: "") == (("/bin/etcd", "--name=a"), {}, True)
     words = "docker run --name db quay.io/coreos/etcd:v3.5 --name a"
-    assert look_through(words.split(), {}, lambda _: "")[0] == ("etcd", "--name", "a")
+    assert unwrap_command(words.split(), {}, lambda _: "")[0] == ("etcd", "--name", "a")
 
 
 @pytest.mark.parametrize(

@@ -30,8 +30,12 @@ from etcdtui.providers.kube.bootstrap.steps import path_of
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
-from etcdtui.providers.kube.provider import CONNECT, KubeProvider
-from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, short_call
+from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
+from etcdtui.providers.kube.statefulset.provider_base import (
+    OBJECT_POLL_INTERVAL,
+    POD_TERMINATION_GRACE,
+    short_call,
+)
 from etcdtui.providers.kube.statefulset.resources import MANAGER
 from etcdtui.providers.kube.statefulset.state import has_started
 from etcdtui.providers.pki import PkiStore
@@ -78,7 +82,7 @@ class KubeBootstrapProvider(KubeProvider):
 
     # -- without a StatefulSet --------------------------------------------------------------------------
 
-    def connect(self, timeout: float = CONNECT) -> str:
+    def connect(self, timeout: float = CONNECT_TIMEOUT) -> str:
         """Connect like `KubeProvider.connect`, but accept a StatefulSet that does not exist yet.
 
         Raises ProviderError if the API server is unreachable.
@@ -174,7 +178,7 @@ class KubeBootstrapProvider(KubeProvider):
         return tuple(steps.bootstrap_steps(self._live_manifests(), self._store.describe()))
 
     def _live_manifests(self) -> Manifests:
-        return steps.with_release_that_runs(self._api(), self._manifests())
+        return steps.with_running_image(self._api(), self._manifests())
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
@@ -197,7 +201,7 @@ class KubeBootstrapProvider(KubeProvider):
 
     def run_step(self, step: str, progress: Progress) -> str:
         """Run a step by name, even if the current profile would not plan it. Raises ProviderError."""
-        name, _, uids = step.partition(steps.OF)
+        name, _, uids = step.partition(steps.UID_SEPARATOR)
         if name not in steps.RUN:
             raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
         installation = steps.Installation(self._api(), self._live_manifests(), self._store, self.name)
@@ -266,9 +270,9 @@ class KubeBootstrapProvider(KubeProvider):
 
         A StatefulSet does not update pods that have never been ready, so we must replace them.
         """
-        reader, deadline = self.reader(), time.monotonic() + MARGIN
+        reader, deadline = self.reader(), time.monotonic() + POD_TERMINATION_GRACE
         while not reader.read_set().revision and time.monotonic() < deadline:
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
         state = self.refresh_all()
         container = state.etcd.container
         return [name for name in state.outdated if not has_started(state.pods[name], container)]

@@ -8,7 +8,7 @@ from typing import Any
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.api import Api
-from etcdtui.providers.kube.statefulset.provider_base import POLL
+from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]
@@ -57,7 +57,7 @@ def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json, path: str) 
         if time.monotonic() > deadline:
             text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"
             raise ProviderError(text, "try again once its pods are ready")
-        time.sleep(POLL)
+        time.sleep(OBJECT_POLL_INTERVAL)
 
 
 def _owners(meta: Json) -> list[str]:

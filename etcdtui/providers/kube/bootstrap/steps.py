@@ -23,11 +23,11 @@ from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
 from etcdtui.providers.kube.bootstrap.pvcs import own_pvcs, pvcs_of, release_pvcs
 from etcdtui.providers.kube.connection.api import Api, ApiError
-from etcdtui.providers.kube.statefulset.provider_base import POLL, short_call
+from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
 from etcdtui.providers.pki import PkiStore
 
-GONE = 300.0
+DELETE_TIMEOUT = 300.0
 """Timeout in seconds for the pods of a deleted StatefulSet to disappear. Allows for the grace period and a
 busy kubelet.
 """
@@ -129,7 +129,7 @@ class Installation:
                 if error.status == 400 and "dry run" in error.message:
                     # A webhook that does not support dry runs.
                     continue
-                refusal = refusal_of(manifest, error, self.profile)
+                refusal = explain_apply_error(manifest, error, self.profile)
                 problems.append(refusal.message)
                 hints.append(refusal.hint)
                 if error.status not in (403, 409, 422):
@@ -148,7 +148,7 @@ class Installation:
             try:
                 response = self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER)
             except ApiError as error:
-                refusal = refusal_of(manifest, error, self.profile)
+                refusal = explain_apply_error(manifest, error, self.profile)
                 progress = f"; already applied: {'; '.join(applied)}" if applied else ""
                 raise ProviderError(f"{refusal.message}{progress}", refusal.hint) from None
             after = response["metadata"]["resourceVersion"]
@@ -198,11 +198,13 @@ class Installation:
             raise _bootstrapped_again(made)
         release_pvcs(self.api, made, live, path)
         self.api.delete(path, live["metadata"]["uid"], propagationPolicy="Foreground")
-        deadline = time.monotonic() + GONE
+        deadline = time.monotonic() + DELETE_TIMEOUT
         while self.api.find(path) is not None:
             if time.monotonic() > deadline:
-                raise ProviderError(f"StatefulSet {made.name} still exists {GONE:g} s after it was deleted")
-            time.sleep(POLL)
+                raise ProviderError(
+                    f"StatefulSet {made.name} still exists {DELETE_TIMEOUT:g} s after it was deleted"
+                )
+            time.sleep(OBJECT_POLL_INTERVAL)
         return f"StatefulSet {made.namespace}/{made.name} and its pods are gone"
 
     def delete_objects(self) -> str:
@@ -258,7 +260,7 @@ class Installation:
             raise ProviderError(text, "delete it with the tool that created it")
 
 
-def with_release_that_runs(api: Api, made: Manifests) -> Manifests:
+def with_running_image(api: Api, made: Manifests) -> Manifests:
     """Return manifests that keep the current image if the StatefulSet is already bootstrapped.
 
     The profile may specify a different image by now. Only an upgrade may change the image, one member and one
@@ -362,7 +364,7 @@ def _name(manifest: Json) -> str:
     return f"{manifest['kind']} {manifest['metadata']['name']}"
 
 
-def refusal_of(manifest: Json, error: ApiError, profile: str) -> ProviderError:
+def explain_apply_error(manifest: Json, error: ApiError, profile: str) -> ProviderError:
     """Build the error for a rejected apply. For a conflict, list the fields and their field managers."""
     if error.status != 409 or not error.causes:
         return ProviderError(f"{_name(manifest)}: {error.message}", error.hint)
@@ -433,7 +435,7 @@ def _undo(step: str, made: Manifests) -> BootstrapStep:
     return BootstrapStep(f"{UNDO}{step}", _UNDO_TITLES[step], call + kept, ends=ends)
 
 
-OF = " of "
+UID_SEPARATOR = " of "
 """Separates a teardown step's name from the UIDs that it deletes. UIDs are needed because object names can be
 reused.
 """
@@ -444,13 +446,13 @@ def teardown_steps(made: Manifests, api: Api, *, delete: bool) -> Iterator[Boots
     stateful_set = (api.find(path_of(made.stateful_set())) or {}).get("metadata") or {}
     uid = stateful_set.get("uid", "")
     title = "delete the StatefulSet and wait for its pods to terminate"
-    yield BootstrapStep(f"stop{OF}{uid}", title, _calls("DELETE", made, "start"), ends=True)
+    yield BootstrapStep(f"stop{UID_SEPARATOR}{uid}", title, _calls("DELETE", made, "start"), ends=True)
     call = _calls("DELETE", made, "objects", "secrets")
     yield BootstrapStep("files away", "delete the objects that the bootstrap created", call)
     if delete and made.plan.storage:
         pvcs = own_pvcs(api, made, stateful_set.get("creationTimestamp", ""))
         call = f"DELETE persistentvolumeclaims {', '.join(pvcs) or 'none'}, by UID"
-        step = f"data delete{OF}{','.join(f'{name}={pvc_uid}' for name, pvc_uid in pvcs.items())}"
+        step = f"data delete{UID_SEPARATOR}{','.join(f'{name}={pvc_uid}' for name, pvc_uid in pvcs.items())}"
         yield BootstrapStep(step, "delete the PVCs and their data", call)
 
 

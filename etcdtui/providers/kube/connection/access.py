@@ -18,7 +18,7 @@ RENEWAL_INTERVAL = 5.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Opened:
+class KubeContext:
     """A kubeconfig context, as read at one point in time."""
 
     configuration: Any
@@ -33,7 +33,7 @@ class Opened:
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
+class RequestCredentials:
     """The credentials sent with a request. Two instances are equal if the credentials and the CA match."""
 
     headers: list[tuple[str, str]] = field(repr=False)
@@ -51,7 +51,7 @@ class Access:
     Raises ProviderError if the exec plugin fails.
     """
 
-    def __init__(self, opened: Opened, read: Callable[[], Opened]) -> None:
+    def __init__(self, opened: KubeContext, read: Callable[[], KubeContext]) -> None:
         self._read = read
         self._renewing = threading.Lock()
         """Held during a renewal, so that the exec plugin runs only once for all waiting threads."""
@@ -59,7 +59,7 @@ class Access:
         self._failure: ProviderError | None = None
         self._opened = opened
         self._login = opened.log_in(None)
-        self._shown = self._show()
+        self._shown = self._build_credentials()
 
     @property
     def configuration(self) -> Any:
@@ -76,14 +76,14 @@ class Access:
         """The context's namespace, or an empty string if it sets none."""
         return self._opened.namespace
 
-    def shown(self) -> Shown:
+    def shown(self) -> RequestCredentials:
         """Return the credentials for the next request, renewing them if expired. Raises ProviderError."""
         with self._renewing:
             if self._login.expires <= time.time():
                 self._replace_expired()
             return self._shown
 
-    def renew(self, refused: Shown) -> bool:
+    def renew(self, refused: RequestCredentials) -> bool:
         """Reload the credentials from the kubeconfig and return whether they have changed.
 
         Args:
@@ -122,9 +122,9 @@ class Access:
             current = self._read()
             opened = current if current.configuration.host == self.configuration.host else opened
         self._login, self._opened, self._failure = opened.log_in(refused), opened, None
-        self._shown = self._show()
+        self._shown = self._build_credentials()
 
-    def _show(self) -> Shown:
+    def _build_credentials(self) -> RequestCredentials:
         """Build the credentials for future requests and set the client certificate for new connections."""
         login, opened = self._login, self._opened
         opened.configuration.cert_file = login.cert_file or None
@@ -134,4 +134,4 @@ class Access:
             with contextlib.suppress(OSError):
                 files.append(Path(name).read_bytes() if name else b"")
         token = [("authorization", login.authorization)] if login.authorization and opened.private else []
-        return Shown([*token, *opened.impersonation], tuple(files))
+        return RequestCredentials([*token, *opened.impersonation], tuple(files))

@@ -18,18 +18,18 @@ from urllib.parse import urlencode, urlsplit
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import MOST_JSON, LineReader, read_json
-from etcdtui.providers.kube.connection.access import Access, Shown
+from etcdtui.model.untrusted import MAX_JSON_LENGTH, LineReader, read_json
+from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.transport import (
-    CONNECT,
+    CONNECT_TIMEOUT,
     connection_errors,
     connection_pools,
     reason_of,
 )
-from etcdtui.providers.patience import patience
+from etcdtui.providers.patience import effective_timeout
 
 TIMEOUT = 5.0
-"""Timeout for read requests, in seconds. `patience` can extend it."""
+"""Timeout for read requests, in seconds. `effective_timeout` can extend it."""
 API_WRITE_TIMEOUT = 30.0
 """Timeout for write requests, in seconds. Writes wait for admission webhooks and for the disk."""
 STOP_INTERVAL = 0.3
@@ -101,7 +101,7 @@ class Attempts:
         self._retries = 0
         self._left = MAX_WAIT
 
-    def again(self, error: ApiError, shown: Shown) -> bool:
+    def again(self, error: ApiError, shown: RequestCredentials) -> bool:
         """Return whether to retry, after renewing the credentials or waiting for Retry-After.
 
         Args:
@@ -152,7 +152,7 @@ class Api:
 
     def get(self, path: str, query: Query = None, timeout: float = TIMEOUT) -> Json:
         """Send a GET for a path such as ``/api/v1/namespaces/x/pods``. Raises ApiError."""
-        return self._json("GET", path, query, timeout=patience(timeout))
+        return self._json("GET", path, query, timeout=effective_timeout(timeout))
 
     def find(self, path: str) -> Json | None:
         """Return an object; None if it does not exist. Raises ApiError."""
@@ -210,7 +210,7 @@ class Api:
         answer = self._send("GET", path, query, None, "", timeout)
         reader, ended = LineReader(MAX_LINE), threading.Event()
         if stop is not None:
-            threading.Thread(target=_hang_up, args=(answer, stop, ended), daemon=True).start()
+            threading.Thread(target=_close_when_stopped, args=(answer, stop, ended), daemon=True).start()
         try:
             for chunk in answer.stream(65536, decode_content=True):
                 yield from reader.feed(chunk)
@@ -261,8 +261,8 @@ class Api:
         try:
             while chunk := answer.read1(65536):
                 data += chunk
-                if len(data) > MOST_JSON:
-                    raise ApiError(f"{self.where}: sent more than {MOST_JSON >> 20} MiB")
+                if len(data) > MAX_JSON_LENGTH:
+                    raise ApiError(f"{self.where}: sent more than {MAX_JSON_LENGTH >> 20} MiB")
                 if time.monotonic() > deadline:
                     raise ApiError(f"{self.where}: timed out while reading the response")
         finally:
@@ -272,7 +272,7 @@ class Api:
     def _send(
         self, method: str, path: str, query: Query, body: Json | None, kind: str, timeout: float
     ) -> Any:
-        attempts = Attempts(self.access, changes=_changes(method, path, query))
+        attempts = Attempts(self.access, changes=_is_write(method, path, query))
         while True:
             shown = self.access.shown()
             try:
@@ -281,7 +281,7 @@ class Api:
                 if not attempts.again(error, shown):
                     raise
 
-    def _connections(self, shown: Shown) -> Any:
+    def _connections(self, shown: RequestCredentials) -> Any:
         """Return the connection pools, recreating them if the certificates have changed."""
         with self._lock:
             if self._pools is None or self._pools[1] != shown.files:
@@ -292,7 +292,7 @@ class Api:
 
     def _send_once(
         self,
-        shown: Shown,
+        shown: RequestCredentials,
         method: str,
         path: str,
         query: Query,
@@ -317,7 +317,9 @@ class Api:
                 url,
                 headers=headers,
                 body=json.dumps(body) if body is not None else None,
-                timeout=urllib3.Timeout(connect=min(patience(CONNECT), timeout), read=timeout),
+                timeout=urllib3.Timeout(
+                    connect=min(effective_timeout(CONNECT_TIMEOUT), timeout), read=timeout
+                ),
                 retries=False,
                 preload_content=False,
             )
@@ -331,13 +333,13 @@ class Api:
                 f"{self.where}: {reason_of(error)}",
                 isinstance(error, urllib3.exceptions.ProtocolError),
             )
-            if not _changes(method, path, query):
+            if not _is_write(method, path, query):
                 raise (ApiInterrupted if ended else ApiError)(text) from None
             sent = ended or isinstance(error, urllib3.exceptions.ReadTimeoutError)
             raise (ApiChangeUnknown if sent else ApiError)(text) from None
         refusal = self._refusal(answer.status, refused)
         refusal.retry_after = retry_after(answer.status, answer.headers.get("Retry-After"))
-        if answer.status == 504 and _changes(method, path, query):
+        if answer.status == 504 and _is_write(method, path, query):
             # The API server's own etcd or a webhook timed out, so the change may still be applied.
             raise ApiChangeUnknown(refusal.message, refusal.hint, refusal.status)
         raise refusal
@@ -358,7 +360,7 @@ class Api:
         return ApiError(f"{self.where}: {reason or f'HTTP {status}'}", "", status, causes)
 
 
-def _hang_up(answer: Any, stop: Callable[[], bool], ended: threading.Event) -> None:
+def _close_when_stopped(answer: Any, stop: Callable[[], bool], ended: threading.Event) -> None:
     """Shut down the socket of a streamed response when `stop()` returns True, to unblock the reader."""
     while not ended.wait(STOP_INTERVAL):
         if stop():
@@ -384,6 +386,6 @@ def _forbidden(reason: str) -> tuple[str, str]:
     return f"not permitted: {reason}", "request that permission"
 
 
-def _changes(method: str, path: str, query: Query) -> bool:
+def _is_write(method: str, path: str, query: Query) -> bool:
     """Return whether a request modifies anything. Dry runs and access reviews do not."""
     return method != "GET" and "dryRun" not in (query or {}) and path != ACCESS_REVIEWS

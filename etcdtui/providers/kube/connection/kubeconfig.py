@@ -12,7 +12,7 @@ from urllib.parse import quote, urlsplit
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.kube.connection.access import Access, Opened
+from etcdtui.providers.kube.connection.access import Access, KubeContext
 from etcdtui.providers.kube.connection.login import ca_file, log_in
 from etcdtui.providers.kube.connection.proxy import set_proxy
 from etcdtui.providers.kube.connection.stanzas import Stanza, Stanzas, read_stanzas, text_of
@@ -89,7 +89,7 @@ def _files(kubeconfig: Path | None, environ: Mapping[str, str]) -> list[Path]:
     return [Path(word).expanduser() for word in words or ["~/.kube/config"]]
 
 
-def _in_cluster(environ: Mapping[str, str], keys: Path) -> Opened:
+def _in_cluster(environ: Mapping[str, str], keys: Path) -> KubeContext:
     """Build a context from the service account of the pod that runs etcdtui."""
     host, port = environ["KUBERNETES_SERVICE_HOST"], environ.get("KUBERNETES_SERVICE_PORT") or "443"
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
@@ -110,21 +110,21 @@ def _in_cluster(environ: Mapping[str, str], keys: Path) -> Opened:
     return _open(stanzas, IN_CLUSTER, keys)
 
 
-def _open(stanzas: Stanzas, name: str, keys: Path) -> Opened:
+def _open(stanzas: Stanzas, name: str, keys: Path) -> KubeContext:
     """Return server, credentials and namespace of a context. Raises ProviderError."""
     if (context := stanzas.contexts.get(name)) is None:
         raise ProviderError(f"kubeconfig: no context {sanitize(name)!r}")
-    cluster = _named(stanzas.clusters, context, "cluster")
+    cluster = _referenced(stanzas.clusters, context, "cluster")
     # Without a user, the request is anonymous.
     anonymous = Stanza("user", "", {}, context.file)
-    user = _named(stanzas.users, context, "user") if context.text("user") else anonymous
+    user = _referenced(stanzas.users, context, "user") if context.text("user") else anonymous
     for stanza in (context, cluster, user):
         if stanza.ambiguous:
             # kubectl also rejects such a file.
             reason = "there are several with this name and different settings"
             raise ProviderError(f"{stanza}: {reason}", "rename or remove one")
     configuration = _server(cluster, keys)
-    return Opened(
+    return KubeContext(
         configuration=configuration,
         context=name,
         namespace=context.text("namespace"),
@@ -134,7 +134,7 @@ def _open(stanzas: Stanzas, name: str, keys: Path) -> Opened:
     )
 
 
-def _named(stanzas: Mapping[str, Stanza], context: Stanza, key: str) -> Stanza:
+def _referenced(stanzas: Mapping[str, Stanza], context: Stanza, key: str) -> Stanza:
     """Return the cluster or user that a context refers to. Raises ProviderError if it is missing."""
     if (stanza := stanzas.get(context.text(key))) is None:
         raise context.error(key, f"there is no {sanitize(context.text(key), 80)!r}")

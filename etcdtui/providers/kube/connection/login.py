@@ -22,7 +22,7 @@ from etcdtui.providers.kube.connection.stanzas import Stanza
 from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import decode_text, read_user_file
 
-REREAD = 50.0
+TOKEN_REREAD_INTERVAL = 50.0
 """Interval in seconds for rereading a token file, as in kubectl. The kubelet rotates these files."""
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----\n?", re.DOTALL)
 
@@ -82,7 +82,9 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = No
     if path := user.path("tokenFile"):
         try:
             token = _token(decode_text(_read(user, "tokenFile", path)), user, "tokenFile")
-            return Login(f"Bearer {token}", cert_file, key_file, time.time() + REREAD, outlasts=True)
+            return Login(
+                f"Bearer {token}", cert_file, key_file, time.time() + TOKEN_REREAD_INTERVAL, outlasts=True
+            )
         except ProviderError:
             if not user.text("token"):
                 raise

@@ -32,7 +32,7 @@ from etcdtui.providers.kube.connection.access import Access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 
 CHUNK = 64 * 1024
-UNUSED = 5.0
+PREPARED_CONNECTION_TTL = 5.0
 """Seconds to keep an unused prepared connection. etcd cannot shut down while a connection has sent no data.
 """
 
@@ -74,7 +74,7 @@ class PortForward:
             with self._lock:
                 unused, self._unused = self._unused, remote
             _close_websocket(unused)
-            timer = threading.Timer(UNUSED, self._close_unused, (remote,))
+            timer = threading.Timer(PREPARED_CONNECTION_TTL, self._close_unused, (remote,))
             timer.daemon = True
             timer.start()
 
@@ -109,7 +109,7 @@ class PortForward:
                 remote = remote or self._connect()
             except ProviderError as error:
                 self.forbidden = isinstance(error, AccessDenied)
-                self._note(error.message, lost=self.forbidden or not _is_pod_error(error.message))
+                self._record_error(error.message, lost=self.forbidden or not _is_pod_error(error.message))
             else:
                 try:
                     self._copy(connection, remote)
@@ -122,7 +122,7 @@ class PortForward:
     def _connect(self) -> Any:
         return open_websocket(self._access, f"{self._path}/portforward", [("ports", str(self._port))])
 
-    def _note(self, error: str, *, lost: bool) -> None:
+    def _record_error(self, error: str, *, lost: bool) -> None:
         if lost:
             self._last_loss = (time.monotonic(), error)
         self.error, self.lost = error, lost
@@ -155,7 +155,7 @@ class PortForward:
         except (OSError, ValueError, websocket.WebSocketException) as error:
             # When a pod dies, its stream is closed cleanly. So this error comes from the route to the pod.
             if not self._listener.closed and near.fileno() >= 0:
-                self._note(f"the port-forward broke: {sanitize(str(error), 100)}", lost=True)
+                self._record_error(f"the port-forward broke: {sanitize(str(error), 100)}", lost=True)
 
     def _receive(self, near: socket.socket, remote: Any, greeted: dict[int, bool]) -> bool:
         """Handle one websocket frame, and return whether the connection is still open.
@@ -175,10 +175,10 @@ class PortForward:
             greeted[channel] = True
             return True
         if channel == 1:
-            self._note(self._explain(data.decode(errors="replace")), lost=False)
+            self._record_error(self._explain(data.decode(errors="replace")), lost=False)
             return False
         if channel == 0 and data:
-            self._note("", lost=False)
+            self._record_error("", lost=False)
             with contextlib.suppress(OSError):
                 near.sendall(data)
         return True
@@ -228,7 +228,7 @@ class PortForwards:
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._made: dict[tuple[str, int], PortForward] = {}
+        self._by_pod_port: dict[tuple[str, int], PortForward] = {}
         self.directory = make_directory()
 
     def to(self, access: Access, namespace: str, pod: str, port: int) -> PortForward:
@@ -237,7 +237,7 @@ class PortForwards:
         Raises ProviderError if the unix socket cannot be created.
         """
         with self._lock:
-            forward = self._made.get((pod, port))
+            forward = self._by_pod_port.get((pod, port))
             if forward is None:
                 path = f"/api/v1/namespaces/{namespace}/pods/{pod}"
                 address = new_path(self.directory)
@@ -245,20 +245,20 @@ class PortForwards:
                     forward = PortForward(access, path, port, address)
                 except OSError as error:
                     raise ProviderError(f"{address}: {error.strerror}") from None
-                self._made[pod, port] = forward
+                self._by_pod_port[pod, port] = forward
             return forward
 
     def cut(self, pod: str) -> None:
         """Close a pod's connections. The next dial opens new ones."""
         with self._lock:
-            forwards = [forward for (name, _), forward in self._made.items() if name == pod]
+            forwards = [forward for (name, _), forward in self._by_pod_port.items() if name == pod]
         for forward in forwards:
             forward.cut()
 
     def close(self) -> None:
         """Close all port-forwards and delete their socket directory."""
         with self._lock:
-            forwards = list(self._made.values())
+            forwards = list(self._by_pod_port.values())
         for forward in forwards:
             forward.close()
         delete_directory(self.directory)

@@ -13,7 +13,7 @@ from urllib.parse import SplitResult, unquote, urlsplit
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.paths import installing
+from etcdtui.paths import install_command
 from etcdtui.providers.tls import client_context
 
 SOCKS = ("socks5", "socks5h")
@@ -45,7 +45,9 @@ def set_proxy(configuration: Any, url: str) -> None:
     rest = configuration.proxy.partition(":")[2]
     if parts.scheme in SOCKS:
         if find_spec("socks") is None:
-            raise ProviderError(f"proxy {shown}: SOCKS requires an additional package", installing("PySocks"))
+            raise ProviderError(
+                f"proxy {shown}: SOCKS requires an additional package", install_command("PySocks")
+            )
         configuration.proxy = f"socks5h:{rest}"
         return
     if parts.scheme == "https":

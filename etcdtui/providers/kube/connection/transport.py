@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from etcdtui.model.text import sanitize
 from etcdtui.providers.tls import client_context
 
-CONNECT = 3.0
+CONNECT_TIMEOUT = 3.0
 """Timeout in seconds for establishing a connection."""
 CHUNK = 65536
 

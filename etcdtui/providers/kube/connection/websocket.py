@@ -13,15 +13,15 @@ from urllib.parse import urlencode
 from etcdtui.errors import AccessDenied, DeadlineExceeded, NodeError, ProviderError, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.etcdctl import CtlEndpoint, Ran
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.kube.connection.access import Access, Shown
+from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, Attempts, retry_after
 from etcdtui.providers.kube.connection.transport import connected_socket, connection_errors, reason_of
-from etcdtui.providers.patience import patience
+from etcdtui.providers.patience import effective_timeout
 
-CONNECT = 5.0
+CONNECT_TIMEOUT = 5.0
 """Timeout in seconds for opening a websocket."""
 CHANNELS = "v4.channel.k8s.io"
 
@@ -45,14 +45,14 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
                 raise
 
 
-def _open_once(access: Access, shown: Shown, path: str) -> Any:
+def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
     import websocket
 
     host = str(access.configuration.host)
     server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in shown.headers]
     try:
-        connected = connected_socket(access.configuration, patience(CONNECT))
+        connected = connected_socket(access.configuration, effective_timeout(CONNECT_TIMEOUT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
         raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None
@@ -63,7 +63,7 @@ def _open_once(access: Access, shown: Shown, path: str) -> Any:
             socket=connected,
             header=headers,
             subprotocols=[CHANNELS],
-            timeout=patience(CONNECT),
+            timeout=effective_timeout(CONNECT_TIMEOUT),
             suppress_origin=True,
             # A redirect would send the token to another server.
             redirect_limit=0,
@@ -97,7 +97,7 @@ def _bad_status(status: int, body: bytes | None, path: str) -> str:
 
 STDIN, STDOUT, STDERR, STATUS = 0, 1, 2, 3
 """Channel numbers of the ``v4.channel.k8s.io`` protocol."""
-NO_PROGRAM = "command not found in the pod"
+COMMAND_NOT_FOUND = "command not found in the pod"
 _DATA_OPCODES = (1, 2)
 """Opcodes of text and binary frames (RFC 6455, 11.8)."""
 MAX_OUTPUT = 16 << 20
@@ -125,7 +125,7 @@ def etcdctl_endpoint(container: Container, url: str, options: Sequence[str] = ()
         options: additional etcdctl flags, such as the paths of certificates in the pod.
     """
 
-    def run(argv: Sequence[str], stdin: str, timeout: float) -> Ran:
+    def run(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
         if stdin:
             # This protocol version cannot signal EOF on stdin.
             raise Refused(f"{container.pod}: not possible with etcdctl in the pod", "permit port-forward")
@@ -134,7 +134,9 @@ def etcdctl_endpoint(container: Container, url: str, options: Sequence[str] = ()
     return CtlEndpoint(Target(url, url.split("://")[-1]), run, options)
 
 
-def execute(container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()) -> Ran:
+def execute(
+    container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
+) -> EtcdctlResult:
     """Run a command in a container, without a shell.
 
     Args:
@@ -152,7 +154,7 @@ def execute(container: Container, command: Sequence[str], timeout: float, stdin:
         if len(out[channel]) > MAX_OUTPUT:
             raise ProviderError(f"{label} printed more than {MAX_OUTPUT >> 20} MiB")
     code = exit_code(bytes(out[STATUS]), label)
-    return Ran(code, out[STDOUT].decode(errors="replace"), out[STDERR].decode(errors="replace"))
+    return EtcdctlResult(code, out[STDOUT].decode(errors="replace"), out[STDERR].decode(errors="replace"))
 
 
 def run_until(container: Container, command: Sequence[str], text: str, timeout: float) -> tuple[bool, str]:
@@ -248,5 +250,5 @@ def exit_code(raw: bytes, what: str) -> int:
     except (ValueError, KeyError, TypeError):
         reason = text or "the connection closed without an exit status"
     if "not found" in reason:
-        reason = NO_PROGRAM
+        reason = COMMAND_NOT_FOUND
     raise NodeError(f"{what}: {sanitize(reason, 160)}")

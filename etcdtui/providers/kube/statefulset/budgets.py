@@ -67,7 +67,10 @@ class Budgets:
             ours, spec = is_ours(budget), budget.get("spec") or {}
             if ours and self._may_patch_budget():
                 continue
-            name, kept = sanitize(budget["metadata"]["name"]), kept_by(budget, nodes, state.etcd.replicas)
+            name, kept = (
+                sanitize(budget["metadata"]["name"]),
+                min_pods_kept_by(budget, nodes, state.etcd.replicas),
+            )
             whose = "you lack permission to change it" if ours else "etcdtui does not manage it"
             text = f"PodDisruptionBudget {name} would keep {kept} of {plural(nodes, 'pod')}, and {whose}"
             if kept < quorum:
@@ -77,7 +80,7 @@ class Budgets:
                 text += f": it would allow {allowed} although etcd tolerates {nodes - quorum}"
             else:
                 continue
-            if others_in(budget, state.etcd.replicas):
+            if count_other_pods(budget, state.etcd.replicas):
                 remarks.append(f"{text}: it covers other pods too, so give etcd a budget of its own")
                 continue
             patch = json.dumps(_budget_patch(quorum))
@@ -101,19 +104,19 @@ class Budgets:
         return f"{self._client.reader().budgets_path}/{name}"
 
 
-def others_in(budget: Json, replicas: int) -> int:
+def count_other_pods(budget: Json, replicas: int) -> int:
     """Return how many pods a disruption budget covers in addition to the StatefulSet's `replicas`."""
     return max(0, ((budget.get("status") or {}).get("expectedPods") or 0) - replicas)
 
 
-def kept_by(budget: Json, size: int, replicas: int) -> int:
+def min_pods_kept_by(budget: Json, size: int, replicas: int) -> int:
     """Return the minimum number of StatefulSet pods that a disruption budget keeps available.
 
     Args:
         size: the StatefulSet size to evaluate. Kubernetes rounds percentages up.
         replicas: the current StatefulSet size.
     """
-    spec, others = budget.get("spec") or {}, others_in(budget, replicas)
+    spec, others = budget.get("spec") or {}, count_other_pods(budget, replicas)
     total = size + others
 
     def number(value: object) -> int:

@@ -16,7 +16,13 @@ from etcdtui.providers.data_dir import ShellFiles, StoredData, inspect
 from etcdtui.providers.disks import Disk, measure
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
-from etcdtui.providers.kube.statefulset.helper_pod import LONG, SCRATCH, SHORT, Helper, HelperPods
+from etcdtui.providers.kube.statefulset.helper_pod import (
+    HELPER_COMMAND_TIMEOUT,
+    HELPER_DATABASE_TIMEOUT,
+    SCRATCH,
+    Helper,
+    HelperPods,
+)
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
@@ -239,7 +245,7 @@ class DataDir:
             return (Disk(node, data, free),)
 
         def run(argv: Sequence[str]) -> bytes:
-            return execute(self._client.container(node), argv, SHORT).out.encode()
+            return execute(self._client.container(node), argv, HELPER_COMMAND_TIMEOUT).out.encode()
 
         try:
             return measure(node, run, data)
@@ -303,9 +309,9 @@ class DataDir:
             tool, "snapshot", "restore", FILE, "--data-dir", part,
             *restore_flags(node, initial_cluster, token),
         ]  # fmt: skip
-        if bump and self._knows(helper, tool, "--bump-revision"):
+        if bump and self._supports_flag(helper, tool, "--bump-revision"):
             argv += ["--bump-revision", str(bump), "--mark-compacted"]
-        self._pods.run(helper, argv, etcd=True, timeout=LONG)
+        self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT)
         if self._pods.script(helper, _MOVE_RESTORED, data, part, token, allow=(OTHER,)).code == OTHER:
             raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
         self._client.delete_helpers(helper.pod, wait=False)
@@ -342,8 +348,10 @@ class DataDir:
         image = sanitize(self._client.state().etcd.image, 120)
         raise NodeError(f"{helper.node}: neither etcdutl nor etcdctl in {image}")
 
-    def _knows(self, helper: Helper, tool: str, flag: str) -> bool:
-        result = self._pods.run(helper, [tool, "snapshot", "restore", "--help"], etcd=True, timeout=SHORT)
+    def _supports_flag(self, helper: Helper, tool: str, flag: str) -> bool:
+        result = self._pods.run(
+            helper, [tool, "snapshot", "restore", "--help"], etcd=True, timeout=HELPER_COMMAND_TIMEOUT
+        )
         return flag in result.out + result.err
 
     # -- data of a stopped node ---------------------------------------------------------

@@ -14,7 +14,7 @@ from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_p
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.kube.statefulset.variables import inserted, resolved
+from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 from etcdtui.providers.kube.statefulset.volumes import data_dir_of
 
 Json = Mapping[str, Any]
@@ -63,7 +63,7 @@ def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
     dirs = None
     with contextlib.suppress(ProviderError):
-        dirs = of_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
+        dirs = dirs_from_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
     if dirs is None:
         reader = client.reader()
         query: dict[str, str | int] = {
@@ -72,12 +72,12 @@ def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
         }
         with contextlib.suppress(ProviderError):
             lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
-            dirs = of_log(b"\n".join(lines).decode(errors="replace"))
+            dirs = dirs_from_log(b"\n".join(lines).decode(errors="replace"))
     # Replace the pod name with a placeholder, so that the path also applies to the other pods.
     return dirs and dirs._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, dirs.data))
 
 
-def of_open_files(listing: str) -> Dirs | None:
+def dirs_from_open_files(listing: str) -> Dirs | None:
     """Parse the directories from an ``ls -l`` of open files.
 
     None unless exactly one etcd database is open.
@@ -91,7 +91,7 @@ def of_open_files(listing: str) -> Dirs | None:
     return Dirs(data, bool(logs - {data + _LOG}))
 
 
-def of_log(text: str) -> Dirs | None:
+def dirs_from_log(text: str) -> Dirs | None:
     """Parse the directories from etcd's startup log. None if it has no absolute data directory."""
     data = re.search(r'"data-dir":"(/[^"]+)"|: data dir = (/.*)', text)
     wal = re.search(r'"wal-dir":"[^"]|: dedicated WAL dir = ', text)
@@ -100,7 +100,7 @@ def of_log(text: str) -> Dirs | None:
 
 def _dirs_from_config_maps(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
     """Yield the directories set in ConfigMaps, whether in scripts, files or environment variables."""
-    reader, container = client.reader(), resolved(data)
+    reader, container = client.reader(), resolve_container(data)
 
     def read(config_map: str) -> Mapping[str, str]:
         return (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
@@ -112,6 +112,6 @@ def _dirs_from_config_maps(client: KubeProviderBase, data: Json) -> Iterator[Dir
     wal = any(setting_pattern("wal-dir").search(text) for text in texts)
     for text in texts:
         for match in setting_pattern("data-dir").finditer(text):
-            path = inserted(match["value"], container)
+            path = expand_variables(match["value"], container)
             if path.startswith("/") and "$" not in path:
                 yield Dirs(path, wal)

@@ -19,7 +19,7 @@ EVENT_INTERVAL = 2.0
 """Minimum interval between two event polls, in seconds."""
 EVENT_PAUSE_FACTOR = 10
 """Minimum pause between two polls, as a multiple of the duration of the last poll."""
-PAGE, MAX_PAGES = 500, 10
+PAGE_SIZE, MAX_PAGES = 500, 10
 """Events per page, and maximum number of pages per poll."""
 MAX_EVENTS = 30
 """Maximum number of events shown per poll. A namespace with a crash loop can have hundreds."""
@@ -85,7 +85,7 @@ class KubernetesEvents:
 
     def _read(self, reader: StatefulSetReader) -> None:
         try:
-            items = list(_all(reader.api, f"{reader.core}/events"))
+            items = list(_list_events(reader.api, f"{reader.core}/events"))
         except ProviderError:
             return
         events = [e for item in items if (e := self.take_in(item, reader)) is not None]
@@ -116,9 +116,9 @@ class KubernetesEvents:
         return Event(at, "node", severity, sanitize(f"{subject}: {reason}: {message}".rstrip(), 240))
 
 
-def _all(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
+def _list_events(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
     """Yield the events of a namespace page by page, not sorted by time. Raises ApiError."""
-    query: dict[str, str | int] = {"limit": PAGE}
+    query: dict[str, str | int] = {"limit": PAGE_SIZE}
     for _ in range(MAX_PAGES):
         page = api.get(path, query)
         yield from page["items"]

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from types import MappingProxyType
 
-from etcdtui.model.cluster import ClusterSnapshot, Member, RunState
+from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.text import duration, sanitize
-from etcdtui.providers.kube.statefulset.budgets import is_ours, kept_by, others_in
+from etcdtui.providers.kube.statefulset.budgets import count_other_pods, is_ours, min_pods_kept_by
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, timestamp_of, waiting_reason
 
 CHECK = "drift"
@@ -19,7 +19,7 @@ CRASH_LOOP_RESTARTS = 3
 """Restart count from which a failed container is treated as crash looping."""
 KUBELET_WAIT = 60.0
 """Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
-LOST = (
+DATA_LOST_MESSAGES = (
     "has already been bootstrapped",
     "Was the raft log corrupted, truncated, or lost?",
     "could not retrieve cluster information from the given URLs",
@@ -29,19 +29,19 @@ existing cluster.
 """
 MEMBER_REMOVED_MESSAGE = "permanently removed from the cluster"
 """Fatal etcd log message when the data directory belongs to a removed member."""
-FULL = "no space left on device"
+DISK_FULL_MESSAGE = "no space left on device"
 NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
 INITIAL_PVC_WINDOW = 60.0
 """The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
-IMAGE = frozenset({"ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"})
+IMAGE_ERRORS = frozenset({"ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"})
 CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
 """Container waiting reasons that indicate a problem with the image or the container configuration."""
 
 
 def drift(
     state: StatefulSetState,
-    snapshot: ClusterSnapshot,
+    snapshot: ClusterState,
     reasons: Mapping[str, str] = MappingProxyType({}),
     *,
     now: float = 0.0,
@@ -81,7 +81,7 @@ def _warning(message: str, remedy: str = "", pod: str = "", *, voters: int | Non
     return warning(CHECK, message, *([Remedy(remedy, pod, options)] if remedy else []))
 
 
-def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -> str:
+def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterState) -> str:
     """Return the name of a member's pod, matched by URL, responding endpoint or name.
 
     Empty if none matches.
@@ -103,7 +103,7 @@ def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterSnapshot) -
     return member.name if not elsewhere and state.etcd.ordinal(member.name) is not None else ""
 
 
-def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _members_without_pod(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
     """Report members that the StatefulSet has no replica for, and members that never started."""
     if not snapshot.members_known:
         return
@@ -123,7 +123,7 @@ def _members_without_pod(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
             )
 
 
-def _pods_without_member(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _pods_without_member(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
     """Report running pods that are not cluster members."""
     if not snapshot.members_known:
         return
@@ -138,7 +138,7 @@ def _pods_without_member(state: StatefulSetState, snapshot: ClusterSnapshot) -> 
 def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
     for name, pod in state.pods.items():
         status = pod_state(pod, state.etcd.container)
-        lost = any(phrase in reasons.get(name, "") for phrase in LOST)
+        lost = any(phrase in reasons.get(name, "") for phrase in DATA_LOST_MESSAGES)
         if status.run_state is RunState.FAILED and (lost or status.restarts >= CRASH_LOOP_RESTARTS):
             ordinal, size = state.etcd.ordinal(name), state.etcd.initial_size
             why = reasons.get(name) or sanitize(status.summary, 80)
@@ -154,14 +154,14 @@ def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterato
 
 def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Finding:
     """Return a finding whose remedy depends on etcd's last log message."""
-    if any(phrase in why for phrase in LOST):
+    if any(phrase in why for phrase in DATA_LOST_MESSAGES):
         return _warning(f"{text}: replace the member", "replace-member", name)
     if MEMBER_REMOVED_MESSAGE in why and state.etcd.wanted[-1:] == (name,):
         left = state.etcd.replicas - 1
         return _warning(
             f"{text}: scale to {left} and up again, which gives it a new volume", "scale", voters=left
         )
-    if FULL in why:
+    if DISK_FULL_MESSAGE in why:
         return _warning(f"{text}: expand its PVC")
     return _warning(f"{text}: check its log")
 
@@ -180,7 +180,7 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
                 )
         elif reason == "Unschedulable":
             yield _warning(f"{name} is {summary}: free up or add the resources it requests")
-        elif reason in IMAGE:
+        elif reason in IMAGE_ERRORS:
             yield _warning(f"{name} does not start, {summary}: use an image that its machine can pull")
         elif reason in CONFIG_ERRORS:
             yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
@@ -222,7 +222,7 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
                 yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
 
 
-def _new_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot, now: float) -> Iterator[Finding]:
+def _new_pvcs(state: StatefulSetState, snapshot: ClusterState, now: float) -> Iterator[Finding]:
     """Report unhealthy voters whose PVC was recreated. They have lost their data but may still vote."""
     created = {
         name: when
@@ -268,7 +268,7 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
             yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
 
 
-def _stale_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _stale_pvcs(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
     """Report PVCs of removed members. A new pod with the same name would reuse their data."""
     if state.pvcs is None or not snapshot.members_known:
         return
@@ -282,7 +282,7 @@ def _stale_pvcs(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[
                 yield _warning(f"PVC {pvc} holds the data of a removed member: scaling up deletes it first")
 
 
-def _stopped_pods(state: StatefulSetState, snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _stopped_pods(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
     taken = {pod_of(state, member, snapshot) for member in snapshot.members}
     for left, name in enumerate(state.etcd.stopped, state.etcd.replicas):
         if snapshot.members_known and name not in taken:
@@ -308,7 +308,7 @@ def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[
             seen.add(name)
             covered = [s.etcd for s in states if name in (b["metadata"]["name"] for b in s.budgets or ())]
             size, replicas = sum(etcd.size for etcd in covered), sum(etcd.replicas for etcd in covered)
-            lost += max(0, size - kept_by(state.budgets[0], size, replicas))
+            lost += max(0, size - min_pods_kept_by(state.budgets[0], size, replicas))
     if voters - lost < (quorum := quorum_of(voters)):
         text = f"a drain may evict {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
         yield _warning(
@@ -328,10 +328,10 @@ def _budgets(state: StatefulSetState) -> Iterator[Finding]:
         names = ", ".join(sanitize(budget["metadata"]["name"]) for budget in state.budgets)
         yield _warning(f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none")
     for budget in state.budgets:
-        name, kept = sanitize(budget["metadata"]["name"]), kept_by(budget, size, state.etcd.replicas)
+        name, kept = sanitize(budget["metadata"]["name"]), min_pods_kept_by(budget, size, state.etcd.replicas)
         if kept < (quorum := quorum_of(size)):
             text = f"PodDisruptionBudget {name} keeps {kept} of {size} pods, quorum is {quorum}"
-            if others_in(budget, state.etcd.replicas):
+            if count_other_pods(budget, state.etcd.replicas):
                 yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
             else:
                 yield _warning(f"{text}: set minAvailable to {quorum}", "scale" if is_ours(budget) else "")

@@ -13,12 +13,12 @@ from urllib.parse import urlsplit
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.errors import exit_reason
-from etcdtui.etcd.etcdctl import Ran
+from etcdtui.etcd.etcdctl import EtcdctlResult
 from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import (
-    NO_PROGRAM,
+    COMMAND_NOT_FOUND,
     STATUS,
     STDOUT,
     chunks,
@@ -28,8 +28,13 @@ from etcdtui.providers.kube.connection.websocket import (
 )
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
-from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, KubeProviderBase, short_call
-from etcdtui.providers.kube.statefulset.resources import OF_SET, command_of, container_of
+from etcdtui.providers.kube.statefulset.provider_base import (
+    OBJECT_POLL_INTERVAL,
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+    short_call,
+)
+from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, command_of, container_of
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from etcdtui.providers.sole_member import READY, flags_alone
 
@@ -37,7 +42,7 @@ Json = dict[str, Any]
 JsonView = Mapping[str, Any]
 
 NODE_LABEL = "etcdtui/node"
-"""Label that holds the node name, set together with `OF_SET`. No selector of the etcd objects matches these
+"""Label that holds the node name, set together with `HELPER_POD_LABEL`. No selector of the etcd objects matches these
 labels.
 """
 SPEC_HASH_ANNOTATION = "etcdtui/made-for"
@@ -107,7 +112,7 @@ def helper_pod(
         "metadata": {
             "name": name_of(node),
             "namespace": meta["namespace"],
-            "labels": {OF_SET: meta["name"], NODE_LABEL: node},
+            "labels": {HELPER_POD_LABEL: meta["name"], NODE_LABEL: node},
             "annotations": {SPEC_HASH_ANNOTATION: digest},
             # Kubernetes deletes the helper with the StatefulSet, but does not count it as a replica.
             "ownerReferences": [owner],
@@ -205,9 +210,9 @@ def pending_reason(pod: Mapping[str, Any]) -> str:
 
 START_TIMEOUT = 180.0
 """Timeout in seconds for a helper pod to start. Allows for an image pull and a volume attachment."""
-SHORT = 60.0
+HELPER_COMMAND_TIMEOUT = 60.0
 """Timeout in seconds for a quick command."""
-LONG = 3600.0
+HELPER_DATABASE_TIMEOUT = 3600.0
 """Timeout in seconds for copying, hashing or restoring a database."""
 SHELL_CODE = 42
 """Exit code of the test command that detects a shell."""
@@ -267,12 +272,14 @@ class HelperPods:
             try:
                 # Container runtimes report a missing binary in different ways.
                 result = execute(
-                    self._client.container(running[0]), ["sh", "-c", f"exit {SHELL_CODE}"], SHORT
+                    self._client.container(running[0]),
+                    ["sh", "-c", f"exit {SHELL_CODE}"],
+                    HELPER_COMMAND_TIMEOUT,
                 )
                 self._shells[image] = result.code == SHELL_CODE
             except ProviderError as error:
                 # Other errors prove nothing: the container may just have exited, for example in a crash loop.
-                if NO_PROGRAM in error.message:
+                if COMMAND_NOT_FOUND in error.message:
                     self._shells[image] = False
         return self._shells.get(image, True)
 
@@ -302,7 +309,7 @@ class HelperPods:
         self._client.ordinal_of(node)
         if node in etcd.wanted:
             raise NodeError(f"{node}: its data is in use by the StatefulSet", "stop it first")
-        self._client.wait_until_gone(node, etcd.grace + MARGIN)
+        self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
         place = self.place(node, data)
         self._create_pvcs(data, etcd, node)
         configured = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
@@ -356,7 +363,7 @@ class HelperPods:
                 reason = why or (pending_reason(pod) if pod is not None else "it does not exist")
                 self._client.delete_helpers(name)
                 raise NodeError(f"{node}: its helper pod does not start: {sanitize(reason, 200)}")
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
     def _create_pvcs(self, data: JsonView, etcd: EtcdSet, node: str) -> None:
         """Create the missing PVCs as the StatefulSet would."""
@@ -378,10 +385,10 @@ class HelperPods:
         argv: Sequence[str],
         *,
         etcd: bool = False,
-        timeout: float = SHORT,
+        timeout: float = HELPER_COMMAND_TIMEOUT,
         stdin: Iterable[bytes] = (),
         allow: Sequence[int] = (),
-    ) -> Ran:
+    ) -> EtcdctlResult:
         """Run a command in a helper pod, by default in the container that has a shell.
 
         Args:
@@ -407,25 +414,29 @@ class HelperPods:
         """
         client, peer = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
         argv = ["etcd", *flags_alone(helper.node, data_dir, client, peer)]
-        applied, output = run_until(self._client.container(helper.pod, ETCD), argv, READY, LONG)
+        applied, output = run_until(
+            self._client.container(helper.pod, ETCD), argv, READY, HELPER_DATABASE_TIMEOUT
+        )
         if not applied:
             reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
             raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
 
-    def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> Ran:
+    def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> EtcdctlResult:
         """Run a shell script with positional parameters. Raises the same errors as `run`."""
-        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=LONG, allow=allow)
+        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=HELPER_DATABASE_TIMEOUT, allow=allow)
 
     def put(self, helper: Helper, content: Iterable[bytes], size: int, path: str) -> None:
         """Write a file of `size` bytes. Raises the same errors as `run`."""
         text = 'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"'
         argv = ["sh", "-c", text, "sh", str(size), path]
-        self.run(helper, argv, timeout=LONG, stdin=content)
+        self.run(helper, argv, timeout=HELPER_DATABASE_TIMEOUT, stdin=content)
 
     def stream(self, helper: Helper, argv: Sequence[str]) -> Iterator[bytes]:
         """Yield the output of a command as it arrives. Raises the same errors as `run`."""
         status = b""
-        for channel, data in chunks(self._client.container(helper.pod, helper.shell), argv, LONG):
+        for channel, data in chunks(
+            self._client.container(helper.pod, helper.shell), argv, HELPER_DATABASE_TIMEOUT
+        ):
             if channel == STDOUT:
                 yield data
             elif channel == STATUS:

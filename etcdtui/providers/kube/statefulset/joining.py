@@ -22,16 +22,16 @@ from etcdtui.providers.kube.statefulset.picture import EtcdSet
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
+    command_name_of,
     command_of,
     container_of,
     environment,
     etcd_container,
     options,
-    program_of,
     starts_etcd,
 )
 from etcdtui.providers.kube.statefulset.scripts import Files, joins_by_script, member_scripts
-from etcdtui.providers.kube.statefulset.variables import inserted, resolved
+from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]
 CLUSTER, STATE = "initial-cluster", "initial-cluster-state"
@@ -89,7 +89,7 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     text = " ".join(command_of(container))
     in_command = any(_replaced(text, flag, "") is not None for flag in settings)
     if in_command or (
-        (program_of(container) == "" or starts_etcd(container)) and "--config-file" not in text
+        (command_name_of(container) == "" or starts_etcd(container)) and "--config-file" not in text
     ):
         return Change(_update_container(container, settings))
     matching = {
@@ -115,12 +115,12 @@ def value_of(data: Json, files: Files, name: str) -> str:
 
 def _text_of(data: Json, files: Files, name: str) -> str:
     """Return the raw value of a setting, with ``{pod}`` in place of the pod name. Empty if it is unset."""
-    container = resolved(data)
+    container = resolve_container(data)
     if given := options(container, name):
         return given[0]
     texts = (text for entries in files.values() for text in entries.values())
     value = next((match["value"] for text in texts if (match := setting_pattern(name).search(text))), "")
-    return inserted(value, container)
+    return expand_variables(value, container)
 
 
 def peer_url_of(data: Json, files: Files, etcd: EtcdSet) -> str:

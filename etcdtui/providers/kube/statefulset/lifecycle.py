@@ -17,13 +17,17 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.picture import DATA_DIR, STOPPED_FROM, EtcdSet
-from etcdtui.providers.kube.statefulset.provider_base import MARGIN, KubeProviderBase, short_call
+from etcdtui.providers.kube.statefulset.provider_base import (
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+    short_call,
+)
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     command_of,
     container_of,
     environment,
-    names_etcd,
+    mentions_etcd,
 )
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.orchestrated import RECOVER_HINT
@@ -126,7 +130,7 @@ class Lifecycle:
             self.scale_to(etcd, count - 1, stopped_from=etcd.size)
         self.end_pods(etcd, (node,))
         # etcd exits immediately, but the kubelet may take the whole grace period to report it.
-        self._client.wait_until_gone(node, max(timeout, etcd.grace + MARGIN))
+        self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
         return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
 
     def end_pods(self, etcd: EtcdSet, nodes: Iterable[str]) -> None:
@@ -265,7 +269,7 @@ class Lifecycle:
         if etcd.replicas:
             self.scale_to(etcd, 0, stopped_from=etcd.size)
         self.end_pods(etcd, state.pods)
-        self._client.watch_end(state.pods, etcd.grace + MARGIN)
+        self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
         if not etcd.replicas:
             return f"{etcd.name}: already scaled to 0 replicas"
         return f"{etcd.name}: replicas lowered from {etcd.replicas} to 0"
@@ -356,7 +360,7 @@ class Lifecycle:
     def require_kept(self, replicas: int) -> None:
         """Raise ProviderError if an autoscaler would revert this replica count."""
         scaler = self._client.state().autoscaler
-        if scaler is not None and scaler.takes_back(replicas):
+        if scaler is not None and scaler.would_revert(replicas):
             raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
 
     def owner_remarks(self) -> tuple[str, ...]:
@@ -405,7 +409,7 @@ class Lifecycle:
     def can_fetch(self, version: str) -> bool:
         """Return whether the image tag contains a version, so that other versions' tags can be derived."""
         etcd = self._client.state().etcd
-        return names_etcd(etcd.template) and bool(image_for(etcd.image, version))
+        return mentions_etcd(etcd.template) and bool(image_for(etcd.image, version))
 
     def node_release(self, node: str) -> str:
         """Return the etcd version of the image in the StatefulSet's template."""
@@ -483,7 +487,7 @@ class Lifecycle:
 
     def _image(self, etcd: EtcdSet, version: str) -> str:
         image = image_for(etcd.image, version)
-        if not image or not names_etcd(etcd.template):
+        if not image or not mentions_etcd(etcd.template):
             raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} contains no etcd version")
         return image
 

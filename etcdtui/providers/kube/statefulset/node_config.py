@@ -11,8 +11,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD, command_of, environment, program_of
-from etcdtui.providers.kube.statefulset.variables import resolved
+from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, environment
+from etcdtui.providers.kube.statefulset.variables import resolve_container
 from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
 _UNREAD = TlsFile(
@@ -30,7 +30,7 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
         owner, where = {"metadata": pod["metadata"], "spec": {"template": pod}}, f"pod {node}"
     else:
         raise NodeError(f"{node}: no such pod")
-    container = resolved(owner)
+    container = resolve_container(owner)
     argv = [word.replace(POD, node) for word in command_of(container)]
     variables = {name: value.replace(POD, node) for name, value in environment(container).items()}
     unread_sources, inherited = False, tuple[Setting, ...]()
@@ -40,7 +40,7 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
             inherited += of_environment(data, f"ConfigMap {name}")
         else:
             unread_sources = True
-    is_exact = program_of(container) == "etcd"
+    is_exact = command_name_of(container) == "etcd"
     flags = of_argv(argv, where) if is_exact else of_command(argv, where)
     has_hidden_variables = unread_sources or any(
         entry["name"].startswith("ETCD_") and entry.get("value") is None for entry in container["env"]

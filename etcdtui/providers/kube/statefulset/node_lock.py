@@ -15,16 +15,16 @@ from etcdtui.providers.kube.connection.api import ApiError, Json
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import timestamp_of
 
-DURATION = 15.0
+LEASE_DURATION = 15.0
 """The Lease expires after this many seconds without a renewal."""
 STALE_RENEWAL_AGE = 600.0
 """If the last renewal is older than this many seconds, the holder has probably exited or has a skewed clock.
 """
 RENEWALS = 5
-"""Number of renewals per `DURATION`."""
+"""Number of renewals per `LEASE_DURATION`."""
 HOLDER = "etcdtui/holder"
 """Annotation that describes the holder, for display in other consoles."""
-_PAUSE = 0.5
+_POLL_INTERVAL = 0.5
 """Interval in seconds between polls of a Lease that may be held."""
 
 
@@ -37,7 +37,7 @@ class Lease:
     def nodes_locked(self) -> NodesLocked | None:
         """Return the error that names the lock holder, or None if the pods are not locked.
 
-        Blocks for up to `DURATION`. Raises ProviderError.
+        Blocks for up to `LEASE_DURATION`. Raises ProviderError.
         """
         lease = self._read()
         return _locked_error(lease) if lease is not None and self._is_held(lease) else None
@@ -89,9 +89,9 @@ class Lease:
             return False
         renewed = timestamp_of(lease["spec"].get("renewTime"))
         old = renewed is None or time.time() - renewed > STALE_RENEWAL_AGE
-        deadline = time.monotonic() + DURATION * (3 / RENEWALS if old else 1)
+        deadline = time.monotonic() + LEASE_DURATION * (3 / RENEWALS if old else 1)
         while time.monotonic() < deadline:
-            time.sleep(_PAUSE)
+            time.sleep(_POLL_INTERVAL)
             now = self._read()
             if now is None or now["metadata"]["resourceVersion"] != lease["metadata"]["resourceVersion"]:
                 return now is not None and bool(now["spec"].get("holderIdentity"))
@@ -110,7 +110,7 @@ class NodeLock:
 
     def lost(self) -> bool:
         """Return whether the Lease was taken by another console or may have expired."""
-        return self._ended.is_set() or boottime() - self._renewed > DURATION
+        return self._ended.is_set() or boottime() - self._renewed > LEASE_DURATION
 
     def release(self) -> None:
         """Release the Lease. Raises ProviderError on failure, in which case the Lease expires normally."""
@@ -121,7 +121,7 @@ class NodeLock:
             self._lease.write({"spec": {"holderIdentity": ""}}, self._written)
 
     def _renew(self) -> None:
-        while not self._ended.wait(DURATION / RENEWALS):
+        while not self._ended.wait(LEASE_DURATION / RENEWALS):
             sent = boottime()
             with contextlib.suppress(ProviderError):
                 try:
@@ -134,7 +134,7 @@ class NodeLock:
 
 def _renewal_spec(name: str) -> dict[str, Any]:
     now = datetime.now(UTC).isoformat(timespec="microseconds").replace("+00:00", "Z")
-    return {"holderIdentity": name, "leaseDurationSeconds": int(DURATION), "renewTime": now}
+    return {"holderIdentity": name, "leaseDurationSeconds": int(LEASE_DURATION), "renewTime": now}
 
 
 def _locked_error(lease: Json) -> NodesLocked:

@@ -36,7 +36,7 @@ class Autoscaler:
     way: str
     """The kubectl command that deletes the autoscaler."""
 
-    def takes_back(self, replicas: int) -> bool:
+    def would_revert(self, replicas: int) -> bool:
         """Return whether the autoscaler would revert this replica count. It ignores a count of 0."""
         return replicas > 0 and not self.least <= replicas <= self.most
 

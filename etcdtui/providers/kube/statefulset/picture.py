@@ -31,7 +31,7 @@ from etcdtui.providers.kube.statefulset.scripts import (
     script_maps,
 )
 from etcdtui.providers.kube.statefulset.selectors import selector_text
-from etcdtui.providers.kube.statefulset.variables import resolved
+from etcdtui.providers.kube.statefulset.variables import resolve_container
 
 Json = Mapping[str, Any]
 STOPPED_FROM = "etcdtui/stopped-from"
@@ -210,7 +210,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
     """
     meta, spec, status = data["metadata"], data["spec"], data.get("status") or {}
     pod = spec["template"]["spec"]
-    container, scripts = resolved(data), member_scripts(data, files)
+    container, scripts = resolve_container(data), member_scripts(data, files)
     ports = ports_of(container)
     config_map, config_file = file_at(next(iter(options(container, "config-file")), "/"), pod, container)
     annotations = meta.get("annotations") or {}

@@ -19,7 +19,7 @@ from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
 from etcdtui.providers.kube.statefulset.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import OF_SET
+from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, run_of
 
@@ -29,11 +29,11 @@ if TYPE_CHECKING:
     from etcdtui.model.cluster import Node
 
 
-MARGIN = 90.0
+POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""
-HELPER_TIMEOUT = 2 * MARGIN
+HELPER_TIMEOUT = 2 * POD_TERMINATION_GRACE
 """Timeout in seconds for a helper pod's deletion. The kubelet may only finish on its retry a minute later."""
-POLL = 0.3
+OBJECT_POLL_INTERVAL = 0.3
 REVERT_CHECK_INTERVAL = 2.0
 """Seconds between checks that another client has not reverted the change being waited for."""
 SCALED_AWAY_TTL = 900.0
@@ -200,9 +200,9 @@ class KubeProviderBase(LoggedIn):
                 return
             if time.monotonic() > deadline:
                 raise NodeError(f"{node}: pod still exists after {timeout:g} s", "check its events")
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
-    def watch_end(self, pods: Iterable[str], timeout: float) -> None:
+    def wait_for_scale_down(self, pods: Iterable[str], timeout: float) -> None:
         """Wait up to `timeout` seconds for the pods of a StatefulSet that was scaled to 0 to be deleted.
 
         Raises NodeError if another client scales it up again.
@@ -216,7 +216,7 @@ class KubeProviderBase(LoggedIn):
                 )
             if not left or time.monotonic() > deadline:
                 return
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
     def delete_pod(self, node: str, **options: Any) -> None:
         """Delete a pod, passing `options` as DeleteOptions. Raises NodeError or ApiError."""
@@ -265,7 +265,9 @@ class KubeProviderBase(LoggedIn):
     def helpers(self) -> dict[str, Any]:
         """Return the helper pods of this StatefulSet by name. Raises ProviderError."""
         reader = self.reader()
-        response = reader.api.get(f"{reader.core}/pods", {"labelSelector": f"{OF_SET}={reader.name}"})
+        response = reader.api.get(
+            f"{reader.core}/pods", {"labelSelector": f"{HELPER_POD_LABEL}={reader.name}"}
+        )
         return {pod["metadata"]["name"]: pod for pod in response["items"]}
 
     def delete_helpers(self, name: str = "", *, wait: bool = True) -> None:
@@ -289,7 +291,7 @@ class KubeProviderBase(LoggedIn):
                     f"helper pod {', '.join(left)} still exists after {HELPER_TIMEOUT:g} s",
                     "check its events",
                 )
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
     def refresh_all(self) -> StatefulSetState:
         """Read everything again, including PVCs, budgets and files. Raises ProviderError."""

@@ -19,17 +19,17 @@ from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.statefulset.owners import Autoscaler, autoscaler_of
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
-from etcdtui.providers.kube.statefulset.resources import line_of, port_in
+from etcdtui.providers.kube.statefulset.resources import config_value_of, port_in
 from etcdtui.providers.kube.statefulset.scripts import Files
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret
 from etcdtui.providers.kube.statefulset.selection import choose
 from etcdtui.providers.kube.statefulset.selectors import matches
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.patience import patience
+from etcdtui.providers.patience import effective_timeout
 
 WATCH_TIMEOUT = 45
 """Seconds after which the server closes a watch. A new watch then continues from the same version."""
-PAUSE = 1.0
+WATCH_RETRY_INTERVAL = 1.0
 """Seconds to wait after an error, and the minimum time between starting two watches."""
 
 
@@ -68,14 +68,14 @@ class PodWatch:
         """Stop the watch without waiting."""
         self._closed.set()
 
-    def distrust(self) -> None:
+    def mark_stale(self) -> None:
         """Mark the cache as possibly outdated, so that the pods are listed again before it is used."""
         self._live = False
 
     def pods(self) -> dict[str, dict[str, Any]]:
         """Return the pods by name, listing them if the watch is not connected. Raises ProviderError."""
         if not self._live:
-            return self._named(self._list()["items"])
+            return self._by_name(self._list()["items"])
         with self._lock:
             return dict(self._pods)
 
@@ -83,7 +83,7 @@ class PodWatch:
         return self._api.get(self._path, {"labelSelector": self._selector})
 
     @staticmethod
-    def _named(items: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    def _by_name(items: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
         return {pod["metadata"]["name"]: pod for pod in items}
 
     def _run(self) -> None:
@@ -91,7 +91,7 @@ class PodWatch:
             try:
                 pod_list = self._list()
                 with self._lock:
-                    self._pods = self._named(pod_list["items"])
+                    self._pods = self._by_name(pod_list["items"])
                 self._live = True
                 self._changed("")
                 self._follow(pod_list["metadata"]["resourceVersion"])
@@ -99,7 +99,7 @@ class PodWatch:
                 # After any failure, the cache may be outdated.
                 self._live = False
                 self._changed("")
-                self._closed.wait(PAUSE)
+                self._closed.wait(WATCH_RETRY_INTERVAL)
 
     def _follow(self, version: str) -> None:
         """Watch until the server reports an error (an expired version, for example) or the cache is stale."""
@@ -120,12 +120,12 @@ class PodWatch:
                     break
                 version = pod["metadata"]["resourceVersion"]
                 if kind != "BOOKMARK":
-                    self._take(kind, pod)
-            self._closed.wait(max(0.0, began + PAUSE - time.monotonic()))
+                    self._apply_event(kind, pod)
+            self._closed.wait(max(0.0, began + WATCH_RETRY_INTERVAL - time.monotonic()))
             if not version:
                 return
 
-    def _take(self, kind: str, pod: dict[str, Any]) -> None:
+    def _apply_event(self, kind: str, pod: dict[str, Any]) -> None:
         name = pod["metadata"]["name"]
         with self._lock:
             if kind == "DELETED":
@@ -258,9 +258,9 @@ class StatefulSetReader:
         Raises ProviderError if the StatefulSet or its pods cannot be read.
         """
         self._refreshed_at = time.monotonic()
-        return self._known(MAX_AGE) or self._renew(MAX_AGE)
+        return self._cached_state(MAX_AGE) or self._renew(MAX_AGE)
 
-    def _known(self, limit: float) -> StatefulSetState | None:
+    def _cached_state(self, limit: float) -> StatefulSetState | None:
         """Return the cached state, or None if something changed or it is older than `limit` seconds."""
         if self._last is None or not self._watch.live:
             return None
@@ -271,9 +271,9 @@ class StatefulSetReader:
         """Read the state, unless another thread has done so meanwhile. Raises ProviderError."""
         called_at = time.monotonic()
         with self._reading:
-            if (cached := self._known(limit)) is not None:
+            if (cached := self._cached_state(limit)) is not None:
                 return cached
-            if self._failed is not None and self._failed[0] >= called_at and patience(0) == 0:
+            if self._failed is not None and self._failed[0] >= called_at and effective_timeout(0) == 0:
                 # Another thread's read failed while this thread waited for the lock. Reuse its error, unless
                 # this thread is allowed a longer timeout.
                 raise self._failed[1]
@@ -301,7 +301,7 @@ class StatefulSetReader:
             etcd = self.read_set()
             pods = {name: pod for name, pod in self._watch.pods().items() if etcd.owns(pod)}
         except ProviderError:
-            self._watch.distrust()
+            self._watch.mark_stale()
             self.invalidate()
             raise
         now = time.monotonic()
@@ -381,11 +381,11 @@ class StatefulSetReader:
             tuple(dict.fromkeys(notes)),
             config,
             autoscaler_of(self._get_if_permitted(self.autoscalers_path).get("items") or (), self.name),
-            self._ending(),
+            self._namespace_deletion_note(),
             immutable,
         )
 
-    def _ending(self) -> str:
+    def _namespace_deletion_note(self) -> str:
         """Return a note if the namespace is being deleted; empty if it is not or cannot be read."""
         namespace = self._get_if_permitted(f"/api/v1/namespaces/{self.namespace}")
         terminating = "deletionTimestamp" in (namespace.get("metadata") or {})
@@ -411,7 +411,8 @@ def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
     lines = (line for text in texts for line in text.splitlines())
     secure = any("client-urls" in line and "https://" in line for line in lines)
     urls = {
-        kind: ",".join(line_of(text, f"listen-{kind}-urls") for text in texts) for kind in ("client", "peer")
+        kind: ",".join(config_value_of(text, f"listen-{kind}-urls") for text in texts)
+        for kind in ("client", "peer")
     }
     return replace(
         etcd,

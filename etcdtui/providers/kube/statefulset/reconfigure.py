@@ -22,7 +22,7 @@ from etcdtui.providers.kube.connection.permissions import Permission
 from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD, command_of, container_of, program_of
+from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
 from etcdtui.providers.ssh.host.config_file import changed_file
 from etcdtui.providers.ssh.host.settings import variable
@@ -169,7 +169,7 @@ class Reconfiguration:
             path = next(iter(old))
             fields = json.loads(old[path] or "")
             for name, value in changes.items():
-                _change(fields, new, name, value, is_direct=program_of(container) == "etcd")
+                _change(fields, new, name, value, is_direct=command_name_of(container) == "etcd")
             new[path] = json.dumps(fields)
         return {path: (old[path], text) for path, text in new.items() if text != old[path]}
 

@@ -36,7 +36,7 @@ def options(container: Json, name: str) -> list[str]:
     return [text.strip("\"'") for text in values or ([variable] if variable else [])]
 
 
-def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
+def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
     """Return a container's image, command and environment in a form that can be compared.
 
     Args:
@@ -51,7 +51,7 @@ def start_of(container: Json, *, joining: bool) -> tuple[str, ...]:
     return text, *sorted(variables.values())
 
 
-def line_of(text: str, name: str) -> str:
+def config_value_of(text: str, name: str) -> str:
     """Return the scalar value of a top-level key in a configuration file; empty if it is not set."""
     match = re.search(rf"^{name}:[ \t]*(\S+)[ \t]*$", text, re.MULTILINE)
     return match[1].strip("\"'") if match else ""
@@ -60,7 +60,7 @@ def line_of(text: str, name: str) -> str:
 CLIENT, PEER = 2379, 2380
 MANAGED_BY, MANAGER = "app.kubernetes.io/managed-by", "etcdtui"
 """The managed-by label and etcdtui's value for it, which is also the field manager for server-side apply."""
-OF_SET = "etcdtui/helper"
+HELPER_POD_LABEL = "etcdtui/helper"
 """The label that marks helper pods. Its value is the name of the StatefulSet."""
 
 
@@ -79,10 +79,10 @@ def container_of(data: Json) -> Json:
 def etcd_container(containers: list[Json]) -> Json | None:
     """Return the container that runs etcd; None if none does."""
     tests: tuple[Callable[[Json], bool], ...] = (
-        lambda c: names_etcd(c) and {CLIENT, PEER} <= _port_numbers(c),
+        lambda c: mentions_etcd(c) and {CLIENT, PEER} <= _port_numbers(c),
         starts_etcd,
         lambda c: _image_name(c) == "etcd",
-        lambda c: names_etcd(c) and CLIENT in _port_numbers(c),
+        lambda c: mentions_etcd(c) and CLIENT in _port_numbers(c),
     )
     members = [container for container in containers if not _PROXY.search(" ".join(command_of(container)))]
     return next((c for test in tests for c in members if test(c)), None)
@@ -92,7 +92,7 @@ _PROXY = re.compile(r"\b(grpc-proxy|gateway)\s+start\b")
 """Matches the etcd subcommands that run a proxy instead of a member."""
 
 
-def names_etcd(container: Json) -> bool:
+def mentions_etcd(container: Json) -> bool:
     """Return whether a container mentions etcd. Ports are not enough: TiDB and others use the same ones."""
     return "etcd" in str(container).lower()
 
@@ -100,14 +100,14 @@ def names_etcd(container: Json) -> bool:
 def starts_etcd(container: Json) -> bool:
     """Return whether a container's command is etcd or an inline script that starts etcd."""
     script = " ".join(command_of(container)[1:])
-    return program_of(container) == "etcd" or bool(re.search(r"(^|[\s/;&])etcd(\s|$)", script))
+    return command_name_of(container) == "etcd" or bool(re.search(r"(^|[\s/;&])etcd(\s|$)", script))
 
 
 def _port_numbers(container: Json) -> set[int]:
     return {port.get("containerPort", 0) for port in container.get("ports") or ()}
 
 
-def program_of(container: Json) -> str:
+def command_name_of(container: Json) -> str:
     """Return the name of the binary in a container's command; empty if it uses the image's entrypoint."""
     command = command_of(container)
     return PurePosixPath(command[0]).name if command else ""

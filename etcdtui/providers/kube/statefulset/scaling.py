@@ -17,12 +17,17 @@ from etcdtui.model.untrusted import read_yaml
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.findings import LOST
+from etcdtui.providers.kube.statefulset.findings import DATA_LOST_MESSAGES
 from etcdtui.providers.kube.statefulset.joining import Joining
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
 from etcdtui.providers.kube.statefulset.picture import EtcdSet, host_of
-from etcdtui.providers.kube.statefulset.provider_base import MARGIN, POLL, KubeProviderBase, short_call
-from etcdtui.providers.kube.statefulset.resources import line_of
+from etcdtui.providers.kube.statefulset.provider_base import (
+    OBJECT_POLL_INTERVAL,
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+    short_call,
+)
+from etcdtui.providers.kube.statefulset.resources import config_value_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
 
@@ -108,7 +113,7 @@ class Scaling:
             return f"{node}: {self._joining.require_data()}"
         key = state.etcd.config_file.format(pod=node)
         text = state.config.get(key, "")
-        own = initial_cluster_flag({node: line_of(text, "initial-advertise-peer-urls")})
+        own = initial_cluster_flag({node: config_value_of(text, "initial-advertise-peer-urls")})
         changed = changed_file(node, text, {_CLUSTER: own, _STATE: "existing"})
         if changed == text:
             return f"{node}: file {key} already prevents a start without data"
@@ -141,7 +146,7 @@ class Scaling:
             self._lifecycle.scale_to(etcd, min(etcd.replicas, count - 1), stopped_from=count - 1)
         self._client.remember(())
         self._lifecycle.end_pods(etcd, (node,))
-        self._client.wait_until_gone(node, etcd.grace + MARGIN)
+        self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
         state = self._client.refresh()
         key = state.etcd.config_file.format(pod=node)
         if state.etcd.own_file and key in state.config and not state.immutable:
@@ -298,7 +303,7 @@ class Scaling:
                 return
             if time.monotonic() > deadline:
                 raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
     def _pvc_path(self, pvc: str) -> str:
         return f"{self._client.reader().core}/persistentvolumeclaims/{pvc}"
@@ -364,7 +369,7 @@ class Scaling:
                 f"scale to {max(count - 1, 1)} and up again to give it a new volume",
             )
         failure = self._client.failures.get(node, ("", ""))[1]
-        data_lost = any(phrase in failure for phrase in LOST)
+        data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)
         if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):
             raise NotOffered(f"{node}: {reason}", "delete that data first, so that etcd fails without it")
         if count > etcd.replicas + 1:
@@ -372,7 +377,7 @@ class Scaling:
             raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
 
     def _wait_for_new_pod(self, etcd: EtcdSet, node: str, before: str, old: Mapping[str, str]) -> None:
-        deadline = time.monotonic() + etcd.grace + MARGIN + POD_RECREATE_TIMEOUT
+        deadline = time.monotonic() + etcd.grace + POD_TERMINATION_GRACE + POD_RECREATE_TIMEOUT
         while True:
             existing, pod = self._client.pvc_uids(), self._client.reader().pods().get(node)
             uid = pod["metadata"]["uid"] if pod is not None else before
@@ -387,7 +392,7 @@ class Scaling:
                 # controller only creates a PVC together with its pod.
                 self._client.delete_pod(node)
                 before = uid
-            time.sleep(POLL)
+            time.sleep(OBJECT_POLL_INTERVAL)
 
 
 def changed_file(node: str, text: str, changes: dict[str, str]) -> str:

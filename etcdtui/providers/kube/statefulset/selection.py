@@ -77,7 +77,7 @@ def choose(api: Api, profile: KubeProfile, of_context: str) -> tuple[str, str]:
         return namespace, profile.statefulset
     clusters = candidates(api, namespace)
     if not clusters and not profile.namespace:
-        clusters = everywhere(api)
+        clusters = candidates_in_all_namespaces(api)
     if not clusters:
         text = f"no StatefulSet in namespace {sanitize(namespace)} runs etcd"
         raise ProviderError(text, "set its namespace with -n, or its name with --statefulset")
@@ -140,7 +140,7 @@ def is_static(pod: Mapping[str, Any]) -> bool:
     return mirrored and container is not None and "etcd" in " ".join(command_of(container))
 
 
-def everywhere(api: Api) -> list[Candidate]:
+def candidates_in_all_namespaces(api: Api) -> list[Candidate]:
     """Return the etcd clusters in all namespaces, or only static pods if listing all is forbidden."""
     try:
         return candidates(api, "")

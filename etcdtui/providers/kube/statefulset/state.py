@@ -13,7 +13,7 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
 from etcdtui.providers.kube.statefulset.picture import EtcdSet
-from etcdtui.providers.kube.statefulset.resources import POD, line_of, start_of
+from etcdtui.providers.kube.statefulset.resources import POD, config_value_of, startup_signature
 from etcdtui.providers.kube.statefulset.volumes import loss_with_pod
 
 Json = Mapping[str, Any]
@@ -161,7 +161,11 @@ class StatefulSetState:
         """The host names of all members listed in the pods' settings."""
         texts = (
             self.etcd.initial_cluster,
-            *(line_of(text, key) for text in self.config.values() for key in ("initial-cluster", MEMBERS)),
+            *(
+                config_value_of(text, key)
+                for text in self.config.values()
+                for key in ("initial-cluster", MEMBERS)
+            ),
         )
         urls = (pair.partition("=")[2] for text in texts for pair in text.split(","))
         return tuple(dict.fromkeys(url.partition("://")[2].partition(":")[0] for url in urls if url))
@@ -181,7 +185,8 @@ class StatefulSetState:
         """Return whether a pod differs from the template only in the settings for joining a cluster."""
         container: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
         all_equal, others_equal = (
-            start_of(container, joining=joining) == start_of(self.etcd.template, joining=joining)
+            startup_signature(container, joining=joining)
+            == startup_signature(self.etcd.template, joining=joining)
             for joining in (True, False)
         )
         return others_equal and not all_equal
@@ -258,7 +263,7 @@ class StatefulSetState:
     def _peer_urls(self, name: str) -> tuple[str, ...]:
         """Return the peer URLs from the pod's settings, or else the default URL with both http and https."""
         text = self.config.get(self.etcd.config_file.format(pod=name), "")
-        given = line_of(text, "initial-advertise-peer-urls") or self.etcd.peer_urls.replace(POD, name)
+        given = config_value_of(text, "initial-advertise-peer-urls") or self.etcd.peer_urls.replace(POD, name)
         if given:
             return tuple(given.split(","))
         return tuple(f"{s}://{self.etcd.host(name)}:{self.etcd.peer_port}" for s in ("http", "https"))

@@ -14,7 +14,7 @@ _HOSTNAME = re.compile(r"\$\(hostname( -s| --short)?\)|`hostname( -s| --short)?`
 _LABELED = re.compile(r"metadata\.(annotations|labels)\['(.+)'\]")
 
 
-def resolved(data: Json) -> Json:
+def resolve_container(data: Json) -> Json:
     """Return the etcd container of a StatefulSet template with its variables expanded.
 
     The pod name becomes the placeholder ``{pod}``. Values that are only known at run time, such as the pod
@@ -24,16 +24,18 @@ def resolved(data: Json) -> Json:
     variables: list[Json] = []
     for entry in container.get("env") or ():
         value = _value_of(entry, data)
-        expanded = {**entry, "value": inserted(value, {"env": variables})} if value is not None else entry
+        expanded = (
+            {**entry, "value": expand_variables(value, {"env": variables})} if value is not None else entry
+        )
         variables.append(expanded)
     out = {**container, "env": variables}
     for key in ("command", "args"):
-        out[key] = [inserted(str(word), out) for word in container.get(key) or ()]
+        out[key] = [expand_variables(str(word), out) for word in container.get(key) or ()]
     return out
 
 
-def inserted(text: str, container: Json) -> str:
-    """Expand the variable references in a text. `container` must be a result of `resolved`."""
+def expand_variables(text: str, container: Json) -> str:
+    """Expand the variable references in a text. `container` must be a result of `resolve_container`."""
     values = {"HOSTNAME": POD, **environment(container)}
     text = _HOSTNAME.sub(POD, text)
     return _REFERENCE.sub(lambda match: values.get(match[match.lastgroup or 0], match[0]), text)

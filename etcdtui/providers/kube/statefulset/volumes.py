@@ -13,10 +13,10 @@ from etcdtui.providers.kube.statefulset.picture import EtcdSet
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     Mount,
-    line_of,
+    config_value_of,
     options,
 )
-from etcdtui.providers.kube.statefulset.variables import inserted, resolved
+from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]
 HOST_PATH = "hostPath"
@@ -42,7 +42,11 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
         config: the files in the StatefulSet's ConfigMap.
     """
     # With a configuration file etcd ignores flags and environment variables.
-    text = line_of(config.get(etcd.config_file.format(pod=pod), ""), "data-dir") if etcd.config_file else ""
+    text = (
+        config_value_of(config.get(etcd.config_file.format(pod=pod), ""), "data-dir")
+        if etcd.config_file
+        else ""
+    )
     configured = text if etcd.config_file else etcd.data_dir.replace(POD, pod)
     path = (
         configured
@@ -121,7 +125,7 @@ def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> 
 
     Raises NotOffered if the directory is unknown or not on the pod's own PVC.
     """
-    container, data_dir = resolved(data), data_dir_of(etcd, config, pod)
+    container, data_dir = resolve_container(data), data_dir_of(etcd, config, pod)
     if not data_dir:
         text = f"{pod}: found no absolute data-dir in its settings or in a running pod"
         raise NotOffered(text, "start the pods, or set data-dir")
@@ -139,7 +143,7 @@ def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> 
 
 def _has_wal_dir(container: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> bool:
     if etcd.config_file:
-        return bool(line_of(config.get(etcd.config_file.format(pod=pod), ""), "wal-dir"))
+        return bool(config_value_of(config.get(etcd.config_file.format(pod=pod), ""), "wal-dir"))
     return any(options(container, "wal-dir"))
 
 
@@ -147,7 +151,7 @@ def _mount_of(mount: Json, container: Json, pod: str) -> Json:
     """Return a volume mount with ``subPathExpr`` expanded, because the helper pod has a different name."""
     out = dict(mount)
     if expression := out.pop("subPathExpr", ""):
-        path = inserted(expression, container).replace(POD, pod)
+        path = expand_variables(expression, container).replace(POD, pod)
         if "$" in path:
             raise NotOffered(
                 f"{pod}: the path of its volume mount {sanitize(mount['name'])} is known only in the pod"

@@ -47,7 +47,7 @@ class SrvRecord:
     port: int
 
 
-def ask(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
+def query_srv_records(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
     """Query the SRV records of a name over TCP. The result is empty if the name does not exist.
 
     Raises ValueError if the response is malformed or reports another error.
@@ -66,15 +66,15 @@ def ask(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
     code = flags & 15
     if code not in (0, _NO_SUCH_NAME):
         raise ValueError(f"the nameserver returned error {code}")
-    offset = _name(answer, 12)[1] + 4
+    offset = _parse_name(answer, 12)[1] + 4
     records = []
     for _ in range(count):
-        offset = _name(answer, offset)[1]
+        offset = _parse_name(answer, offset)[1]
         kind, _class, _ttl, length = struct.unpack_from("!HHIH", answer, offset)
         offset += 10
         if kind == SRV:
             (port,) = struct.unpack_from("!4xH", answer, offset)
-            records.append(SrvRecord(_name(answer, offset + 6)[0], port))
+            records.append(SrvRecord(_parse_name(answer, offset + 6)[0], port))
         offset += length
     return tuple(records)
 
@@ -89,7 +89,7 @@ def _read_exactly(receive: Callable[[int], bytes], size: int) -> bytes:
     return out
 
 
-def _name(packet: bytes, at: int) -> tuple[str, int]:
+def _parse_name(packet: bytes, at: int) -> tuple[str, int]:
     """Return the DNS name at an offset and the offset that follows it. Compression pointers are followed."""
     labels: list[str] = []
     end = -1
@@ -178,7 +178,7 @@ def _query_records(host: Host, name: str) -> tuple[SrvRecord, ...]:
     errors: list[str] = []
     for server in servers:
         try:
-            return _with_channel(host, server, DNS_PORT, lambda channel: ask(channel, name))
+            return _with_channel(host, server, DNS_PORT, lambda channel: query_srv_records(channel, name))
         except (ValueError, OSError, ProviderError) as error:
             errors.append(f"{server}: {sanitize(str(error), 80) or 'no answer'}")
     raise NodeError(f"{host.name}: no nameserver returns the SRV records ({'; '.join(errors)})")

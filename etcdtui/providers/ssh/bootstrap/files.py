@@ -22,16 +22,16 @@ from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
 from etcdtui.providers.ssh.host.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import link_of, target_of
-from etcdtui.providers.ssh.host.settings import UNITS
+from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.host import Host
 
 
-PATIENT_PROBE = 20.0
+BOOTSTRAP_PROBE_TIMEOUT = 20.0
 """Timeout in seconds for a probe during a bootstrap, when the previous step may still load the host."""
-_SHARED = ("/", "/var", "/var/lib", "/srv", "/opt", "/mnt", "/data", "/home")
+_SHARED_DIRS = ("/", "/var", "/var/lib", "/srv", "/opt", "/mnt", "/data", "/home")
 """Shared directories that must not be made writable for the unit."""
 
 
@@ -46,7 +46,7 @@ class HostFile:
     """The file is owned by root and this group. Without root access, the account that runs etcd owns it."""
 
 
-def program(plan: HostsBootstrap) -> str:
+def etcd_binary_path(plan: HostsBootstrap) -> str:
     """Return the path of the etcd binary to start."""
     if plan.release.source is Source.INSTALLED:
         return plan.release.where or "etcd"
@@ -70,7 +70,7 @@ def files_of(
     config = with_header(member, cluster, settings)
     out = [HostFile(etcd_config.config_file(plan, member), config, 0o640, plan.run_as_user)]
     if plan.runner is Runner.SYSTEMD:
-        unit = f"{UNITS}/{unit_name(plan, member)}"
+        unit = f"{ADMIN_UNIT_DIR}/{unit_name(plan, member)}"
         out.append(HostFile(unit, unit_text(plan, member, cluster), 0o644))
     return tuple(out)
 
@@ -96,13 +96,13 @@ def _header(member: MemberPlan, cluster: str) -> str:
 
 def command_line(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
     """Return the command line that starts etcd."""
-    return (program(plan), f"--config-file={etcd_config.config_file(plan, member)}")
+    return (etcd_binary_path(plan), f"--config-file={etcd_config.config_file(plan, member)}")
 
 
 def full_command(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
     """Return the etcd command line with all settings as flags, for running it manually."""
     flags = etcd_config.as_flags(etcd_config.host_settings(plan, member, cluster, bootstrapped=False))
-    return " \\\n  ".join([program(plan), *(shlex.quote(flag) for flag in flags)])
+    return " \\\n  ".join([etcd_binary_path(plan), *(shlex.quote(flag) for flag in flags)])
 
 
 def host_profile(plan: HostsBootstrap, member: MemberPlan) -> SshHost:
@@ -155,7 +155,7 @@ def _writable_dir(data_dir: str) -> str:
     This is the parent of the data directory, which can be archived, unless that parent is a shared directory.
     """
     parent = str(PurePosixPath(data_dir).parent)
-    return data_dir if parent in _SHARED else parent
+    return data_dir if parent in _SHARED_DIRS else parent
 
 
 _DIRECTORIES = r"""
@@ -231,7 +231,7 @@ class MemberInstall:
         self.data = etcd_config.data_dir(boot, member)
         self.config = etcd_config.config_file(boot, member)
         self.unit = unit_name(boot, member) if boot.runner is Runner.SYSTEMD else ""
-        self.run = runner(host, boot)
+        self.run = command_runner_for(host, boot)
         path = f"{boot.config_dir.rstrip('/')}/{member.name}.unfinished"
         self.record = InstallRecord(host, path, self.run)
         self._unrecorded = InstallRecord(host, "", self.run)
@@ -271,7 +271,7 @@ class MemberInstall:
         wrote += [unit.path for unit in units if self._write(unit, self.record)]
         self._enable()
         # Probe again: the settings detected before the configuration existed are outdated.
-        self.host.probe(PATIENT_PROBE, full=True)
+        self.host.probe(BOOTSTRAP_PROBE_TIMEOUT, full=True)
         return f"{self.host.name}: " + (f"wrote {', '.join(wrote)}" if wrote else "up to date")
 
     def is_finalized(self) -> bool:
@@ -305,7 +305,7 @@ class MemberInstall:
         """
         host, boot = self.host, self.boot
         if boot.release.source is Source.INSTALLED:
-            etcd = program(boot)
+            etcd = etcd_binary_path(boot)
             if self.run(["sh", "-c", _COMMAND_EXISTS, "sh", etcd]).code:
                 raise NodeError(f"{host.name}: {etcd} was not found", "install it as on the other hosts")
         else:
@@ -378,7 +378,7 @@ class MemberInstall:
 
     def undo_files(self) -> str:
         """Delete the configuration file and the unit."""
-        unit = f"{UNITS}/{self.unit}" if self.unit else ""
+        unit = f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else ""
         return self.record.undo_files(unit, paths_of(self.boot, self.member))
 
     def undo_start(self) -> str:
@@ -431,7 +431,7 @@ class MemberInstall:
     def remove_files(self) -> str:
         """Delete the unit, configuration and certificates that etcdtui wrote."""
         args = [
-            f"{UNITS}/{self.unit}" if self.unit else "",
+            f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else "",
             self.config,
             etcd_config.tls_dir(self.boot, self.member),
             self.record.path,
@@ -441,7 +441,7 @@ class MemberInstall:
         return f"{self.host.name}: {', '.join(result.text.splitlines()) or 'no files written by etcdtui'}"
 
 
-def runner(host: Host, boot: HostsBootstrap) -> Run:
+def command_runner_for(host: Host, boot: HostsBootstrap) -> Run:
     """Return the function that runs commands: with sudo for systemd units, otherwise as the SSH user."""
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
 

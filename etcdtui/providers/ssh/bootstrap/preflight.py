@@ -25,12 +25,12 @@ from etcdtui.model.etcd_config import Settings
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers import tls
 from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped, settings_in
-from etcdtui.providers.pki import SLACK, utc_now
+from etcdtui.providers.pki import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.ssh.bootstrap import files
-from etcdtui.providers.ssh.bootstrap.steps import PARALLEL
+from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import releases
-from etcdtui.providers.ssh.host.settings import UNITS
+from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.host import Host
@@ -40,7 +40,7 @@ MAX_CLOCK_SKEW = 1.0
 """Maximum allowed clock difference between hosts, in seconds."""
 MAX_FSYNC_P99 = 0.010
 """Highest p99 WAL fsync latency that the etcd FAQ recommends, in seconds."""
-LEAST_SPACE, GOOD_SPACE = 300_000_000, 4_000_000_000
+MIN_FREE_BYTES, RECOMMENDED_FREE_BYTES = 300_000_000, 4_000_000_000
 """Free disk space in bytes: the minimum for a new member, and enough for a full 2 GiB database and its WAL.
 """
 FSYNC_SAMPLES = 100
@@ -203,7 +203,9 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
     return report
 
 
-def judge(reports: Mapping[str, HostReport], token: str, tarball: str) -> tuple[PreflightResult, ...]:
+def evaluate_host_reports(
+    reports: Mapping[str, HostReport], token: str, tarball: str
+) -> tuple[PreflightResult, ...]:
     """Return one result per host, plus one for problems that involve several hosts.
 
     Args:
@@ -251,7 +253,7 @@ def _version_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
         yield f"the versions differ: etcd {listed}; the cluster is limited to the features of the oldest"
 
 
-def judge_release(
+def check_installed_version(
     report: HostReport, boot: HostsBootstrap, token: str
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Check the installed etcd version against the plan. Return the problems and the warnings.
@@ -302,8 +304,8 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
         out.append(f"{', '.join(dict.fromkeys(report.closed))} cannot be written to: set other directories")
     if report.unit == "foreign":
         out.append("the unit was not written by etcdtui: set another `unit`")
-    if report.space is not None and report.space < LEAST_SPACE and not ours:
-        out.append(f"only {si_bytes(report.space)} free for the data, {si_bytes(LEAST_SPACE)} needed")
+    if report.space is not None and report.space < MIN_FREE_BYTES and not ours:
+        out.append(f"only {si_bytes(report.space)} free for the data, {si_bytes(MIN_FREE_BYTES)} needed")
     return out
 
 
@@ -314,9 +316,9 @@ def _tarball_architecture(tarball: str) -> str:
 
 def _advice(report: HostReport) -> list[str]:
     out = []
-    if report.space is not None and LEAST_SPACE <= report.space < GOOD_SPACE:
+    if report.space is not None and MIN_FREE_BYTES <= report.space < RECOMMENDED_FREE_BYTES:
         out.append(
-            f"{si_bytes(report.space)} free: a full database and its WAL may need {si_bytes(GOOD_SPACE)}"
+            f"{si_bytes(report.space)} free: a full database and its WAL may need {si_bytes(RECOMMENDED_FREE_BYTES)}"
         )
     p99 = report.fsync_p99
     if p99 is not None and p99 > MAX_FSYNC_P99:
@@ -358,13 +360,13 @@ def check_existing_member(report: HostReport, planned: Settings, token: str) -> 
     return (f"the existing member was set up with {changed}, which a bootstrap cannot change; {remedy}",)
 
 
-def judge_clock(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool, str]]:
+def check_clock_offset(report: HostReport, boot: HostsBootstrap) -> Iterator[tuple[bool, str]]:
     """Yield (blocks the bootstrap, message) if the host's clock differs from the local clock."""
     if report.clock is None or abs(report.clock) - report.uncertainty <= MAX_CLOCK_SKEW:
         return
     way = "ahead of" if report.clock > 0 else "behind"
     text = f"its clock is {abs(report.clock):.1f} s {way} this machine's"
-    if boot.tls is Tls.GENERATED and -report.clock - report.uncertainty > SLACK.total_seconds():
+    if boot.tls is Tls.GENERATED and -report.clock - report.uncertainty > BACKDATE_PERIOD.total_seconds():
         yield True, f"{text}: a certificate generated here would not be valid there yet"
     else:
         yield False, text
@@ -398,12 +400,12 @@ def preflight_hosts(
         except EtcdtuiError as error:
             return error
 
-    with ThreadPoolExecutor(PARALLEL, thread_name_prefix="etcdtui-preflight") as pool:
+    with ThreadPoolExecutor(MAX_PARALLEL_HOSTS, thread_name_prefix="etcdtui-preflight") as pool:
         reports = dict(zip([host.name for host, _ in pairs], pool.map(one, pairs), strict=True))
     tarball = releases.tarball_name(boot.release) if boot.release.source is not Source.INSTALLED else ""
     reachable = {host: report for host, report in reports.items() if isinstance(report, HostReport)}
     token = etcd_config.token_of(boot, cluster)
-    results = {result.place: result for result in judge(reachable, token, tarball)}
+    results = {result.place: result for result in evaluate_host_reports(reachable, token, tarball)}
     for member_host, member in pairs:
         if member_host.name in reachable:
             results[member_host.name] = _with_member_checks(
@@ -421,10 +423,10 @@ def _with_member_checks(
 ) -> PreflightResult:
     """Add the checks that depend on the plan: etcd version, existing settings, clock and certificates."""
     token = etcd_config.token_of(boot, cluster)
-    wrong, advice = map(list, judge_release(report, boot, token))
+    wrong, advice = map(list, check_installed_version(report, boot, token))
     planned = etcd_config.host_settings(boot, member, cluster, bootstrapped=True)
     wrong += check_existing_member(report, planned, token)
-    for forbids, text in judge_clock(report, boot):
+    for forbids, text in check_clock_offset(report, boot):
         (wrong if forbids else advice).append(text)
     if boot.tls is Tls.PROVIDED:
         for forbids, text in tls.host_faults(boot, member, utc_now()):
@@ -434,10 +436,10 @@ def _with_member_checks(
 
 def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
     """Run the preflight script with the same privileges as the bootstrap."""
-    run = files.runner(host, boot)
-    unit = f"{UNITS}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
+    run = files.command_runner_for(host, boot)
+    unit = f"{ADMIN_UNIT_DIR}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
     args = [etcd_config.data_dir(boot, member), etcd_config.config_file(boot, member), unit]
-    args.append(files.program(boot) if boot.release.source is Source.INSTALLED else "")
+    args.append(files.etcd_binary_path(boot) if boot.release.source is Source.INSTALLED else "")
     args += [
         " ".join(words)
         for words in (_required_directories(boot), _required_tools(boot), _member_hostnames(boot))

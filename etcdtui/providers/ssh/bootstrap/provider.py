@@ -94,9 +94,9 @@ class SshBootstrapProvider(SshProvider):
         advertised = [url for host in list(self._hosts.values()) for url in host.etcd.client_urls]
         return tuple(dict.fromkeys([*planned, *advertised]))
 
-    def _usual_url(self, host: EtcdHost) -> str:
+    def _default_url(self, host: EtcdHost) -> str:
         member = self._members.get(host.name)
-        return etcd_config.client_url(self.boot, member) if member else super()._usual_url(host)
+        return etcd_config.client_url(self.boot, member) if member else super()._default_url(host)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host that serves a URL. The member table takes precedence over detected URLs."""
@@ -245,7 +245,7 @@ class SshBootstrapProvider(SshProvider):
         return tuple(out)
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        boot, describe_all = self.boot, self._each
+        boot, describe_all = self.boot, self._describe_all_hosts
         probe = "ports, data directory, architecture, clock, disk space, 100 synced writes; leaves no files"
         out = [BootstrapStep("check", f"check {', '.join(self._members)}", probe, read_only=True)]
         if boot.release.source is not Source.INSTALLED:
@@ -296,11 +296,11 @@ class SshBootstrapProvider(SshProvider):
             # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
             # before it removes anything.
             with contextlib.suppress(ProviderError):
-                token = self._first().token()
-        own = steps.teardown(self._each, token, delete=delete)
+                token = self._first_install().token()
+        own = steps.teardown(self._describe_all_hosts, token, delete=delete)
         return steps.with_additional_hosts(own, self._additional_hosts(), self.describe_stop)
 
-    def _each(self, describe: steps.Describe) -> str:
+    def _describe_all_hosts(self, describe: steps.Describe) -> str:
         return "; ".join(f"{name}: {describe(self.boot, member)}" for name, member in self._members.items())
 
     def run_step(self, step: str, progress: Progress) -> str:
@@ -312,16 +312,16 @@ class SshBootstrapProvider(SshProvider):
         additional = [self._host(host) for host in also]
         self._require_own(additional)
         if name in steps.STEPS:
-            return self._all(steps.STEPS[name].do, token=self._token() if name == "files" else "")
+            return self._run_on_members(steps.STEPS[name].do, token=self._token() if name == "files" else "")
         undone = name.removeprefix(steps.UNDO)
         if undone != name and undone in steps.UNDO_STEPS:
-            return self._all(steps.UNDO_STEPS[undone].do)
+            return self._run_on_members(steps.UNDO_STEPS[undone].do)
         match name:
             case "check":
                 return self._check()
             case "release":
                 tarball = self._tarball(progress)
-                return self._all(lambda install: install.install_release(tarball, progress))
+                return self._run_on_members(lambda install: install.install_release(tarball, progress))
             case "tls":
                 return self._install_certificates()
             case "records" | "service" | "announce":
@@ -330,17 +330,19 @@ class SshBootstrapProvider(SshProvider):
                 return self._retract()
             case "stop":
                 # Check all hosts before stopping any, because a partial stop could cost the quorum.
-                self._all(lambda install: install.require_own(token))
-                return self._all(MemberInstall.stop, additional)
+                self._run_on_members(lambda install: install.require_own(token))
+                return self._run_on_members(MemberInstall.stop, additional)
             case "data aside" | "data delete":
                 delete = name == "data delete"
-                self._all(lambda install: install.require_own(token, data=True))
+                self._run_on_members(lambda install: install.require_own(token, data=True))
                 also_remove = partial(steps.remove_additional_data, delete=delete)
-                return self._all(lambda install: install.remove_data(delete=delete), additional, also_remove)
+                return self._run_on_members(
+                    lambda install: install.remove_data(delete=delete), additional, also_remove
+                )
             case "files away":
-                self._all(lambda install: install.require_own(token))
+                self._run_on_members(lambda install: install.require_own(token))
                 decommission = partial(steps.decommission, boot=self.boot, cluster=self.name)
-                return self._all(MemberInstall.remove_files, additional, decommission)
+                return self._run_on_members(MemberInstall.remove_files, additional, decommission)
         raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
 
     def _require_own(self, additional: Sequence[EtcdHost]) -> None:
@@ -351,7 +353,7 @@ class SshBootstrapProvider(SshProvider):
             text = f"{', '.join(strangers)}: etcd now belongs to another cluster"
             raise NodeError(text, "nothing of that cluster was removed; create a new plan")
 
-    def _all(
+    def _run_on_members(
         self,
         work: Callable[[MemberInstall], str],
         additional: Sequence[EtcdHost] = (),
@@ -383,7 +385,7 @@ class SshBootstrapProvider(SshProvider):
             begun.extend(filter(None, [install.token()]))
             return ""
 
-        self._all(read)
+        self._run_on_members(read)
         if len(set(begun)) > 1:
             tokens = sanitize(", ".join(sorted(set(begun))))
             raise ProviderError(
@@ -402,7 +404,7 @@ class SshBootstrapProvider(SshProvider):
         return "; ".join([*summary, *(f"advice: {text}" for text in advice)])
 
     def _install_certificates(self) -> str:
-        result = self._all(lambda install: install.install_certificates(self._store))
+        result = self._run_on_members(lambda install: install.install_certificates(self._store))
         if self.boot.tls is not Tls.GENERATED:
             return result
         self._store.client()
@@ -410,7 +412,7 @@ class SshBootstrapProvider(SshProvider):
 
     # -- discovery -----------------------------------------------------------------------------------------
 
-    def _first(self) -> MemberInstall:
+    def _first_install(self) -> MemberInstall:
         name, member = next(iter(self._members.items()))
         return self._install(self._host(name), member)
 
@@ -419,17 +421,17 @@ class SshBootstrapProvider(SshProvider):
 
         Skipped if the cluster already exists.
         """
-        first = self._first()
+        first = self._first_install()
         if first.is_finalized():
             return "the cluster has been bootstrapped already"
         if step == "records":
-            return self._all(lambda install: check_records(install.host, self.boot))
+            return self._run_on_members(lambda install: check_records(install.host, self.boot))
         if step == "service":
             return check_service(first.host, self.boot)
         return announce(self.dial, self.boot, self.name, lambda: first.record.add("announced"))
 
     def _retract(self) -> str:
-        record = self._first().record
+        record = self._first_install().record
         if not record.has("announced"):
             return "nothing was announced by this bootstrap"
         result = retract(self.dial, self.boot, self.name)

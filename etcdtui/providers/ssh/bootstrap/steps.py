@@ -13,7 +13,7 @@ from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, Runner, Source
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.bootstrap import BootstrapStep
 from etcdtui.providers.ssh.bootstrap import files
-from etcdtui.providers.ssh.bootstrap.files import PATIENT_PROBE, MemberInstall
+from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.host import provisioning, releases
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.settings import read
@@ -36,14 +36,14 @@ class HostStep:
     do: Callable[[MemberInstall], str]
 
 
-def _stop(boot: HostsBootstrap, member: MemberPlan) -> str:
+def _describe_stop(boot: HostsBootstrap, member: MemberPlan) -> str:
     if boot.runner is Runner.SYSTEMD:
         unit = files.unit_name(boot, member)
         return f"systemctl disable {unit}; systemctl stop {unit}"
     return f"kill -TERM the etcd process in {etcd_config.data_dir(boot, member)}.pid"
 
 
-def _start(boot: HostsBootstrap, member: MemberPlan) -> str:
+def _describe_start(boot: HostsBootstrap, member: MemberPlan) -> str:
     if boot.runner is Runner.SYSTEMD:
         return f"systemctl start --no-block {files.unit_name(boot, member)}"
     return f"nohup {' '.join(files.command_line(boot, member))} &"
@@ -66,7 +66,7 @@ STEPS = {
         ),
         MemberInstall.install_files,
     ),
-    "start": HostStep("start all members", _start, lambda install: install.host.service.start()),
+    "start": HostStep("start all members", _describe_start, lambda install: install.host.service.start()),
     "settle": HostStep(
         "prevent members from bootstrapping a second cluster",
         lambda boot, member: f"{etcd_config.config_file(boot, member)}: initial-cluster-state: existing",
@@ -99,7 +99,7 @@ UNDO_STEPS = {
         lambda boot, member: f"rm {' '.join(files.paths_of(boot, member))}",
         MemberInstall.undo_files,
     ),
-    "start": HostStep("stop all members", _stop, MemberInstall.undo_start),
+    "start": HostStep("stop all members", _describe_stop, MemberInstall.undo_start),
 }
 _UNDO_SCOPE = "limited to files that the bootstrap created, according to each host's install record"
 
@@ -136,7 +136,7 @@ def release(boot: HostsBootstrap) -> str:
     return f"{how} to {upload}{checksum}; tar -xzf into {target}; ln -sfn {target} {releases.link_of(boot)}"
 
 
-OF = " of "
+ID_SEPARATOR = " of "
 """Separator between a teardown step's name and the cluster token. The token is needed because a later cluster
 may reuse the name.
 """
@@ -154,24 +154,24 @@ def teardown(per_member: Each, token: str, *, delete: bool) -> tuple[BootstrapSt
     if delete:
         remove = BootstrapStep("data delete", "delete the data", f"rm -rf: {data}")
     steps = (
-        BootstrapStep("stop", "stop all members permanently", per_member(_stop), ends=True),
+        BootstrapStep("stop", "stop all members permanently", per_member(_describe_stop), ends=True),
         remove,
         BootstrapStep(
             "files away", "delete the files that the bootstrap wrote", f"rm, if written by etcdtui: {written}"
         ),
     )
-    return tuple(replace(step, id=f"{step.id}{OF}{token}") for step in steps)
+    return tuple(replace(step, id=f"{step.id}{ID_SEPARATOR}{token}") for step in steps)
 
 
 # -- all hosts at once --------------------------------------------------------------------------
 
 
-PARALLEL = 8
+MAX_PARALLEL_HOSTS = 8
 """Maximum number of hosts to work on in parallel."""
 
 
 def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
-    """Run all jobs, up to `PARALLEL` at a time, and return their results in order.
+    """Run all jobs, up to `MAX_PARALLEL_HOSTS` at a time, and return their results in order.
 
     If jobs fail, waits for the others and raises one error that combines all messages.
     """
@@ -182,7 +182,7 @@ def run_on_all(jobs: Sequence[Callable[[], str]]) -> str:
         except EtcdtuiError as error:
             return error
 
-    with ThreadPoolExecutor(PARALLEL, thread_name_prefix="etcdtui-found") as pool:
+    with ThreadPoolExecutor(MAX_PARALLEL_HOSTS, thread_name_prefix="etcdtui-found") as pool:
         results = list(pool.map(one, jobs))
     failed = [result for result in results if isinstance(result, EtcdtuiError)]
     if failed:
@@ -213,11 +213,13 @@ def additional_hosts(
     tokens = {files.token_in(all_hosts[name].etcd.settings) for name in planned if name in all_hosts} - {""}
     candidates = [host for name, host in all_hosts.items() if name not in planned and not host.available]
     return tuple(
-        host for host in candidates if own & _joined(host) or files.token_in(host.etcd.settings) in tokens
+        host
+        for host in candidates
+        if own & _initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
     )
 
 
-def _joined(host: EtcdHost) -> set[str]:
+def _initial_peer_urls(host: EtcdHost) -> set[str]:
     pairs = host.etcd.settings.get("initial-cluster", "").split(",")
     return {pair.partition("=")[2].strip().rstrip("/") for pair in pairs}
 
@@ -250,13 +252,13 @@ def with_additional_hosts(
 def split(step: str) -> tuple[str, str, list[str]]:
     """Split a step ID into the step name, the cluster token and the additional hosts."""
     name, _, also = step.partition(HOSTS_SEPARATOR)
-    name, _, token = name.partition(OF)
+    name, _, token = name.partition(ID_SEPARATOR)
     return name, token, also.split(",") if also else []
 
 
 def probe(host: EtcdHost) -> str:
     """Detect the host's etcd setup again. Raises ProviderError if the host is unreachable."""
-    host.probe(PATIENT_PROBE, full=True)
+    host.probe(BOOTSTRAP_PROBE_TIMEOUT, full=True)
     return host.name
 
 

@@ -32,7 +32,7 @@ from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
 
-def refused(error: ChannelException, server: str) -> str:
+def describe_channel_error(error: ChannelException, server: str) -> str:
     """Describe why a server refused to open a channel."""
     reasons = {
         1: f"{server} does not allow forwarding (AllowTcpForwarding or PermitOpen of its sshd)",
@@ -123,7 +123,7 @@ class Connection:
             self.status = Status.CONNECTING
         if self.via is not None:
             self.via.open()
-        threading.Thread(target=self._live, name=f"etcdtui-ssh-{self.hop.name}", daemon=True).start()
+        threading.Thread(target=self._run, name=f"etcdtui-ssh-{self.hop.name}", daemon=True).start()
 
     def hurry(self) -> None:
         """Skip the backoff and retry the connection now."""
@@ -235,7 +235,7 @@ class Connection:
 
     # -- the connection's thread ---------------------------------------------------------------
 
-    def _live(self) -> None:
+    def _run(self) -> None:
         attempt = 0
         while self.status is not Status.CLOSED:
             self._hurry = False
@@ -252,9 +252,9 @@ class Connection:
                 pause = RECONNECT_BACKOFF[0]
                 self._monitor(transport)
             attempt += 1
-            self._rest(pause)
+            self._wait_before_retry(pause)
 
-    def _rest(self, pause: float) -> None:
+    def _wait_before_retry(self, pause: float) -> None:
         """Wait before the next attempt, or until the jump host has reconnected."""
         deadline = time.monotonic() + pause
         broken = self.via is not None and self.via.status is not Status.UP
@@ -293,7 +293,7 @@ class Connection:
             if missed >= self.hop.alive_count:
                 reason = f"no response for {missed * 2 * self.hop.alive_interval:g} s"
                 break
-        reason = reason or _ended(transport)
+        reason = reason or _disconnect_reason(transport)
         transport.close()
         self._set(Status.LOST, f"connection to {self.hop.label} lost: {reason}; reconnecting")
 
@@ -380,7 +380,9 @@ class Connection:
             try:
                 return self.via.channel(hop.host, hop.port, min(hop.connect_timeout, CHANNEL_TIMEOUT))
             except ChannelException as refusal:
-                raise ProviderError(f"{hop.label}: {refused(refusal, self.via.hop.label)}") from None
+                raise ProviderError(
+                    f"{hop.label}: {describe_channel_error(refusal, self.via.hop.label)}"
+                ) from None
         if hop.proxy_command:
             try:
                 return ProxyCommandSocket(hop.proxy_command, hop.connect_timeout if hop.passes_socket else 0)
@@ -398,7 +400,7 @@ class _Refused(ProviderError):
     """The server is reachable but the login was refused, so a quick retry will not help."""
 
 
-def _ended(transport: Transport) -> str:
+def _disconnect_reason(transport: Transport) -> str:
     """Return the reason for a lost connection, as far as paramiko knows it."""
     error = transport.get_exception()
     if reason := _proxy_command_exit(transport.sock):

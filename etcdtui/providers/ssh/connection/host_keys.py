@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.ssh_config import DEADLINE, replace_tokens
+from etcdtui.providers.ssh.connection.ssh_config import SSH_CONFIG_TIMEOUT, replace_tokens
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -128,7 +128,7 @@ def _all_entries(hop: Hop, name: str, key: Any = None) -> list[Line]:
     try:
         argv = [replace_tokens(word, tokens) for word in shlex.split(hop.known_hosts_command)]
         result = subprocess.run(
-            argv, stdin=subprocess.DEVNULL, capture_output=True, timeout=DEADLINE, check=True
+            argv, stdin=subprocess.DEVNULL, capture_output=True, timeout=SSH_CONFIG_TIMEOUT, check=True
         )
     except (OSError, ValueError, subprocess.SubprocessError) as error:
         raise ProviderError(
@@ -150,7 +150,9 @@ def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
             return base64.b64encode(key.asbytes()) in data.split()
         text = f"{key.get_name()} {base64.b64encode(key.asbytes()).decode()}\n".encode()
         argv = ["ssh-keygen", "-Q", "-f", file, "/dev/stdin"]
-        result = subprocess.run(argv, input=text, capture_output=True, timeout=DEADLINE, check=False)
+        result = subprocess.run(
+            argv, input=text, capture_output=True, timeout=SSH_CONFIG_TIMEOUT, check=False
+        )
     except (OSError, subprocess.TimeoutExpired) as error:
         reason = sanitize(str(error), 160)
         raise ProviderError(f"{hop.label}: its RevokedHostKeys cannot be read: {reason}") from None

@@ -12,7 +12,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection import public_keys
 from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.public_keys import TRIES
+from etcdtui.providers.ssh.connection.public_keys import PASSWORD_ATTEMPTS
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 
@@ -55,7 +55,7 @@ def _password(
     """
     if "keyboard-interactive" in allowed:
         conversation = _Conversation(transport, hop, secrets)
-        for _ in range(TRIES):
+        for _ in range(PASSWORD_ATTEMPTS):
             if (remaining := conversation.hold()) is not None:
                 return remaining
             if not conversation.asked:
@@ -69,7 +69,7 @@ def _password(
     if "password" not in allowed:
         return None
     purpose, answer = f"login {hop.label}", None
-    for _ in range(TRIES):
+    for _ in range(PASSWORD_ATTEMPTS):
         again = "wrong password; " if answer is not None else ""
         answer = secrets.get(purpose, f"{again}password of {hop.label}: ", answer)
         if answer is None:
@@ -146,7 +146,9 @@ class _Conversation:
     def _answer(self, title: str, text: str, questions: list[tuple[str, bool]]) -> list[str]:
         del title, text
         with self._busy:
-            answers = [self._one(sanitize(question, 80).strip(), echo=echo) for question, echo in questions]
+            answers = [
+                self._answer_prompt(sanitize(question, 80).strip(), echo=echo) for question, echo in questions
+            ]
             self._late = not self._transport.is_active()
         given = [answer for answer in answers if answer is not None]
         self._declined = len(given) < len(answers)
@@ -155,7 +157,7 @@ class _Conversation:
             raise SSHException("declined")
         return given
 
-    def _one(self, question: str, *, echo: bool) -> str | None:
+    def _answer_prompt(self, question: str, *, echo: bool) -> str | None:
         self.asked = True
         if echo or not self._first or _CODE.search(question):
             return self._secrets.ask_once(f"{self._purpose} {question}", f"{question} ({self._hop.label}) ")

@@ -29,7 +29,7 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 
 AGENT_TIMEOUT = 5.0
 """Timeout in seconds for an agent to list its keys."""
-TRIES = 3
+PASSWORD_ATTEMPTS = 3
 """The number of attempts for a password or passphrase (ssh's NumberOfPasswordPrompts)."""
 
 
@@ -239,7 +239,7 @@ class _KeyAcceptanceQuery(AuthHandler):  # type: ignore[misc]  # paramiko has no
 
 def _unlock(file: Path, hop: Hop, secrets: Secrets) -> Any:
     answer: str | None = None
-    for _ in range(TRIES):
+    for _ in range(PASSWORD_ATTEMPTS):
         again = "wrong passphrase; " if answer is not None else ""
         answer = secrets.get(f"key {file}", f"{again}passphrase of {file} for {hop.label}: ", answer)
         if answer is None:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
-from etcdtui.providers.ssh.connection.done import Done, last_line
+from etcdtui.providers.ssh.connection.done import CommandResult, last_line
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts
 
 if TYPE_CHECKING:
@@ -136,7 +136,7 @@ class Shell:
 
     def run(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT, secret: bytes = b""
-    ) -> Done:
+    ) -> CommandResult:
         """Run a command and return its result.
 
         Args:
@@ -155,7 +155,7 @@ class Shell:
 
     def _exchange(
         self, channel: paramiko.Channel, argv: Sequence[str], stdin: bytes, deadline: float, secret: bytes
-    ) -> Done:
+    ) -> CommandResult:
         from paramiko.ssh_exception import SSHException
 
         label = f"{self.name}: `{shown(argv)}`"
@@ -178,7 +178,7 @@ class Shell:
             raise OutcomeUnknown(
                 f"{label}: the connection was lost before it finished", "check the host before trying again"
             )
-        return Done(code, out, err.decode("utf-8", "replace"))
+        return CommandResult(code, out, err.decode("utf-8", "replace"))
 
     def lines(self, argv: Sequence[str], stop: Callable[[], bool], *, root: bool = False) -> Iterator[str]:
         """Yield a command's output lines until it exits or `stop()` is true. The text is untrusted.
@@ -213,7 +213,7 @@ class Shell:
 
     def stream(
         self, argv: Sequence[str], *, root: bool, stdin: bytes = b"", timeout: float
-    ) -> Generator[bytes, None, Done]:
+    ) -> Generator[bytes, None, CommandResult]:
         """Yield a command's output in chunks, and return its result.
 
         Raises ProviderError if the host is unreachable, the connection breaks or `timeout` expires.
@@ -229,7 +229,9 @@ class Shell:
                 yield data
                 channel.settimeout(max(0.05, deadline - time.monotonic()))
             err = early + _read_all(channel.recv_stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
-            return Done(channel.recv_exit_status(), b"", without_prompts(err.decode("utf-8", "replace")))
+            return CommandResult(
+                channel.recv_exit_status(), b"", without_prompts(err.decode("utf-8", "replace"))
+            )
         except (TimeoutError, EOFError, OSError) as error:
             raise ProviderError(
                 f"{self.name}: `{shown(argv)}` was interrupted: "
@@ -260,7 +262,7 @@ class Shell:
 
     def sudo(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT, ask: bool = True
-    ) -> Done:
+    ) -> CommandResult:
         """Run a command as root.
 
         Args:
@@ -272,7 +274,9 @@ class Shell:
         result = self.run(sudo_argv, stdin=stdin, timeout=timeout, secret=secret)
         return self._sudo.check(result) if secret else result
 
-    def run_privileged(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT) -> Done:
+    def run_privileged(
+        self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT
+    ) -> CommandResult:
         """Run a command as root if that is possible without a prompt, otherwise as the login user."""
         if self.has_passwordless_root():
             return self.sudo(argv, stdin=stdin, timeout=timeout, ask=False)
@@ -334,7 +338,7 @@ def _in_english(argv: Sequence[str]) -> str:
     return shlex.join(argv if argv[0] == "kill" else ["env", "LC_ALL=C", *argv])
 
 
-def checked(done: Done, what: str) -> Done:
+def checked(done: CommandResult, what: str) -> CommandResult:
     """Return the result if the command succeeded, otherwise raise NodeError with its error output."""
     if done.code:
         raise NodeError(

@@ -16,7 +16,7 @@ from pathlib import Path
 from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
 
-DEADLINE = 10.0
+SSH_CONFIG_TIMEOUT = 10.0
 """Timeout in seconds for ``ssh -G``. The configuration may run commands and resolve hostnames."""
 _HOST = re.compile(r"(?!-)[^\s\x00-\x1f\x7f'`\"$\\;&<>|(){}]+")
 _USER = re.compile(r"(?!-)(?!.*\s-)[^\x00-\x1f\x7f'`\";&<>|(){}]+(?<!\\)")
@@ -176,12 +176,12 @@ def _run(argv: list[str]) -> tuple[int, str, str]:
     # Start a new session, so that `Match exec` commands cannot access the console's terminal.
     process = subprocess.Popen(argv, stdin=none, stdout=pipe, stderr=pipe, start_new_session=True)
     try:
-        out, err = process.communicate(timeout=DEADLINE)
+        out, err = process.communicate(timeout=SSH_CONFIG_TIMEOUT)
     except subprocess.TimeoutExpired:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
         process.communicate()
-        why = f"no answer within {DEADLINE:g} s: check Match exec commands and DNS"
+        why = f"no answer within {SSH_CONFIG_TIMEOUT:g} s: check Match exec commands and DNS"
         raise ConfigError(f"ssh -G {argv[-1]}", None, "", why) from None
     return process.returncode, os.fsdecode(out), err.decode("utf-8", "replace")
 

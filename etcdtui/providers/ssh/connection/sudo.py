@@ -17,7 +17,7 @@ from etcdtui.model.text import sanitize
 if TYPE_CHECKING:
     import paramiko
 
-    from etcdtui.providers.ssh.connection.done import Done
+    from etcdtui.providers.ssh.connection.done import CommandResult
     from etcdtui.providers.ssh.connection.hop import Hop
     from etcdtui.providers.ssh.connection.secrets import Secrets
 
@@ -67,7 +67,7 @@ class Sudo:
         name: str,
         hop: Hop,
         secrets: Secrets,
-        run: Callable[..., Done],
+        run: Callable[..., CommandResult],
         *,
         allowed: bool,
     ) -> None:
@@ -77,14 +77,14 @@ class Sudo:
         self.allowed = allowed
         self._name, self._hop, self._secrets, self._run = name, hop, secrets, run
         self._purpose = f"sudo {hop.label}"
-        self._opened = False
+        self._password_accepted = False
         """Whether sudo has accepted the cached password, so that no further prompt is needed."""
         self._lock = threading.Lock()
 
     def is_passwordless(self) -> bool:
         """Return whether commands can run as root without prompting the user."""
         root = self._detect()
-        return root in (Root.IS, Root.SUDO) or (root is Root.PASSWORD and self._opened)
+        return root in (Root.IS, Root.SUDO) or (root is Root.PASSWORD and self._password_accepted)
 
     def unlock(self) -> bool:
         """Prompt for the sudo password if needed, and return whether commands can now run as root.
@@ -109,7 +109,7 @@ class Sudo:
             return list(argv), b""
         if root is Root.SUDO:
             return ["sudo", "-n", "--", *argv], b""
-        if root is Root.PASSWORD and (ask or self._opened):
+        if root is Root.PASSWORD and (ask or self._password_accepted):
             # Without -k, sudo could use cached credentials and pass the password on to the command's stdin.
             whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", "sh", "-c", _ANNOUNCE, "sh", *argv]
             return whole, f"{self._password()}\n".encode()
@@ -122,14 +122,14 @@ class Sudo:
             why, hint = "sudo requires a terminal (requiretty)", f"sudoers: Defaults:{account} !requiretty"
         raise NodeError(f"{self._name}: root is needed, and {why}", hint)
 
-    def check(self, done: Done) -> Done:
+    def check(self, done: CommandResult) -> CommandResult:
         """Return a command's result without sudo's prompts.
 
         Raises NodeError if sudo rejected the password.
         """
         result = replace(done, err=without_prompts(done.err))
         if _STARTED not in done.err:
-            self._opened = False
+            self._password_accepted = False
             self._secrets.refused(self._purpose, self._secrets.known(self._purpose) or "")
             why = sanitize(result.last_error, 120)
             raise NodeError(f"{self._name}: sudo no longer accepts the password: {why}", "try again")
@@ -166,7 +166,7 @@ class Sudo:
     def _password(self) -> str:
         """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""
         label, purpose = self._hop.label, self._purpose
-        if self._opened and (cached := self._secrets.known(purpose)) is not None:
+        if self._password_accepted and (cached := self._secrets.known(purpose)) is not None:
             return cached
         wrong: str | None = None
         for _ in range(3):
@@ -176,7 +176,7 @@ class Sudo:
                 raise NodeError(f"{self._name}: root is needed, and the sudo password was not given")
             result = self._run(["sudo", "-k", "-S", "-p", _PROMPT, "true"], stdin=f"{password}\n".encode())
             if result.code == 0:
-                self._opened = True
+                self._password_accepted = True
                 return password
             self._secrets.refused(purpose, password)
             if any(text in result.err for text in _FORBIDDEN):

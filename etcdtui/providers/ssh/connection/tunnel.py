@@ -111,7 +111,7 @@ class ProxyCommandSocket:
     """
 
     def __init__(self, command: str, passing: float = 0) -> None:
-        self._said = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
+        self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
         self._closed = self._stopped_by_us = False
         self._closing = threading.Lock()
         self._sock, theirs = socket.socketpair()
@@ -122,7 +122,7 @@ class ProxyCommandSocket:
             # Use a separate process group, so that Ctrl+C in the terminal does not reach the command.
             self._process = subprocess.Popen(
                 [os.environ.get("SHELL") or "/bin/sh", "-c", f"exec {command}"], env=environ,
-                stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._said, start_new_session=True,
+                stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._stderr, start_new_session=True,
             )  # fmt: skip
         # Reap the process whenever it exits, so that it does not become a zombie.
         threading.Thread(target=self._process.wait, name="etcdtui-ssh-proxy", daemon=True).start()
@@ -178,9 +178,9 @@ class ProxyCommandSocket:
             return ""
         if self._stopped_by_us or self._passed:
             return ""
-        size = self._said.seek(0, os.SEEK_END)
-        self._said.seek(max(0, size - 2000))
-        lines = self._said.read().decode("utf-8", "replace").split("\n")
+        size = self._stderr.seek(0, os.SEEK_END)
+        self._stderr.seek(max(0, size - 2000))
+        lines = self._stderr.read().decode("utf-8", "replace").split("\n")
         last = next((line for line in reversed(lines) if line.strip()), "")
         how = f"exit code {code}" if code >= 0 else f"signal {-code}"
         return f"its ProxyCommand exited ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")

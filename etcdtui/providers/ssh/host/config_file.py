@@ -11,7 +11,7 @@ from functools import cache
 from typing import Any
 
 from etcdtui.model.etcd_config import as_yaml
-from etcdtui.model.untrusted import MOST_YAML
+from etcdtui.model.untrusted import MAX_YAML_LENGTH
 
 MAX_YAML_NODES = 100_000
 """Maximum number of values after expanding YAML aliases. Protects against "billion laughs" files."""
@@ -26,8 +26,8 @@ def _read(text: str) -> tuple[dict[str, Any], Any]:
     """Return the values and the YAML node of the first document. etcd ignores any further documents."""
     import yaml
 
-    if len(text) > MOST_YAML:
-        raise ValueError(f"more than {MOST_YAML >> 10} KiB")
+    if len(text) > MAX_YAML_LENGTH:
+        raise ValueError(f"more than {MAX_YAML_LENGTH >> 10} KiB")
     try:
         loader = _loader()(text)
         node = loader.get_node() if loader.check_node() else None
@@ -150,13 +150,13 @@ def changed_file(text: str, changes: Mapping[str, object]) -> str:
     """
     expected, node = _apply_changes(text, changes), _read(text)[1]
     with contextlib.suppress(ValueError):
-        edited = _edited(text, node, changes)
+        edited = _edit_in_place(text, node, changes)
         if load(edited) == expected:
             return edited
-    return remade_file(text, changes)
+    return regenerate_config(text, changes)
 
 
-def remade_file(text: str, changes: Mapping[str, object]) -> str:
+def regenerate_config(text: str, changes: Mapping[str, object]) -> str:
     """Regenerate the config file with `changes` applied, dropping comments.
 
     Raises ValueError if it is invalid.
@@ -172,7 +172,7 @@ def _apply_changes(text: str, changes: Mapping[str, object]) -> dict[str, Any]:
     return held | {name: value for name, value in changes.items() if value is not None}
 
 
-def _edited(text: str, node: Any, changes: Mapping[str, object]) -> str:
+def _edit_in_place(text: str, node: Any, changes: Mapping[str, object]) -> str:
     """Replace changed values in place, and append new settings at the end.
 
     The result may be wrong for complex files, so the caller must verify it. Raises ValueError if settings

@@ -21,7 +21,7 @@ from etcdtui.providers.ssh.host.manifest import (
     command_in,
     find_manifest,
     read_pod,
-    serves,
+    runs_member,
 )
 from etcdtui.providers.ssh.host.probe import ProbeResult, Process, StoppedContainer
 from etcdtui.providers.ssh.host.shell_command import is_server
@@ -138,7 +138,7 @@ class DetectedService:
         return split_urls(self.settings.get("initial-advertise-peer-urls", ""))
 
 
-def exclude_strangers(
+def exclude_unrelated_processes(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, login: int
 ) -> ProbeResult:
     """Drop processes that are unlikely to be the host's member. Any user can run a binary named etcd.
@@ -152,7 +152,7 @@ def exclude_strangers(
     """
     accounts = {0, login, probe.owner} - {-1}
     units = {known.unit, *probe.candidates}
-    members = [p for p in probe.processes if serves(p.argv) and (p.comm == "etcd" or p.unit in units)]
+    members = [p for p in probe.processes if runs_member(p.argv) and (p.comm == "etcd" or p.unit in units)]
     ours = [
         p for p in members
         if p.in_pod or p.pid == probe.pidfile or {p.unit, p.runner} & units - {""}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from urllib.parse import urlsplit
 
-from etcdtui.model.cluster import ClusterSnapshot, Member
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import Finding, Remedy
@@ -19,7 +19,7 @@ from etcdtui.providers.ssh.host.supervision import Action
 CHECK = "drift"
 
 
-def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> tuple[Finding, ...]:
+def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterState) -> tuple[Finding, ...]:
     """Return a finding for each mismatch, or a single OK finding if there are none."""
     reported = [
         warning(CHECK, f"{sanitize(host.name)}: {text}")
@@ -53,7 +53,7 @@ def _starts_empty(host: EtcdHost) -> bool:
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
 
-def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterSnapshot) -> Iterator[Finding]:
+def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
     for row in snapshot.rows:
         if row.member is None or row.reading.answered:

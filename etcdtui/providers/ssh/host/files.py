@@ -10,7 +10,7 @@ from typing import Any
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import si_bytes
-from etcdtui.providers.ssh.connection.done import Done
+from etcdtui.providers.ssh.connection.done import CommandResult
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
@@ -48,15 +48,17 @@ class Files:
         detected = self.host.etcd
         return detected.manager is not ServiceManager.PROCESS or detected.uid not in (-1, self.host.shell.uid)
 
-    def run(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> Done:
+    def run(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> CommandResult:
         """Run a command, as root if `need_root`. Raises NodeError if the command fails."""
         return checked(self.call(argv, stdin=stdin, timeout=timeout), self.host.name)
 
-    def call(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> Done:
+    def call(
+        self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT
+    ) -> CommandResult:
         """Run a command, as root if `need_root`, without checking its exit code."""
         shell = self.host.shell
         shell.has_passwordless_root()  # Also determines the login account's user ID, which `need_root` uses.
-        call: Callable[..., Done] = shell.sudo if self.need_root else shell.run
+        call: Callable[..., CommandResult] = shell.sudo if self.need_root else shell.run
         return call(argv, stdin=stdin, timeout=timeout)
 
     def write(self, path: str, text: str, mode: int = 0o644, owner: str = "") -> bool:
@@ -117,7 +119,7 @@ class Files:
         return result.text.partition(" ")[0] if result.code == 0 else ""
 
 
-Run = Callable[..., Done]
+Run = Callable[..., CommandResult]
 
 NOTE = r"""
 record=$1; shift

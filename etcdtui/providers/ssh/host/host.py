@@ -139,7 +139,7 @@ class Host:
                 runners = {process.pid: process.runner for process in self._last_probe.processes}
                 for process in probe.processes:
                     process.runner = runners.get(process.pid, "")
-        probe = detect.exclude_strangers(probe, self.configured, detected, self.shell.uid)
+        probe = detect.exclude_unrelated_processes(probe, self.configured, detected, self.shell.uid)
         if full:
             exclude_others(probe, self.configured, detected, self._read)
         elif self._last_probe is not None:
@@ -195,7 +195,7 @@ class Host:
         if detected.settings.get("initial-cluster") or detected.settings.get("discovery-srv"):
             return False
         starts = detected.argv and not (self.configured_file and self._is_gone(self.configured_file))
-        if detected.manager is not ServiceManager.SYSTEMD and (starts or probe.manifest in _THERE):
+        if detected.manager is not ServiceManager.SYSTEMD and (starts or probe.manifest in _MANIFEST_EXISTS):
             return False
         if detected.contained:
             return False
@@ -365,7 +365,7 @@ class Host:
         return detected
 
 
-_THERE = ("present", "aside", "hidden")
+_MANIFEST_EXISTS = ("present", "aside", "hidden")
 
 
 def _keep_hidden(before: ProbeResult, now: ProbeResult) -> None:

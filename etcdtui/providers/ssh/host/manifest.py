@@ -10,7 +10,7 @@ from etcdtui.model.bootstrap import CLIENT_PORT
 from etcdtui.providers.ssh.host.config_file import load
 from etcdtui.providers.ssh.host.flags import ReadFile, parse_flags, read_settings
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.shell_command import Started, is_server, look_through
+from etcdtui.providers.ssh.host.shell_command import Started, is_server, unwrap_command
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 """kubeadm's default manifest path (``cmd/kubeadm/app/constants``)."""
@@ -19,7 +19,7 @@ _OTHER_MODES = ("grpc-proxy", "gateway")
 """etcd subcommands that do not run a member. OpenShift, for example, runs one as a sidecar."""
 
 
-def serves(argv: Iterable[str]) -> bool:
+def runs_member(argv: Iterable[str]) -> bool:
     """Return whether an etcd command line runs a member rather than a proxy or gateway."""
     return not any(word in _OTHER_MODES for word in list(argv)[1:3])
 
@@ -31,7 +31,7 @@ def command_of(container: Mapping[str, Any]) -> Started:
         if variable.get("value") is not None:
             env[str(variable.get("name"))] = _expanded(str(variable["value"]), env)
     words = [*(container.get("command") or ()), *(container.get("args") or ())]
-    return look_through([_expanded(str(word), env) for word in words], env, lambda _: "")
+    return unwrap_command([_expanded(str(word), env) for word in words], env, lambda _: "")
 
 
 def _expanded(text: str, env: Mapping[str, str]) -> str:
@@ -45,7 +45,7 @@ def etcd_container(pod: Any) -> dict[str, Any]:
         containers = [entry for entry in pod["spec"]["containers"] if isinstance(entry, dict)]
         for container in containers:
             argv = command_of(container).argv
-            if argv and is_server(argv[0]) and serves(argv):
+            if argv and is_server(argv[0]) and runs_member(argv):
                 return container
         # The image's entrypoint may start etcd, in which case the manifest only has the flags.
         named = [entry for entry in containers if entry.get("name") == "etcd"]

@@ -12,12 +12,19 @@ from collections.abc import Mapping
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.providers.ssh.host.config_file import load, remade_file
+from etcdtui.providers.ssh.host.config_file import load, regenerate_config
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.settings import ADVERTISED, UNITS, Changes, Source, assignment, exec_start
+from etcdtui.providers.ssh.host.settings import (
+    ADMIN_UNIT_DIR,
+    ADVERTISED,
+    Changes,
+    Source,
+    assignment,
+    exec_start,
+)
 from etcdtui.providers.ssh.host.unit import environment_files, start_of
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
@@ -71,7 +78,7 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
     out: dict[str, str] = {}
     if pattern.config_file:
         _require(_FILE.fullmatch(pattern.config_file), name, f"etcdtui does not write {pattern.config_file}")
-        out[pattern.config_file] = remade_file(pattern.config_text, {**changes, "log-outputs": None})
+        out[pattern.config_file] = regenerate_config(pattern.config_text, {**changes, "log-outputs": None})
     if unit:
         # Ignore the unit's environment files, because they are about to be rewritten.
         own = start_of(unit, lambda _: "").argv
@@ -89,7 +96,7 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
         path, text = pattern.drop_in_path, f"# Written by etcdtui.\n[Service]\nExecStart=\n{start}\n"
     else:
         user = f"User={pattern.user}\n" if re.fullmatch(r"[\w.-]+", pattern.user) else ""
-        path = f"{UNITS}/{posixpath.basename(pattern.unit)}"
+        path = f"{ADMIN_UNIT_DIR}/{posixpath.basename(pattern.unit)}"
         text = UNIT.format(description="etcd", user=user, start=start, limits="")
     return {**out, path: text}
 

@@ -26,7 +26,7 @@ from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environmen
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult
-from etcdtui.providers.ssh.host.settings import nearest
+from etcdtui.providers.ssh.host.settings import closest_address
 from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.unit import environment_files, start_of, working_directory
 
@@ -142,7 +142,7 @@ def read_config(host: Host) -> NodeConfig:
 def _moved(host: Host, old: str) -> tuple[str, ...]:
     """Return a lost address with the host's most similar or only address. Empty if that is ambiguous."""
     present = [address for address in host_addresses(host) if (":" in address) == (":" in old)]
-    new = nearest(old, present) or (present[0] if len(present) == 1 else "")
+    new = closest_address(old, present) or (present[0] if len(present) == 1 else "")
     return (old, new) if new else ()
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
 from etcdtui.providers.ssh.host.flags import parse_flags, parse_variables
-from etcdtui.providers.ssh.host.shell_command import SHELLS, may_start
+from etcdtui.providers.ssh.host.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.unit import shown_commands
 
 UNIT_PROPERTIES = (
@@ -308,7 +308,7 @@ def parse_probe(text: str) -> ProbeResult:
     for unit in units:
         commands = list(shown_commands(unit.get("ExecStart", "")))
         name = unit.get("Id", "")
-        if name and (_ETCD_UNIT_NAME.fullmatch(name) or not commands or any(map(may_start, commands))):
+        if name and (_ETCD_UNIT_NAME.fullmatch(name) or not commands or any(map(may_start_etcd, commands))):
             probe.candidates[name] = unit.get("UnitFileState", "").startswith("enabled")
             if unit.get("ActiveState") in ("active", "reloading"):
                 probe.active.add(name)

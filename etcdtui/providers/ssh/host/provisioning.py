@@ -23,11 +23,11 @@ from etcdtui.providers.ssh.host.new_host_files import command_like, files_like, 
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.requirements import check_host
 from etcdtui.providers.ssh.host.settings import (
-    UNITS,
+    ADMIN_UNIT_DIR,
     Source,
-    address_like,
+    adapt_to_host,
     change_settings,
-    like,
+    matching_address,
     member_name,
     owner,
     read,
@@ -135,8 +135,8 @@ class Provisioning:
             raise ProviderError(f"{self._name}: no host is known to run a member, so addresses are unknown")
         peer, client = sibling.etcd.peer_urls[0], sibling.etcd.client_urls[0]
         if is_loopback(peer) or not is_loopback(client):
-            client = with_host(client, address_like(host, sibling, client))
-        return NewNode(host.name, with_host(peer, address_like(host, sibling, peer)), client)
+            client = with_host(client, matching_address(host, sibling, client))
+        return NewNode(host.name, with_host(peer, matching_address(host, sibling, peer)), client)
 
     # -- setting up --------------------------------------------------------------------------------------
 
@@ -261,7 +261,7 @@ def _like_sibling(
     changes = {
         key: own
         for key, value in pattern.settings.items()
-        if not key.startswith("initial-cluster") and (own := like(value, swaps)) != value
+        if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
     }
     changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
     if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
@@ -275,7 +275,7 @@ def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[st
     for path, text in texts.items():
         # Settings can contain secrets, so only etcd's account may read them, even if a package installed the
         # file.
-        unit = path.startswith(f"{UNITS}/")
+        unit = path.startswith(f"{ADMIN_UNIT_DIR}/")
         host.files.write(path, text, 0o644 if unit else 0o600, "" if unit else account or "root")
     if pattern.manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "daemon-reload"])
@@ -304,7 +304,7 @@ def _substitutions(host: EtcdHost, sibling: EtcdHost, pattern: Source, name: str
         for url in pattern.settings.get(key, "").split(","):
             seen = urlsplit(url).hostname or ""
             if seen and seen not in (*swaps, *_THIS_MACHINE):
-                swaps[seen] = address_like(host, sibling, url)
+                swaps[seen] = matching_address(host, sibling, url)
     return swaps
 
 
@@ -395,7 +395,7 @@ def _files(before: Source, fragment: str) -> list[str]:
         return [stopped_manifest(before.manifest)] if before.manager is ServiceManager.STATIC_POD else config
     held = [path for path, text in before.files.items() if parse_environment_file(text)]
     # Skip a template unit file, which other units share.
-    own = [fragment] if fragment == f"{UNITS}/{before.unit}" else []
+    own = [fragment] if fragment == f"{ADMIN_UNIT_DIR}/{before.unit}" else []
     return [*held, before.drop_in_path, *config, *own]
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from etcdtui.errors import NodeError
 from etcdtui.providers import sole_member
 from etcdtui.providers.data_dir import ShellFiles, inspect_survivor
-from etcdtui.providers.sole_member import Means, SoleMember
+from etcdtui.providers.sole_member import RecoveryTools, SoleMember
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.settings import change_settings, read
@@ -55,7 +55,7 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
             "install the member's etcd version on the host, or restore a snapshot instead",
         )
     tool, reason = fields.get("tool", ""), fields.get("why", "")
-    means = Means(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
+    means = RecoveryTools(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
     token = read(host).settings.get("initial-cluster-token") or DEFAULT_TOKEN
     new = f"recovered-{archive_id}"
     return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
@@ -68,7 +68,7 @@ def describe_copy(host: EtcdHost, archive_id: str, sole: SoleMember) -> str:
 
 
 def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> str:
-    """Copy the archived data back as the data of a single-member cluster; see `ForcingNew`."""
+    """Copy the archived data back as the data of a single-member cluster; see `CanForceNewCluster`."""
     host.require_stopped("copied")
     path = host.data_dir.path()
     if not host.data_dir.holds_member():

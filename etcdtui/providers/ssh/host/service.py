@@ -94,7 +94,7 @@ def _start_process(host: Host) -> Command:
         raise NodeError(
             f"{host.name}: the command that starts etcd is unknown", "set `command` in the profile"
         )
-    etcd_argv = _program(detected)
+    etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
     files = [detected.log_file, detected.pid_file, detected.cwd]
     argv = ["sh", "-c", _SPAWN, "sh", *files, *variables, "--", *etcd_argv]
@@ -127,7 +127,7 @@ def _runs_as_other_user(host: Host) -> bool:
     return host.etcd.uid not in (-1, host.shell.uid)
 
 
-def _program(detected: DetectedService) -> list[str]:
+def _full_argv(detected: DetectedService) -> list[str]:
     """Return etcd's command line with the full path of the binary."""
     binary = detected.binary if detected.binary and "/" not in detected.argv[0] else detected.argv[0]
     return [binary.removesuffix(" (deleted)"), *detected.argv[1:]]

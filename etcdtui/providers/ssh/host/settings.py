@@ -147,7 +147,7 @@ def drop_in(argv: Sequence[str] | None, environment: Mapping[str, str]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def like(value: str, names: Mapping[str, str]) -> str:
+def adapt_to_host(value: str, names: Mapping[str, str]) -> str:
     """Adapt a setting to another host by replacing whole hostnames and addresses in it."""
     for old, new in names.items():
         if old and old != new:
@@ -156,7 +156,7 @@ def like(value: str, names: Mapping[str, str]) -> str:
 
 
 _HAS_EXEC_START = re.compile(r"^[ \t]*ExecStart[ \t]*=", re.MULTILINE)
-UNITS = "/etc/systemd/system"
+ADMIN_UNIT_DIR = "/etc/systemd/system"
 """Directory of the administrator's systemd units, which override packaged units."""
 
 
@@ -196,7 +196,7 @@ class Source:
     @property
     def drop_in_path(self) -> str:
         """Path of etcdtui's drop-in file for the unit."""
-        return f"{UNITS}/{self.unit}.d/etcdtui.conf"
+        return f"{ADMIN_UNIT_DIR}/{self.unit}.d/etcdtui.conf"
 
 
 def read(host: Host) -> Source:
@@ -245,7 +245,7 @@ def _of_unit(host: Host, probe: ProbeResult) -> Source:
     )
     paths = {source.drop_in_path, *unit.get("DropInPaths", "").split()}
     drop_ins = {path: host.text(path) for path in paths}
-    file = f"{UNITS}/{source.unit}"
+    file = f"{ADMIN_UNIT_DIR}/{source.unit}"
     # Edit the unit file only if it is not a shared template and no drop-in overrides its ExecStart.
     if unit.get("FragmentPath") == file and not any(map(_HAS_EXEC_START.search, drop_ins.values())):
         source = replace(source, unit_file=file, unit_text=host.text(file))
@@ -357,7 +357,7 @@ def with_host(url: str, address: str) -> str:
     return urlunsplit(parts._replace(netloc=f"{name}:{parts.port}" if parts.port else name))
 
 
-def address_like(host: Host, sibling: Host, url: str) -> str:
+def matching_address(host: Host, sibling: Host, url: str) -> str:
     """Return the address of `host` that corresponds to the address that `sibling` uses in `url`.
 
     Raises NodeError if the host has no address in the same network.
@@ -370,7 +370,7 @@ def address_like(host: Host, sibling: Host, url: str) -> str:
     theirs, ours = _hostname(sibling), _hostname(host)
     if theirs and ours and url_host.partition(".")[0] == theirs.partition(".")[0].lower():
         return ours.partition(".")[0] + url_host[len(url_host.partition(".")[0]) :]
-    address = nearest(url_host, host.shell.run(["hostname", "-I"]).text.split())
+    address = closest_address(url_host, host.shell.run(["hostname", "-I"]).text.split())
     if not address:
         raise NodeError(
             f"{host.name}: its peer address is unknown ({sibling.name} has {url})",
@@ -383,8 +383,8 @@ def _hostname(host: Host) -> str:
     return host.shell.run(["hostname"]).text.strip()
 
 
-def nearest(like: str, addresses: Sequence[str]) -> str:
-    """Return the address that shares the longest prefix with `like`, at least /16 (IPv6: /48).
+def closest_address(like: str, addresses: Sequence[str]) -> str:
+    """Return the address that shares the longest prefix with `adapt_to_host`, at least /16 (IPv6: /48).
 
     Empty if none.
     """

@@ -64,9 +64,9 @@ def is_server(program: str) -> bool:
     return bool(re.fullmatch(r"etcd([-_]?v?\d[\w.-]*)?", PurePosixPath(program).name))
 
 
-def may_start(words: Sequence[str]) -> bool:
+def may_start_etcd(words: Sequence[str]) -> bool:
     """Return whether a command line may start etcd, rather than just mention etcd or its files."""
-    started = look_through(words, {}, lambda _: "")
+    started = unwrap_command(words, {}, lambda _: "")
     binary = PurePosixPath(started.argv[0]).name if started.argv else ""
     if started.contained:
         return words[1] != "exec" and (
@@ -80,7 +80,7 @@ def may_start(words: Sequence[str]) -> bool:
     )
 
 
-def look_through(
+def unwrap_command(
     argv: Sequence[str], env: Mapping[str, str], read: ReadFile, scripts: Container[str] = ()
 ) -> Started:
     """Return the command line and environment with which a wrapper starts etcd.

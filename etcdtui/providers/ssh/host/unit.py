@@ -8,13 +8,13 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
 from etcdtui.providers.ssh.host.flags import ReadFile, read_environment_file
-from etcdtui.providers.ssh.host.shell_command import SHELLS, is_server, look_through
+from etcdtui.providers.ssh.host.shell_command import SHELLS, is_server, unwrap_command
 
 BUSCTL_PREFIX = "bus "
 """Prefix of properties read with busctl. Unlike ``systemctl show``, busctl preserves quoting."""
 SCRIPTS = "scripts"
 """Pseudo-property that lists the unit's executables that are scripts, one per line."""
-PATTERN = "files of "
+GLOB_FILES_PREFIX = "files of "
 """Prefix of pseudo-properties that list the files matching an ``EnvironmentFile`` glob."""
 _WORD = re.compile(r'"((?:[^"\\]|\\.)*)"|(\S+)', re.DOTALL)
 _ESCAPE = re.compile(r"\\(?:x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})|(.))", re.DOTALL)
@@ -54,7 +54,7 @@ def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
     starts = []
     for words, expands in _commands(unit):
         given = tuple(_expanded(words, env)) if expands else words
-        inner = look_through(given, env, read, unit.get(SCRIPTS, "").split("\n"))
+        inner = unwrap_command(given, env, read, unit.get(SCRIPTS, "").split("\n"))
         wrapped = inner.argv != given or not is_server(given[0])
         starts.append(Start(words, inner.argv, inner.env, wrapped, inner.contained))
     return next((start for start in starts if is_server(start.program)), starts[-1] if starts else Start())
@@ -155,7 +155,7 @@ def environment_files(unit: Mapping[str, str]) -> list[str]:
         line.partition(" (")[0].strip() for line in unit.get("EnvironmentFiles", "").split("\n")
     ]
     groups = (
-        unit.get(f"{PATTERN}{path}", "").split("\n") if re.search(r"[*?[]", path) else [path]
+        unit.get(f"{GLOB_FILES_PREFIX}{path}", "").split("\n") if re.search(r"[*?[]", path) else [path]
         for path in paths
     )
     return [path for group in groups for path in group if path]
