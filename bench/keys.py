@@ -16,7 +16,7 @@ from pathlib import Path
 
 from bench.measure import IMPORT_ETCD3, LARGE_QUOTA, Row, command, etcdctl, interleave, medians
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.keys import KeyReader
+from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.support.etcd import running

@@ -17,10 +17,10 @@ from hypothesis import HealthCheck, settings
 
 from tests.support.etcd import demo_port_range
 from tests.support.kube import kube, place
-from tests.support.left_out import pytest_terminal_summary
 from tests.support.object_storage import NOWHERE
-from tests.support.patience import scaled_timeout
+from tests.support.skip_summary import pytest_terminal_summary
 from tests.support.sparse import reserve_nothing
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT, FAULTY, binaries, missing
 
 __all__ = ["kube", "place", "pytest_terminal_summary"]

@@ -18,8 +18,8 @@ from etcdtui.cli.etcdctl.recognizing import command_first
 from etcdtui.cli.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
 from etcdtui.etcd.rpc import dial
-from etcdtui.model import fleet
 from etcdtui.model.cluster import GLYPHS, RunState
+from etcdtui.model.views import fleet
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.endpoints import target
 from etcdtui.ui.keymap import KEYS

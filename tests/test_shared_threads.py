@@ -6,7 +6,7 @@ import threading
 import time
 
 from etcdtui.shared_threads import MAX_ACTIVE_THREADS, SharedThreads
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def test_blocked_tasks_do_not_delay_other_tasks() -> None:

@@ -65,7 +65,7 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
     report = session.diagnose(compare_data=args.data)
     findings, snapshot = list(report.findings), session.snapshot()
     if args.writes:
-        from etcdtui.runtime.writes import find_most_written
+        from etcdtui.runtime.keys.writers import find_most_written
 
         findings.append(find_most_written(session, args.writes))
     if args.clients:

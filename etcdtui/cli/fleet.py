@@ -25,8 +25,8 @@ from etcdtui.cli.target import read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.config.profiles import Profile
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.fleet import COLUMNS, Condition, Summary, sheet, summarize
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session

@@ -54,9 +54,9 @@ def space(args: argparse.Namespace) -> int:
     from etcdtui.cli.printing import MAX_KEY_PADDING, table
     from etcdtui.cli.results import print_json
     from etcdtui.cli.session import readable
-    from etcdtui.model.keys import Usage
+    from etcdtui.model.views.key_tree import Usage
     from etcdtui.ops.keys import to_bytes, to_text
-    from etcdtui.runtime.keys import KeyReader
+    from etcdtui.runtime.keys.browser import KeyReader
 
     with contextlib.ExitStack() as stack:
         results = deque(KeyReader(readable(args, stack)).space(to_bytes(args.prefix)), maxlen=1)

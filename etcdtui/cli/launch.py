@@ -125,10 +125,10 @@ def _open(
 
         def prepare() -> str:
             # Imported here, after the first frame, to keep startup fast.
-            from etcdtui.runtime import preparing
+            from etcdtui.runtime import startup
 
             try:
-                return preparing.prepare(cluster)
+                return startup.prepare(cluster)
             finally:
                 launched()
 

@@ -19,7 +19,7 @@ from etcdtui.runtime.session import Session
 def prepared(session: Session, timeout: float, args: argparse.Namespace, given: dict[str, Any]) -> Plan:
     """Return the plan, retrying for a while if a check fails for a temporary reason."""
     if (span := given.get("last")) is not None:
-        from etcdtui.runtime.moments import revision_at
+        from etcdtui.runtime.keys.revisions import revision_at
 
         # This command has only just started polling, so use the history recorded by consoles and `record`.
         keep = "use --keep or --revision; `etcdtui record` keeps the history"

@@ -13,15 +13,15 @@ from typing import Any
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.errors import UsageError
-from etcdtui.model.charts import CHARTS, Values, sparkline
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.quorum import is_settled, quorum_status
-from etcdtui.model.tables import status_columns, status_objects
 from etcdtui.model.text import duration, sanitize
+from etcdtui.model.views.charts import CHARTS, Values, sparkline
+from etcdtui.model.views.tables import status_columns, status_objects
 from etcdtui.runtime.diagnosis import gather
 from etcdtui.runtime.history import History, history_file
 

@@ -117,7 +117,7 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
 
 def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only: bool = True) -> Session:
     """Return a session whose keys can be read, open until the stack is closed. Raises NothingAnswers."""
-    from etcdtui.runtime.moments import NothingAnswers
+    from etcdtui.runtime.keys.revisions import NothingAnswers
 
     session, timeout = stack.enter_context(opened(args, read_only=read_only))
     rows = wait_for_snapshot(session, timeout).rows

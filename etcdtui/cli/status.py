@@ -19,8 +19,14 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings import combine
 from etcdtui.model.findings.rules import manual_of, unchecked
 from etcdtui.model.quorum import quorum_status
-from etcdtui.model.tables import MEMBER_TITLES, member_cells, member_objects, printed_columns, status_objects
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.tables import (
+    MEMBER_TITLES,
+    member_cells,
+    member_objects,
+    printed_columns,
+    status_objects,
+)
 from etcdtui.providers.base import PermissionChecked
 from etcdtui.providers.factory import open_provider
 

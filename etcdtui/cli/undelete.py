@@ -63,7 +63,7 @@ def add_commands(commands: Any) -> None:
 
 def _arguments(command: Any) -> None:
     from etcdtui.cli import arguments
-    from etcdtui.runtime.moments import MOMENT
+    from etcdtui.runtime.keys.revisions import MOMENT
 
     command.add_argument(
         "prefix", metavar="PREFIX", help="beginning of the keys, such as /registry/configmaps/"
@@ -106,7 +106,7 @@ def undelete(args: argparse.Namespace) -> int:
     """Restore deleted keys, or write them to files."""
     from etcdtui.cli.actions import decide
     from etcdtui.ops.undelete.plan import discard, prepare
-    from etcdtui.runtime.moments import ClusterMoment
+    from etcdtui.runtime.keys.revisions import ClusterMoment
 
     if args.to_files:
         return _to_files(args)
@@ -165,7 +165,7 @@ def _to_files(args: argparse.Namespace) -> int:
     from etcdtui.ops.undelete.review import Review
     from etcdtui.ops.undelete.scope import Scope
     from etcdtui.ops.undelete.selection import Selection
-    from etcdtui.runtime.moments import ClusterMoment
+    from etcdtui.runtime.keys.revisions import ClusterMoment
 
     if args.yes or args.dry_run or args.changed:
         raise UsageError("--to-files changes no cluster", "leave out --yes, --dry-run and --changed")
@@ -231,7 +231,7 @@ def diff(args: argparse.Namespace) -> int:
     from etcdtui.ops.keys import to_text
     from etcdtui.ops.undelete.deletions import deletion_json
     from etcdtui.ops.undelete.scope import Scope
-    from etcdtui.runtime.moments import ClusterMoment, open_source
+    from etcdtui.runtime.keys.revisions import ClusterMoment, open_source
 
     if args.source is None and _is_file(args.prefix):
         args.source, args.prefix = args.prefix, ""
@@ -300,7 +300,7 @@ def _changes(rows: Sequence[_Row]) -> list[str]:
 def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
     from etcdtui.cli.printing import MAX_KEY_PADDING, table
     from etcdtui.cli.results import print_json
-    from etcdtui.model.kubernetes_keys import ROOTS, group_of
+    from etcdtui.model.kubernetes.keys import ROOTS, group_of
     from etcdtui.ops.keys import to_text
 
     groups: dict[str, Counter[str]] = {}
@@ -391,35 +391,35 @@ def _source(
     from etcdtui.ops.deleted_keys import DeletedKeysFile
     from etcdtui.ops.keys import to_bytes
     from etcdtui.ops.undelete.compare import Source
-    from etcdtui.runtime import moments
+    from etcdtui.runtime.keys import revisions
 
     prefix = to_bytes(args.prefix)
     if file is None:
         assert cluster is not None  # noqa: S101  # there is no other source
-        return moments.open_source(cluster(), args.at or moments.LAST, prefix)
+        return revisions.open_source(cluster(), args.at or revisions.LAST, prefix)
     if isinstance(file, DeletedKeysFile):
-        if args.at not in (None, moments.LAST):
+        if args.at not in (None, revisions.LAST):
             raise UsageError(f"{file.path} holds the keys of one deletion only", "leave out --at")
         origin = file.origin
         name = f"{file.path.name} (revision {origin.revision} of cluster {origin.cluster_id})"
-        return Source(file, name, moments.SavedDeletion(file), lambda _revision: origin.time)
-    if args.at == moments.LAST:
-        history = moments.SnapshotHistory(file, now)
-        source = Source(history, f"{file.path.name}, {moments.BEFORE}", history)
-        return source._replace(time_of=moments.RevisionClock(cluster().profile)) if cluster else source
+        return Source(file, name, revisions.SavedDeletion(file), lambda _revision: origin.time)
+    if args.at == revisions.LAST:
+        history = revisions.SnapshotHistory(file, now)
+        source = Source(history, f"{file.path.name}, {revisions.BEFORE}", history)
+        return source._replace(time_of=revisions.RevisionClock(cluster().profile)) if cluster else source
     revision, when = _revision(args, args.at) if args.at else (0, "")
     if revision and not file.compacted <= revision <= file.revision:
         hint = f"it has the revisions {file.compacted or 1} to {file.revision}"
         raise UsageError(f"{file.path}: revision {revision} is not in it", hint)
     file.at = revision or file.at
     source = Source(file, f"{file.path.name} (revision {file.at}{when})")
-    return moments.dated_by_cluster(source, cluster(), prefix) if cluster else source
+    return revisions.dated_by_cluster(source, cluster(), prefix) if cluster else source
 
 
 def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
     """Return the revision for a number or a time, and that time as text."""
     from etcdtui.cli.target import choose, read_config
-    from etcdtui.runtime.moments import find_revision
+    from etcdtui.runtime.keys.revisions import find_revision
 
     return find_revision("" if word.isdecimal() else choose(args, read_config(args)).name, word)
 
@@ -428,7 +428,7 @@ def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
 def _explaining_compaction(session: Session) -> Iterator[None]:
     """Replace the error about a compacted revision with an error that suggests using a snapshot."""
     from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
-    from etcdtui.runtime.keys import was_compacted
+    from etcdtui.runtime.keys.browser import was_compacted
 
     try:
         yield

@@ -107,7 +107,7 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
 def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
     """Validate and return column keys of the endpoint table. Raises ConfigError for an unknown key."""
     if keys:
-        from etcdtui.model.choice import STATUS_COLUMN_KEYS, is_column
+        from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 
         for key in keys:
             if not is_column(key.removeprefix("-") if name == "sort" else key):

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from etcdtui.model.events import Severity
-from etcdtui.model.tables import Json
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.tables import Json
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import group_of
+from etcdtui.model.kubernetes.keys import group_of
 from etcdtui.model.text import sanitize
 
 FORMAT = 1

@@ -25,7 +25,7 @@ from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, READ_ONLY_VERBS
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.store import PlanStore
-from etcdtui.ops.recovery import rest as recovery_rest
+from etcdtui.ops.recovery import resume_guards as recovery_rest
 from etcdtui.ops.recovery import undo as recovery_undo
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed

@@ -13,8 +13,8 @@ from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.fleet import Condition, Summary, summarize
 from etcdtui.model.quorum import is_settled
+from etcdtui.model.views.fleet import Condition, Summary, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.base import Connectable, NoPrompter, Prompter, Provider
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
@@ -199,7 +199,7 @@ class Fleet:
             return answer
 
         # Imported lazily, because the cluster list alone does not need it.
-        from etcdtui.runtime.preparing import prepare
+        from etcdtui.runtime.startup import prepare
 
         opened = open_for_console(cluster.profile, ask=ask, prompter=cluster.prompter)
         if opened.prepare is not None:

@@ -14,10 +14,10 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import Finding
-from etcdtui.model.kubernetes_keys import ROOTS, parse_key
-from etcdtui.model.kubernetes_objects import read_metadata
+from etcdtui.model.kubernetes.keys import ROOTS, parse_key
+from etcdtui.model.kubernetes.objects import read_metadata
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.runtime.keys import KeyReader
+from etcdtui.runtime.keys.browser import KeyReader
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster

@@ -24,10 +24,10 @@ import etcdtui.model.facts
 import etcdtui.model.measures  # noqa: F401  # needed to resolve types when snapshots are decoded
 from etcdtui import paths
 from etcdtui.errors import ProviderError
-from etcdtui.model.charts import CHARTS, Values
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import plural
+from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.runtime.worker import Worker
 
 T = TypeVar("T")

@@ -43,7 +43,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.topology import join_rows, mark_unreachable
 from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Watching
 from etcdtui.runtime import cross_checks
-from etcdtui.runtime.lateness import CpuStarvation, cpu_wait_seconds
+from etcdtui.runtime.cpu_starvation import CpuStarvation, cpu_wait_seconds
 from etcdtui.runtime.readings import (
     PROXY_HIDES_MEMBERS,
     PollerState,

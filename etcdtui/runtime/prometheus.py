@@ -13,10 +13,10 @@ from urllib.parse import urlencode, urlsplit
 from urllib.request import urlopen
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.charts import CHARTS, Values
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.model.views.charts import CHARTS, Values
 
 _TIMEOUT = 10.0
 _MAX_RESPONSE_BYTES = 4 << 20

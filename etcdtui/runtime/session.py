@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
     from etcdtui.etcd.api import EtcdReader, EtcdWriter
     from etcdtui.etcd.values import KeyValue
-    from etcdtui.model.charts import Values
     from etcdtui.model.facts import ClusterFacts
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+    from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
     from etcdtui.ops.engine.audit import AuditLog
     from etcdtui.ops.engine.guards import Verdict
@@ -468,7 +468,7 @@ class Session:
 
     def scan(self, start: bytes, end: bytes, revision: int) -> Iterator[KeyValue]:
         """Yield the keys of a range; see `Context.scan`."""
-        from etcdtui.runtime.keys import KeyReader
+        from etcdtui.runtime.keys.browser import KeyReader
 
         reader = KeyReader(self)
         reader.revision = revision

@@ -12,11 +12,11 @@ from urllib.parse import urlsplit
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.kubernetes_keys import ROOTS
+from etcdtui.model.kubernetes.keys import ROOTS
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.undelete.objects import body_of, field, items
-from etcdtui.runtime.keys import KeyReader
+from etcdtui.runtime.keys.browser import KeyReader
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster

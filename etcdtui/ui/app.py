@@ -19,11 +19,11 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
+from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.footer import footer_line
+from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
-from etcdtui.ui.memory import remembered
-from etcdtui.ui.past import Past
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.spans import Line, Span, width_of
 from etcdtui.ui.threads import EventHappened, SnapshotReady, report_crashes, run

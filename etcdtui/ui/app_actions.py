@@ -13,22 +13,22 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize
 from etcdtui.ui.console import Console
 from etcdtui.ui.flow import ActionFlow
+from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import format_key
-from etcdtui.ui.past import Past
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.terminal import Terminal
+from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
     import asyncio
 
     from etcdtui.config.profiles import UiSettings
-    from etcdtui.model.choice import ColumnChoice
     from etcdtui.model.cluster import EndpointRow
-    from etcdtui.model.fleet import Summary
     from etcdtui.model.health import Finding, HealthReport
+    from etcdtui.model.views.column_choice import ColumnChoice
+    from etcdtui.model.views.fleet import Summary
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.runtime.fleet import Fleet
@@ -86,7 +86,7 @@ class AppActions(Console):
 
     def leave(self) -> None:
         """Quit, asking first if quitting would stop any clusters."""
-        from etcdtui.ui.leaving import LeavePanel, keepers
+        from etcdtui.ui.screens.quit import LeavePanel, keepers
 
         providers = keepers(self.opened)
 
@@ -383,8 +383,8 @@ class AppActions(Console):
 
     def action_columns(self) -> None:
         """Open the column chooser for the endpoint table."""
-        from etcdtui.model.choice import ColumnChoice
-        from etcdtui.model.tables import status_columns
+        from etcdtui.model.views.column_choice import ColumnChoice
+        from etcdtui.model.views.tables import status_columns
         from etcdtui.ui.screens.columns import ColumnsScreen
 
         main = self.main
@@ -395,12 +395,12 @@ class AppActions(Console):
 
     def action_sort_by(self, key: str) -> None:
         """Cycle the endpoint table's sort order for a column: descending, ascending, unsorted."""
-        from etcdtui.model.choice import ColumnChoice
+        from etcdtui.model.views.column_choice import ColumnChoice
 
         self._choose_columns((self.main.choice or ColumnChoice()).sorted_by(key))
 
     def _choose_columns(self, choice: ColumnChoice) -> None:
-        from etcdtui.ui.memory import remember
+        from etcdtui.ui.column_store import remember
 
         self.main.choose(choice)
         run(
@@ -412,7 +412,7 @@ class AppActions(Console):
 
     def action_own(self, number: int) -> None:
         """Run one of the user's custom commands in the terminal."""
-        from etcdtui.ui.own_commands import start_own_command
+        from etcdtui.ui.custom_commands import start_own_command
 
         if self.child is None or self.child.done():
             self.child = start_own_command(self, self.settings.commands[number])

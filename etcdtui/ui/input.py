@@ -19,9 +19,9 @@ from textual.widget import Widget
 
 from etcdtui.runtime.console_signals import on_request
 from etcdtui.ui import themes
-from etcdtui.ui.keyboard import ALT, Background
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.terminal import Terminal, robust_driver
+from etcdtui.ui.textual_patches.keyboard import ALT, Background
+from etcdtui.ui.textual_patches.terminal import Terminal, robust_driver
 
 if TYPE_CHECKING:
     from etcdtui.ui.threads import FromThread

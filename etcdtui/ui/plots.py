@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping, Sequence
 
-from etcdtui.model.charts import Chart, Values, sparkline
+from etcdtui.model.views.charts import Chart, Values, sparkline
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. The etcd documentation considers a disk too slow above them.

@@ -19,7 +19,8 @@ from etcdtui.model.quorum import (
     too_few_run,
     waits_for_peers,
 )
-from etcdtui.model.tables import (
+from etcdtui.model.text import coarse_rtt, duration, plural, sanitize
+from etcdtui.model.views.tables import (
     MEMBER_TITLES,
     NODE_COLUMN,
     NODE_COLUMN_PREFIX,
@@ -31,7 +32,6 @@ from etcdtui.model.tables import (
     member_cells,
     status_columns,
 )
-from etcdtui.model.text import coarse_rtt, duration, plural, sanitize
 from etcdtui.ui.headline import INTERRUPTED, Headline, headline
 from etcdtui.ui.spans import (
     Line,

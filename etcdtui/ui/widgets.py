@@ -26,8 +26,8 @@ from textual.strip import Strip
 from textual.widget import Widget
 
 from etcdtui.model.events import Event, Severity
-from etcdtui.model.tables import Cell, Sheet, changed_cells
 from etcdtui.model.text import has_words, sanitize
+from etcdtui.model.views.tables import Cell, Sheet, changed_cells
 from etcdtui.ui.render import Slot, title_lines
 from etcdtui.ui.spans import Line, Span, Variables, cut, tone_style, variables_of
 

@@ -9,7 +9,7 @@ import pytest
 
 from tests.chaos.operations import OPERATIONS
 from tests.chaos.trial import Fault, Point, attempt
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.writer import ELECTIONS
 

@@ -15,7 +15,7 @@ import pytest
 
 from etcdtui.cli.parser import SHELLS, build_parser
 from tests.cli.command import Cli
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
 

@@ -24,7 +24,7 @@ from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import UsageError
 from tests.cli.command import Cli, one_line
 from tests.support.etcd import running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def test_table_borders_match_etcdctl() -> None:

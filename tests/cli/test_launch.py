@@ -20,7 +20,7 @@ import pytest
 
 from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 
 

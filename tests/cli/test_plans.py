@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from tests.cli.command import Cli, one_line
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def _stored(cli: Cli) -> list[list[str]]:

@@ -10,7 +10,7 @@ from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.exit_codes import NO_QUORUM
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import metrics
-from etcdtui.model.fleet import Condition, summarize
+from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines

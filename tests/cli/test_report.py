@@ -9,7 +9,7 @@ import pytest
 from markdown_it import MarkdownIt
 
 from etcdtui.cli.report import _chart_rows, _table
-from etcdtui.model.charts import CHARTS
+from etcdtui.model.views.charts import CHARTS
 
 
 @pytest.mark.parametrize(

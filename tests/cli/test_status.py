@@ -18,8 +18,8 @@ from tests.cli.command import Cli, one_line
 from tests.cli.test_command_signals import ended, started
 from tests.model.build import down, node, snapshot, up
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
+from tests.support.timeouts import scaled_timeout
 
 COLUMNS = {
     "state", "name", "endpoint", "id", "version", "db_size", "is_leader", "is_learner", "raft_term",

@@ -26,9 +26,9 @@ from etcdtui.ops.undelete.chosen import ChosenKey
 from etcdtui.ops.undelete.writer import Writer
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import target
-from etcdtui.runtime import moments
 from etcdtui.runtime.history import History, history_file
-from etcdtui.runtime.moments import ClusterHistory, NothingAnswers, parse_time
+from etcdtui.runtime.keys import revisions as moments
+from etcdtui.runtime.keys.revisions import ClusterHistory, NothingAnswers, parse_time
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import simple
 from tests.support.etcd import EtcdCluster, free_ports, running

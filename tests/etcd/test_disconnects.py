@@ -23,9 +23,9 @@ from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, free_ports, joining, make_cluster, running
 from tests.support.gate import Gate
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT, OLD, OLD_TOO
 
 STOPS = [

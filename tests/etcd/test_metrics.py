@@ -14,7 +14,7 @@ import pytest
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.model import metrics
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 @contextlib.contextmanager

@@ -21,7 +21,7 @@ from etcdtui.model.cluster import EndpointStatus
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, Proc, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def _both(

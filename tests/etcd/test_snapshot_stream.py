@@ -14,7 +14,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.local.ports import port_of
 from tests.support.etcd import running
 from tests.support.gate import Gate
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 @pytest.fixture

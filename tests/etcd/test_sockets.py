@@ -16,7 +16,7 @@ import pytest
 
 from etcdtui.etcd import sockets
 from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 CONSOLE = "from etcdtui.etcd.sockets import make_directory as m; print(m(), flush=True); input()"
 

@@ -18,7 +18,7 @@ from etcdtui.model.cluster import Alarm
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 

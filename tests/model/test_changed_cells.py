@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.model.tables import Cell, CellChange, Sheet, changed_cells
+from etcdtui.model.views.tables import Cell, CellChange, Sheet, changed_cells
 
 words = st.text("ab", max_size=2)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.model.charts import CHARTS, latest, sparkline, steady
+from etcdtui.model.views.charts import CHARTS, latest, sparkline, steady
 
 MEMORY = next(chart for chart in CHARTS if chart.key == "memory")
 MB = 1e6

@@ -4,7 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.model.keys import Entry, Size, Usage, UsageTree, WriteCount, child_of, ordered, parent_of
+from etcdtui.model.views.key_tree import (
+    Entry,
+    Size,
+    Usage,
+    UsageTree,
+    WriteCount,
+    child_of,
+    ordered,
+    parent_of,
+)
 
 
 @pytest.mark.parametrize(

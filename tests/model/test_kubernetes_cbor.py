@@ -5,7 +5,7 @@ import struct
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.model.kubernetes_objects import CBOR, decode, identity
+from etcdtui.model.kubernetes.objects import CBOR, decode, identity
 
 VALUES = st.recursive(
     st.none() | st.booleans() | st.integers(-(2**63), 2**63) | st.floats(allow_nan=False) | st.text(),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from etcdtui.model.kubernetes_objects import Identity, Owner, decode, differ_in_status_alone, identity
+from etcdtui.model.kubernetes.objects import Identity, Owner, decode, differ_in_status_alone, identity
 from tests.etcd.test_newer_fields import number, text
 from tests.model.test_stored_values import metadata, stored
 

@@ -11,8 +11,8 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.model.kubernetes_objects import decode, last_write, rfc3339, yaml_lines
-from etcdtui.model.stored_values import compare, describe
+from etcdtui.model.kubernetes.objects import decode, last_write, rfc3339, yaml_lines
+from etcdtui.model.views.stored_values import compare, describe
 from etcdtui.model.wire import MAX_PROTOBUF_FIELDS
 from tests.etcd.test_newer_fields import number, text
 

@@ -1,6 +1,12 @@
-from etcdtui.model import tables
-from etcdtui.model.choice import sort_rows
-from etcdtui.model.tables import member_cells, member_objects, not_in_use, status_columns, status_objects
+from etcdtui.model.views import tables
+from etcdtui.model.views.column_choice import sort_rows
+from etcdtui.model.views.tables import (
+    member_cells,
+    member_objects,
+    not_in_use,
+    status_columns,
+    status_objects,
+)
 from tests.model.build import down, node, snapshot, status, up
 
 TEN = ["endpoint", "ID", "version", "db size", "is leader", "is learner", "raft term", "raft index"]

@@ -14,7 +14,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.data_dir import LocalFiles, ShellFiles, StoredData, inspect
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 

@@ -12,7 +12,7 @@ import yaml
 from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.providers import discovery
 from tests.support.etcd import free_ports, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 KUBECONFIG = """
 contexts:

@@ -12,7 +12,7 @@ from cryptography import x509
 
 from etcdtui.errors import ProviderError
 from etcdtui.providers.pki import Names, PkiStore, utc_now
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 SERVER = Names("m1", ("10.0.0.1", "m1.example.net", "::1"), server=True)
 

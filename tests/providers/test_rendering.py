@@ -24,7 +24,7 @@ from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.pki import Names, PkiStore
 from tests.support.etcd import free_ports
 from tests.support.kube import wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd as etcd_binary
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "config.example.yaml"

@@ -14,7 +14,7 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 PREFIXES = (b"", b"/a/", b"/a/1", b"\xff", b"/none/")
 

@@ -10,10 +10,10 @@ import pytest
 from etcdtui import paths
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import NodeError
-from etcdtui.model.choice import ColumnChoice
+from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine import last_seen
 from etcdtui.providers.capabilities import Archivable
-from etcdtui.ui import memory
+from etcdtui.ui import column_store
 from tests.ops.worlds import CLUSTER, simple
 from tests.providers.ssh.conftest import release, stage
 from tests.providers.ssh.stage import Stage, run_to_its_end
@@ -29,10 +29,10 @@ def number(file: Path, value: int) -> None:
 
 def test_column_choice_in_a_newer_format_is_ignored() -> None:
     choice = ColumnChoice(("name", "id"), "id")
-    memory.remember(choice, UiSettings())
-    assert memory.remembered(UiSettings()) == choice
+    column_store.remember(choice, UiSettings())
+    assert column_store.remembered(UiSettings()) == choice
     number(paths.state_dir() / "columns.json", 2)
-    assert memory.remembered(UiSettings()) is None
+    assert column_store.remembered(UiSettings()) is None
 
 
 def test_last_seen_record_in_a_newer_format_is_ignored() -> None:

@@ -24,7 +24,7 @@ from etcdtui.config.load import load
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import Member, RunState, State
 from etcdtui.model.events import Severity
-from etcdtui.model.tables import member_objects, printed_columns, status_objects
+from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.backups.snapshots import Origin
 from etcdtui.ops.engine import plan as plans
 from etcdtui.ops.engine import store

@@ -25,7 +25,7 @@ from etcdtui.runtime.fleet import Fleet
 from tests.model.build import down, snapshot, up
 from tests.providers.local.support import wait_until
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 HEALTHY = snapshot([up(1), up(2), up(3)], alarms=())
 FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])

@@ -27,7 +27,7 @@ from tests.model.build import down, snapshot, up
 from tests.ops.backups.conftest import SavedMember, fake_s3, names
 from tests.ops.maintenance.conftest import saved
 from tests.support.fake_s3 import error
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 __all__ = ["fake_s3", "saved"]
 HOUR = 3600.0

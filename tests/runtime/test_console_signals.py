@@ -6,7 +6,7 @@ import signal
 import subprocess
 import sys
 
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 PROGRAM = """
 import time

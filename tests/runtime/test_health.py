@@ -20,7 +20,7 @@ from etcdtui.model.health import HealthReport
 from etcdtui.model.topology import join_rows
 from etcdtui.runtime.health import LEARNER_NOTE, check
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.tools import etcd as etcd_binary
 

@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.charts import sparkline
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.measures import Measures
+from etcdtui.model.views.charts import sparkline
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.history import UNCHANGED_RECORD_INTERVAL, History
 from tests.providers.local.support import wait_until

@@ -21,10 +21,10 @@ from hypothesis import strategies as st
 
 from etcdtui.errors import Refused
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
-from etcdtui.model.keys import child_of
-from etcdtui.runtime import key_cursor
-from etcdtui.runtime import keys as runtime_keys
-from etcdtui.runtime.keys import KeyReader
+from etcdtui.model.views.key_tree import child_of
+from etcdtui.runtime.keys import cursor as key_cursor
+from etcdtui.runtime.keys.browser import KeyReader
+from etcdtui.runtime.keys.browser import browser as runtime_keys
 from tests.support.keys import objects
 
 

@@ -14,10 +14,9 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import KeyPage
-from etcdtui.model.keys import Entry
+from etcdtui.model.views.key_tree import Entry
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime import keys
-from etcdtui.runtime.keys import KeyReader, count_writes, was_compacted
+from etcdtui.runtime.keys.browser import KeyReader, browser, count_writes, was_compacted
 from etcdtui.runtime.session import Session
 from tests.model.test_stored_values import POD
 from tests.providers.local.support import wait_until
@@ -120,7 +119,7 @@ def test_search_and_space_report_cover_all_keys(session: Session) -> None:
 def test_search_uses_smaller_pages_while_other_clients_write(
     session: Session, api: EtcdWriter, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(keys, "_WRITE_ACTIVITY_WINDOW", 600.0)
+    monkeypatch.setattr(browser, "_WRITE_ACTIVITY_WINDOW", 600.0)
     reader = Calls(session)
     list(reader.search(b"/registry/", b"nothing"))
     alone = max(len(page.keys) for page in reader.answers)

@@ -16,7 +16,7 @@ from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import Poller
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, free_ports, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 VERSIONS = OLD_TOO

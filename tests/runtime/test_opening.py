@@ -13,7 +13,7 @@ from etcdtui.config.profiles import EndpointsProfile, UiSettings
 from etcdtui.errors import NotYet
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.events import Severity
-from etcdtui.model.fleet import Condition
+from etcdtui.model.views.fleet import Condition
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.runtime.alerts import Alerts
 from etcdtui.runtime.fleet import Fleet

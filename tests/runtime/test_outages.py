@@ -26,9 +26,9 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
 from tests.support.etcd import make_cluster, running
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import GUARDED, etcd
 
 

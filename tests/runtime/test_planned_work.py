@@ -11,7 +11,7 @@ import pytest
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.events import Severity, between
 from etcdtui.model.findings import findings
-from etcdtui.model.fleet import Condition, summarize
+from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.store import PlanStore, StepStatus
 from etcdtui.providers.local.demo import open_demo
@@ -20,7 +20,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines
 from tests.model import build
 from tests.providers.local.support import wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 
 RUN_STATES = {

@@ -25,7 +25,7 @@ from etcdtui.runtime.worker import spawn
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled, state_of
 from tests.support.etcd import EtcdCluster, joining, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 
 

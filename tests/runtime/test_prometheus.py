@@ -20,7 +20,7 @@ from etcdtui.runtime.prometheus import Prometheus
 from tests.providers.local.support import wait_until
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import EtcdCluster, free_ports, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 from tests.support.writer import Writer
 

@@ -12,7 +12,7 @@ from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 from etcdtui.ui.finding_lines import finding_lines
 from etcdtui.ui.headline import headline
 from tests.ops.test_remedies import Endpoints
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import IDS, healthy
 
 

@@ -27,7 +27,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 
 QUICK = ("--heartbeat-interval=50", "--election-timeout=500")

@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.runtime.worker import Worker
 from tests.providers.local.support import wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 @pytest.fixture(autouse=True)

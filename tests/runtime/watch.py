@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 
 from etcdtui.model.cluster import ClusterState, State
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 class Watch:

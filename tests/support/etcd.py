@@ -17,7 +17,7 @@ from http.client import HTTPException
 from pathlib import Path
 
 from etcdtui.providers.local.ports import is_taken
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.tools import etcd as etcd_binary
 

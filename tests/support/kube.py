@@ -23,7 +23,7 @@ import pytest
 import yaml
 
 from tests.labs.kube import images, settings
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing, release
 
 MANIFESTS = Path(settings.__file__).with_name("manifests")

@@ -1,4 +1,4 @@
-"""Writes ``etcdtui/model/kubernetes_schema.txt`` from clones of Kubernetes' API repositories.
+"""Writes ``etcdtui/model/kubernetes/schema.txt`` from clones of Kubernetes' API repositories.
 
 `python -m tests.support.kubernetes_schema DIRECTORY`, where DIRECTORY has clones of kubernetes/api,
 kubernetes/apimachinery, kubernetes/apiextensions-apiserver and kubernetes/kube-aggregator.
@@ -11,7 +11,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-TARGET = Path(__file__).parents[2] / "etcdtui/model/kubernetes_schema.txt"
+TARGET = Path(__file__).parents[2] / "etcdtui/model/kubernetes/schema.txt"
 _STORED = (
     "admissionregistration/v1", "apiserverinternal/v1alpha1", "apps/v1", "autoscaling/v2", "batch/v1",
     "certificates/v1", "coordination/v1", "core/v1", "discovery/v1", "flowcontrol/v1", "networking/v1",

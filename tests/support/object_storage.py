@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 NOWHERE = {
     "AWS_ENDPOINT_URL": "http://127.0.0.1:1",

@@ -30,7 +30,7 @@ import pytest
 
 from tests.support.etcd import free_ports
 from tests.support.object_storage import BUCKET, NOWHERE, SECRET, ObjectStorage
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 _ACCOUNT = "devstoreaccount1"
 _KEY = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw=="

@@ -18,7 +18,7 @@ import psutil
 
 from etcdtui.config.remote import SshProfile
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
 USER = pwd.getpwuid(os.getuid()).pw_name

@@ -20,7 +20,7 @@ import psutil
 
 from etcdtui.etcd.sockets import PREFIX
 from tests.support import tools
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 SIZES = ((80, 24), (120, 36), (200, 50))
 

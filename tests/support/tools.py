@@ -14,8 +14,8 @@ from typing import NoReturn
 import pytest
 
 from etcdtui.model.versions import Version, known_issues, parse_version, version_key
-from tests.support.patience import scaled_timeout
 from tests.support.releases import BUILT, FOLDER, USUAL
+from tests.support.timeouts import scaled_timeout
 
 OLD = "3.4"
 """The oldest supported minor version. Behavior that differs there is tested on it as well."""

@@ -14,7 +14,7 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 PREFIX = b"writer/"
 PUT_TIMEOUT = 1.0

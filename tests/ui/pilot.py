@@ -10,7 +10,7 @@ from typing import Any
 from textual.pilot import Pilot
 
 from etcdtui.ui.app import EtcdtuiApp
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import ScriptedSession
 
 SIZES = [(80, 24), (120, 36), (200, 50)]

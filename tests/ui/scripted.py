@@ -35,7 +35,7 @@ from etcdtui.providers.base import HasLogs
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 CLUSTER = 0xCDF818194E3A8C32
 IDS = (0x8211F1D0F64F3269, 0x91BC3C398FB3C146, 0xFD422379FDA50E48, 0xA8266ECF031671F3, 0x6E3BD23AE5F1EAE0)

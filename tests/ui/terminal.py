@@ -16,7 +16,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def in_tmux(socket: Path, argv: Sequence[str]) -> list[str]:

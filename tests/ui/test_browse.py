@@ -13,7 +13,7 @@ from etcdtui.providers.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.browse import BrowserApp
 from tests.support.etcd import running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import screen_text, shows, until
 
 

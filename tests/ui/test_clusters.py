@@ -11,13 +11,13 @@ import pytest
 
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
-from etcdtui.model.fleet import Condition
+from etcdtui.model.views.fleet import Condition
 from etcdtui.runtime.fleet import Fleet, NoCluster
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ConsolePrompter
 from tests.support.etcd import EtcdCluster, running
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import screen_text, shows, until
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")

@@ -13,7 +13,7 @@ from textual.events import Key
 from etcdtui import paths
 from etcdtui.config.profiles import UiSettings
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.keyboard import Background, KeyParser
+from etcdtui.ui.textual_patches.keyboard import Background, KeyParser
 from etcdtui.ui.themes import available_themes, defaults
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, leader_killed, verdict

@@ -11,8 +11,8 @@ from textual.events import Key
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.ops.engine.action import Kind, Prompt
-from etcdtui.ui.keyboard import KeyParser
 from etcdtui.ui.screens.action import Form
+from etcdtui.ui.textual_patches.keyboard import KeyParser
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 from tests.ui.terminal import Terminal

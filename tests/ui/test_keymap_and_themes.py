@@ -14,7 +14,7 @@ from etcdtui.errors import ConfigError, UsageError
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, format_key, keymap_problems
 from etcdtui.ui.themes import available_themes, find_theme, load
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ACTIONS, ScriptedSession, healthy
 

@@ -19,7 +19,7 @@ from etcdtui.ui.log_time import parse_time
 from etcdtui.ui.logfeed import GAP, MAX_LOG_LINES, TAIL_LINES, LogFeed
 from etcdtui.ui.screens import log
 from etcdtui.ui.screens.log import LogScreen, LogView
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 
 from etcdtui.ui.prompter import ConsolePrompter
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 

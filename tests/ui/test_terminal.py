@@ -12,14 +12,14 @@ from functools import partialmethod
 import pytest
 
 from etcdtui.ui.app import EtcdtuiApp, run_console
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import ScriptedSession, healthy
 
 PROGRAM = """
 import asyncio, signal, sys
 from textual.app import App
 from textual.widgets import Static
-from etcdtui.ui.terminal import robust_driver
+from etcdtui.ui.textual_patches.terminal import robust_driver
 
 class Drawing(App):
     drawn = left = 0

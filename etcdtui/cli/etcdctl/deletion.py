@@ -20,7 +20,7 @@ from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import deleted_keys
-from etcdtui.runtime.key_cursor import Cursor
+from etcdtui.runtime.keys.cursor import Cursor
 
 KUBERNETES = b"/registry/"
 MAX_UNCONFIRMED_KEYS = 5

@@ -18,7 +18,7 @@ from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_databas
 from etcdtui.etcd.salvage.read_wal import Wal, load_wal
 from etcdtui.etcd.salvage.replay import Diverged, Replay, puts_in
 from etcdtui.etcd.salvage.store import BUCKETS, Store, decode, encode
-from etcdtui.model.kubernetes_keys import parse_key
+from etcdtui.model.kubernetes.keys import parse_key
 from etcdtui.model.text import plural
 
 _MAX_ATTEMPTS = 20

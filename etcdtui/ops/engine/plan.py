@@ -31,7 +31,7 @@ from typing import Any
 from etcdtui.errors import PlanStale, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.older_plans import saved_plan
+from etcdtui.ops.engine.plan_migration import saved_plan
 from etcdtui.paths import read_private
 
 Args = Mapping[str, Any]

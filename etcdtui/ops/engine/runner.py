@@ -52,7 +52,7 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step, bind_mem
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.providers.patience import extended_timeouts
+from etcdtui.providers.timeouts import extended_timeouts
 
 CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""

@@ -23,8 +23,8 @@ import psutil
 from etcdtui.errors import PlanStale, StoreError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import sync_directory, who, without_secrets
-from etcdtui.ops.engine.older_plans import interrupted_plan
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_plan, read_steps
+from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.paths import read_private, replace_file
 
 _BOOT = Path("/proc/sys/kernel/random/boot_id")

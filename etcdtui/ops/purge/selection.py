@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from etcdtui.errors import GuardRefused, StoreError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import KeyValue, prefix_range
-from etcdtui.model.kubernetes_keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes_objects import Metadata, encryption, read_metadata
+from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes.objects import Metadata, encryption, read_metadata
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
 from etcdtui.ops.engine.plan import Args

@@ -6,7 +6,7 @@ from functools import cache, lru_cache
 from itertools import chain
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import (
+from etcdtui.model.kubernetes.keys import (
     CLAIMS,
     DEFINITIONS,
     NAMESPACES,
@@ -17,7 +17,7 @@ from etcdtui.model.kubernetes_keys import (
     parse_key,
     resource_of,
 )
-from etcdtui.model.kubernetes_objects import Owner, is_known_kind, looks_like_object
+from etcdtui.model.kubernetes.objects import Owner, is_known_kind, looks_like_object
 from etcdtui.ops.undelete.compare import Moment
 from etcdtui.ops.undelete.objects import body_of, describe, field, uid_of
 

@@ -20,7 +20,7 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.errors import StoreError
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.kubernetes_keys import VOLUMES
+from etcdtui.model.kubernetes.keys import VOLUMES
 from etcdtui.ops.undelete.objects import claims_prefix, read_volume
 
 MAX_KEYS, MAX_COMPARES, MAX_BYTES = 100, 128, 1_000_000

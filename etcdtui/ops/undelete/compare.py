@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple, Protocol, runtime_checkable
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_objects import differ_in_status_alone
+from etcdtui.model.kubernetes.objects import differ_in_status_alone
 from etcdtui.ops.undelete.objects import uid_of
 
 

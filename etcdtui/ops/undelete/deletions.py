@@ -12,8 +12,8 @@ from datetime import datetime
 from typing import NamedTuple
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import NAMESPACES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes_objects import identity
+from etcdtui.model.kubernetes.keys import NAMESPACES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Source
 from etcdtui.ops.undelete.objects import body_of, field, is_terminating, read_volume

@@ -16,7 +16,7 @@ import yaml
 
 from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_objects import KubernetesObject, decode, encryption
+from etcdtui.model.kubernetes.objects import KubernetesObject, decode, encryption
 from etcdtui.model.text import plural
 from etcdtui.ops.undelete.objects import field
 

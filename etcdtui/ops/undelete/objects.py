@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from etcdtui.model.kubernetes_keys import CLAIMS, VOLUMES, KubernetesKey, parse_key
-from etcdtui.model.kubernetes_objects import decode, identity
+from etcdtui.model.kubernetes.keys import CLAIMS, VOLUMES, KubernetesKey, parse_key
+from etcdtui.model.kubernetes.objects import decode, identity
 from etcdtui.model.text import sanitize
 
 _MAX_NAME = 400

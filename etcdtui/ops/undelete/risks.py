@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Any
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import NAMESPACES, KubernetesKey, parse_key
+from etcdtui.model.kubernetes.keys import NAMESPACES, KubernetesKey, parse_key
 from etcdtui.model.text import sanitize
 from etcdtui.ops.undelete.compare import LiveCluster
 from etcdtui.ops.undelete.objects import body_of, describe, field, items, read_volume, true_conditions

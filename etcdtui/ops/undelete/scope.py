@@ -8,8 +8,8 @@ from fnmatch import fnmatchcase
 from functools import cache
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes_objects import identity
+from etcdtui.model.kubernetes.keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Moment, Source

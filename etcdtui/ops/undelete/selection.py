@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 from functools import cache
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.kubernetes_keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes_objects import Owner, identity, is_binary_object
+from etcdtui.model.kubernetes.keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
+from etcdtui.model.kubernetes.objects import Owner, identity, is_binary_object
 from etcdtui.model.text import sanitize
 from etcdtui.ops.undelete import objects, risks
 from etcdtui.ops.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement

@@ -12,8 +12,8 @@ from itertools import groupby
 from etcdtui.errors import EtcdError, Refused
 from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.values import KeyValue, prefix_range
-from etcdtui.model.kubernetes_keys import SERVICES
-from etcdtui.model.kubernetes_objects import identity
+from etcdtui.model.kubernetes.keys import SERVICES
+from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Requirement
 from etcdtui.ops.undelete.objects import service_addresses

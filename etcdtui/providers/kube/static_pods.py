@@ -19,10 +19,10 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
 from etcdtui.providers.kube.provider import KubePods
 from etcdtui.providers.kube.statefulset.node_config import read_config
-from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
+from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 from etcdtui.providers.node_config import NodeConfig
 

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
-from etcdtui.model.charts import CHARTS, Chart, Values, latest, steady
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import duration, sanitize
+from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, steady
 from etcdtui.ui.plots import age_of, axis, compact_chart, fit_to_data, limit_of, plot
 from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.panel import Panel

@@ -10,8 +10,8 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import ModalScreen
 
-from etcdtui.model.fleet import COLUMNS, GLYPHS, Condition, Summary, sheet
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.views.fleet import COLUMNS, GLYPHS, Condition, Summary, sheet
 from etcdtui.ui.filter import FilterField
 from etcdtui.ui.render import fit
 from etcdtui.ui.spans import Line, Span, cut, joined, spread

@@ -6,8 +6,8 @@ from collections.abc import Callable, Sequence
 
 from textual.binding import Binding
 
-from etcdtui.model.choice import ColumnChoice
-from etcdtui.model.tables import Column
+from etcdtui.model.views.column_choice import ColumnChoice
+from etcdtui.model.views.tables import Column
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span

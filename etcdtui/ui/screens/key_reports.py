@@ -10,12 +10,12 @@ from textual.binding import Binding
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import KeyEvent, KeyEvents
-from etcdtui.model.keys import Writes
-from etcdtui.model.kubernetes_objects import last_write
+from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.views.key_tree import Writes
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.purge.actions import PURGE
-from etcdtui.runtime.keys import KeyReader, Space, count_writes
+from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Span

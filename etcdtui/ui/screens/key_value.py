@@ -13,11 +13,11 @@ from textual.widgets import TextArea
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.stored_values import StoredValue, compare, describe
 from etcdtui.model.text import duration, sanitize, si_bytes
+from etcdtui.model.views.stored_values import StoredValue, compare, describe
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
-from etcdtui.runtime.keys import KeyReader, was_compacted
+from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Line, Span
 from etcdtui.ui.threads import run

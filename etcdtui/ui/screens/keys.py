@@ -15,13 +15,13 @@ from textual.timer import Timer
 from etcdtui.errors import EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.values import prefix_end, prefix_range
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.keys import Entry, Size, ordered, parent_of
-from etcdtui.model.tables import Cell
-from etcdtui.model.tables import Sheet as Table
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
+from etcdtui.model.views.key_tree import Entry, Size, ordered, parent_of
+from etcdtui.model.views.tables import Cell
+from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys import kubernetes_warning, plan_delete, to_bytes, to_text
-from etcdtui.runtime.keys import ROWS, Found, KeyReader, was_compacted
+from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.render import Slot
 from etcdtui.ui.screens.list_sheet import ListSheet

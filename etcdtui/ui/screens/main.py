@@ -16,18 +16,18 @@ from textual.widget import Widget
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Event
-from etcdtui.model.tables import Column, ColumnLayout, Sheet
 from etcdtui.model.topology import moved
+from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui import render
 from etcdtui.ui.headline import Headline, headline
 from etcdtui.ui.render import Slot, all_column_slots, fit
 from etcdtui.ui.spans import Line, Span, rule, width_of
-from etcdtui.ui.terminal import PartialCompositor
+from etcdtui.ui.textual_patches.terminal import PartialCompositor
 from etcdtui.ui.tour import tour
 from etcdtui.ui.widgets import Grid, Lines, Timeline
 
 if TYPE_CHECKING:
-    from etcdtui.model.choice import ColumnChoice
+    from etcdtui.model.views.column_choice import ColumnChoice
     from etcdtui.ui.filter import FilterField
 
 PANES = ("endpoints", "members", "timeline")
@@ -169,7 +169,7 @@ class MainScreen(Screen[None]):
         columns, sheet = render.status_sheet(snapshot)
         visible = columns
         if self.choice is not None:
-            from etcdtui.model.choice import chosen, sort_rows
+            from etcdtui.model.views.column_choice import chosen, sort_rows
 
             sheet = sort_rows(snapshot, sheet, columns, self.choice.sort)
             visible = chosen(columns, replace(self.choice, keys=()) if self._wide else self.choice)

@@ -18,8 +18,8 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.quorum import loss_sentence
 from etcdtui.model.space import space_of
-from etcdtui.model.tables import STATUS_COLUMNS
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.tables import STATUS_COLUMNS
 from etcdtui.ui.finding_lines import finding_lines
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.about_member import AboutMember

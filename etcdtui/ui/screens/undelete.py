@@ -11,17 +11,17 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.tables import Cell
-from etcdtui.model.tables import Sheet as Table
 from etcdtui.model.text import has_words, plural, sanitize, si_bytes
+from etcdtui.model.views.tables import Cell
+from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.undelete.compare import Source, differences
 from etcdtui.ops.undelete.deletions import Deletion, format_time
 from etcdtui.ops.undelete.plan import discard, prepare
 from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
-from etcdtui.runtime.keys import was_compacted
-from etcdtui.runtime.moments import LAST, ClusterMoment, open_source, suggestions
+from etcdtui.runtime.keys.browser import was_compacted
+from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, open_source, suggestions
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.filter import FilterField
 from etcdtui.ui.render import Slot

@@ -9,8 +9,8 @@ from pathlib import Path
 
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
-from tests.support.patience import scaled_timeout
 from tests.support.releases import DEBIAN
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import release
 
 KINDS = ("systemd", "unit", "static", "process")

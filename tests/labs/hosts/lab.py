@@ -15,7 +15,7 @@ from pathlib import Path
 from tests.labs.hosts.base import build
 from tests.labs.hosts.machines import RUN, Machine, Nic, sh
 from tests.support.account import environment
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 OUTER, INNER = "etl0", "etl1"
 GATEWAY = "10.213.0.1/24"

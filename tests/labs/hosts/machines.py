@@ -16,7 +16,7 @@ from pathlib import Path
 
 from tests.labs.hosts import old_tools
 from tests.labs.hosts.base import BASE, CACHE, releases
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 LAB = os.environ.get("HOSTS_LAB", "etl")
 """The lab's name. A second concurrent lab needs a different name and its own network namespace."""

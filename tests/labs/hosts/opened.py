@@ -19,7 +19,7 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.lab import Lab
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 class Answers:

@@ -37,7 +37,7 @@ from etcdtui.runtime.session import Session
 from tests.cli.command import Cli
 from tests.runtime.watch import Watch, settled
 from tests.support.kube import CHECKOUT, Place, wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 POLL_TIMEOUT = 4.0
 """Poll timeout in seconds. It is generous because the pods of several tests start on the same two cores."""

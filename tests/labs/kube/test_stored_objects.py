@@ -10,8 +10,8 @@ import yaml
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.kubernetes_objects import decode
-from etcdtui.model.stored_values import describe
+from etcdtui.model.kubernetes.objects import decode
+from etcdtui.model.views.stored_values import describe
 from tests.labs.kube import settings
 from tests.support.kube import Place
 

@@ -18,7 +18,7 @@ import pytest
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 DAY = 86_400.0
 NOW = 1_790_000_000.0

@@ -23,7 +23,7 @@ from tests.cli.command import Cli
 from tests.cli.conftest import cli
 from tests.ops.backups.conftest import SavedMember, names, save
 from tests.support.object_storage import BUCKET, SECRET, ObjectStorage
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 __all__ = ["cli"]
 

@@ -18,7 +18,7 @@ import pytest
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
 

@@ -18,7 +18,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.etcd import etcdctl
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 HOLDER = """
 import sys, time

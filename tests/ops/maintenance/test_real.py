@@ -27,8 +27,8 @@ from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
 from tests.support.etcd import freeze, raise_alarm
-from tests.support.patience import scaled_timeout
 from tests.support.releases import DEBIAN
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.writer import Writer
 

@@ -22,7 +22,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import demo, healthy, wait_healthy, wait_until
 from tests.support.consoles import console, cut_off, do, done, leads, members, prepare, ready
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import BOTH, CURRENT, etcd
 from tests.support.writer import ELECTIONS, Tally, Writer
 

@@ -26,7 +26,7 @@ from tests.model.test_membership import seen
 from tests.ops.engine.test_data_checks import EMPTY, Disks, full
 from tests.ops.members.test_checks import with_node
 from tests.ops.random_worlds import peer
-from tests.ops.recovery.test_together_plans import TogetherProvider
+from tests.ops.recovery.test_orchestrated_plans import TogetherProvider
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, OrchestratedProvider, PlanningProvider
 

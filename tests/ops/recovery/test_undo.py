@@ -15,7 +15,7 @@ from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.recovery import rest, undo
+from etcdtui.ops.recovery import resume_guards, undo
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.data_dir import StoredData
 from tests.model.test_membership import seen
@@ -24,7 +24,7 @@ from tests.ops.engine.test_resume_steps import left
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
 from tests.providers.local.support import wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 UP, DOWN = seen(3), seen(3, down=(1, 2, 3))
 NOW = max(status.revision for status in UP.answers)
@@ -255,5 +255,5 @@ def test_resume_is_guarded_only_if_a_quorum_has_accepted_writes(
     interrupted = left("d--", *archives, clusters=(CLUSTER,))
     interrupted = replace(interrupted, entry=replace(interrupted.entry, began_at=(5, 10)))
     plan = Plan("p2", "test", "finish: test", "lab", CLUSTER, tuple(archives[1:]))
-    found = rest.guarded(plan, interrupted, Disks(**held))
+    found = resume_guards.guarded(plan, interrupted, Disks(**held))
     assert [guard.name for guard in found.steps[0].guards] == ["old-cluster-unused"] * guarded

@@ -17,8 +17,8 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.rolling.test_plans import verbs
 from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy, wait_until
 from tests.support.etcd import freeze
-from tests.support.patience import scaled_timeout
 from tests.support.provider import DirectContext
+from tests.support.timeouts import scaled_timeout
 from tests.support.writer import ELECTIONS, Writer
 
 

@@ -25,8 +25,8 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.rolling.test_real import context_of
 from tests.providers.local.support import QUICK, demo, wait_healthy, wait_until
 from tests.support.etcd import running
-from tests.support.patience import scaled_timeout
 from tests.support.provider import DirectContext, ProcProvider
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd, release
 from tests.support.writer import ELECTIONS, Writer
 

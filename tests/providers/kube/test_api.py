@@ -17,8 +17,8 @@ from etcdtui.errors import OutcomeUnknown, ProviderError
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
-from etcdtui.providers.patience import extended_timeouts
-from tests.support.patience import scaled_timeout
+from etcdtui.providers.timeouts import extended_timeouts
+from tests.support.timeouts import scaled_timeout
 
 
 class Forgetful(BaseHTTPRequestHandler):

@@ -12,12 +12,12 @@ import yaml
 from etcdtui.errors import NotOffered
 from etcdtui.providers.kube.statefulset import data_dir
 from etcdtui.providers.kube.statefulset.helper_pod import failure_reason, helper_pod, is_running, pvc_of
-from etcdtui.providers.kube.statefulset.picture import read_set
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
 from etcdtui.providers.kube.statefulset.selectors import matches
+from etcdtui.providers.kube.statefulset.spec import read_set
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from tests.support.kube import MANIFESTS
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 FILE = "name: etcd-1\ndata-dir: /var/lib/etcd/data\n"
 

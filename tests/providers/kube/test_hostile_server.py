@@ -21,8 +21,8 @@ from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.kube.statefulset.reader import PodWatch
 from tests.support.https import serving
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
+from tests.support.timeouts import scaled_timeout
 
 
 @dataclass

@@ -10,7 +10,7 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NotOffered
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.joining import change_settings, value_of
-from etcdtui.providers.kube.statefulset.picture import read_set
+from etcdtui.providers.kube.statefulset.spec import read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from tests.providers.kube.test_resources import manifest
 

@@ -26,8 +26,8 @@ from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from tests.support.https import serving
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
+from tests.support.timeouts import scaled_timeout
 
 
 def kubeconfig(file: Path, name: str, user: dict[str, Any] | None = None, **context: str) -> Path:

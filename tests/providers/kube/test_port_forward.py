@@ -13,7 +13,7 @@ from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 class Silent:

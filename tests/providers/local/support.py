@@ -16,7 +16,7 @@ from etcdtui.model.cluster import Node
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.support.etcd import etcdctl as run_etcdctl
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT, etcd
 
 QUICK = ("--heartbeat-interval=50", "--election-timeout=500")

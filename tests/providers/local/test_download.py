@@ -18,7 +18,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.providers.local import download
 from etcdtui.providers.local.binaries import find_etcd
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd, release
 
 NAME = f"etcd-v{download.RELEASE}-linux-amd64"

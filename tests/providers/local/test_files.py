@@ -15,7 +15,7 @@ from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import find_etcd
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
 from etcdtui.providers.local.ports import free_ports, port_range
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import binaries, etcd
 
 

@@ -34,7 +34,7 @@ from tests.providers.local.support import (
     wait_healthy,
     wait_until,
 )
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO, etcd, release
 
 EXIT_TIMEOUT = 30.0

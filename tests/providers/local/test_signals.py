@@ -17,7 +17,7 @@ import pytest
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from tests.providers.local.support import QUICK, left_over, node, pids, wait_until
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 SCRIPT = """
 import sys, time

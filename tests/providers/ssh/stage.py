@@ -26,8 +26,8 @@ from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
 from tests.support.consoles import bring_up
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import release
 
 VERSION = release()

@@ -21,7 +21,7 @@ from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import ADDRESSES, VERSION, Stage, run_to_its_end
 from tests.support.consoles import cut_off, do, done, ready
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd as etcd_binary
 
 

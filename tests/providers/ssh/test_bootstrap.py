@@ -54,8 +54,8 @@ from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import VERSION, Stage, run_to_its_end
 from tests.support.consoles import bring_up, ready
 from tests.support.etcd import running
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd as etcd_binary
 
 

@@ -28,8 +28,8 @@ from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 from tests.labs.hosts import slow
-from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
+from tests.support.timeouts import scaled_timeout
 
 SECRET = f"correct horse {os.getpid()}"  # unique, because `ps` also lists other test runs
 SUDO = """\

@@ -14,7 +14,7 @@ from etcdtui.providers.ssh.host.config_file import changed_file, regenerate_conf
 from etcdtui.providers.ssh.host.flags import read_environment_file
 from etcdtui.providers.ssh.host.settings import changed_environment
 from tests.support.etcd import free_ports
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 
 NAMES = ("name", "data-dir", "initial-cluster", "initial-cluster-state", "discovery-srv", "wal-dir")

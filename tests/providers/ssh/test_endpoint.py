@@ -32,15 +32,15 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.metrics import parse
 from etcdtui.providers.factory import open_provider
-from etcdtui.providers.ssh.connection.done import CommandResult
+from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, free_ports, make_cluster, raise_alarm, running
-from tests.support.patience import scaled_timeout
 from tests.support.pki import make_pki
 from tests.support.sshd import Sshd, keygen, sshds
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO, release
 from tests.support.tools import etcd as etcd_binary
 

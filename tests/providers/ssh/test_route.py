@@ -14,7 +14,7 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.providers.ssh.connection.hop import HostSpec, parse_host
 from etcdtui.providers.ssh.connection.route import Route
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
 CONFIG = """\

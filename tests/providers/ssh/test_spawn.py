@@ -8,7 +8,7 @@ from pathlib import Path
 import psutil
 
 from etcdtui.providers.ssh.host.service import _SPAWN
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 
 def test_starting_a_running_process_again_keeps_its_pid(tmp_path: Path) -> None:

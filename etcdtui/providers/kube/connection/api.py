@@ -26,7 +26,7 @@ from etcdtui.providers.kube.connection.transport import (
     connection_pools,
     reason_of,
 )
-from etcdtui.providers.patience import effective_timeout
+from etcdtui.providers.timeouts import effective_timeout
 
 TIMEOUT = 5.0
 """Timeout for read requests, in seconds. `effective_timeout` can extend it."""

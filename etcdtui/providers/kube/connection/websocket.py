@@ -19,7 +19,7 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, Attempts, retry_after
 from etcdtui.providers.kube.connection.transport import connected_socket, connection_errors, reason_of
-from etcdtui.providers.patience import effective_timeout
+from etcdtui.providers.timeouts import effective_timeout
 
 CONNECT_TIMEOUT = 5.0
 """Timeout in seconds for opening a websocket."""

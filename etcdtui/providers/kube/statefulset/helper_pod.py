@@ -27,7 +27,6 @@ from etcdtui.providers.kube.connection.websocket import (
     run_until,
 )
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
-from etcdtui.providers.kube.statefulset.picture import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
@@ -35,6 +34,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, command_of, container_of
+from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from etcdtui.providers.sole_member import READY, flags_alone
 

@@ -18,7 +18,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH
-from etcdtui.providers.kube.statefulset.picture import EtcdSet
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
@@ -31,6 +30,7 @@ from etcdtui.providers.kube.statefulset.resources import (
     starts_etcd,
 )
 from etcdtui.providers.kube.statefulset.scripts import Files, joins_by_script, member_scripts
+from etcdtui.providers.kube.statefulset.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]

@@ -16,7 +16,6 @@ from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
-from etcdtui.providers.kube.statefulset.picture import DATA_DIR, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.provider_base import (
     POD_TERMINATION_GRACE,
     KubeProviderBase,
@@ -29,6 +28,7 @@ from etcdtui.providers.kube.statefulset.resources import (
     environment,
     mentions_etcd,
 )
+from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.orchestrated import RECOVER_HINT
 

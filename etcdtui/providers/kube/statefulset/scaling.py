@@ -20,7 +20,6 @@ from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.findings import DATA_LOST_MESSAGES
 from etcdtui.providers.kube.statefulset.joining import Joining
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
-from etcdtui.providers.kube.statefulset.picture import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
@@ -28,6 +27,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import config_value_of
+from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
 

@@ -12,8 +12,8 @@ from typing import Any, ClassVar
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
-from etcdtui.providers.kube.statefulset.picture import EtcdSet
 from etcdtui.providers.kube.statefulset.resources import POD, config_value_of, startup_signature
+from etcdtui.providers.kube.statefulset.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.volumes import loss_with_pod
 
 Json = Mapping[str, Any]

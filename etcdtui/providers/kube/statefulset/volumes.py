@@ -9,13 +9,13 @@ from typing import Any
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.text import sanitize
-from etcdtui.providers.kube.statefulset.picture import EtcdSet
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     Mount,
     config_value_of,
     options,
 )
+from etcdtui.providers.kube.statefulset.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
-from etcdtui.providers.ssh.connection.done import CommandResult, last_line
+from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts
 
 if TYPE_CHECKING:

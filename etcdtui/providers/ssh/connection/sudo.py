@@ -17,8 +17,8 @@ from etcdtui.model.text import sanitize
 if TYPE_CHECKING:
     import paramiko
 
-    from etcdtui.providers.ssh.connection.done import CommandResult
     from etcdtui.providers.ssh.connection.hop import Hop
+    from etcdtui.providers.ssh.connection.result import CommandResult
     from etcdtui.providers.ssh.connection.secrets import Secrets
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import si_bytes
-from etcdtui.providers.ssh.connection.done import CommandResult
+from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host

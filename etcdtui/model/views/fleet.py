@@ -11,8 +11,8 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.quorum import quorum_status
-from etcdtui.model.tables import Cell, ColumnLayout, Sheet
 from etcdtui.model.text import has_words, sanitize, si_bytes
+from etcdtui.model.views.tables import Cell, ColumnLayout, Sheet
 
 
 class Condition(StrEnum):

@@ -11,7 +11,7 @@ from concurrent.futures import Executor, Future
 from typing import NamedTuple, Protocol
 
 from etcdtui.etcd.values import KeyPage
-from etcdtui.runtime.key_names import KeyNames, Sizes, common
+from etcdtui.runtime.keys.page_bounds import KeyNames, Sizes, common
 
 SHORT_RANGE_KEYS = 2000
 """Target number of keys in a short range."""

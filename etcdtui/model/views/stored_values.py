@@ -6,7 +6,7 @@ import difflib
 import json
 from typing import NamedTuple
 
-from etcdtui.model.kubernetes_objects import ENVELOPE, KubernetesObject, decode, encryption, yaml_lines
+from etcdtui.model.kubernetes.objects import ENVELOPE, KubernetesObject, decode, encryption, yaml_lines
 from etcdtui.model.untrusted import read_json
 from etcdtui.model.wire import readable
 

@@ -20,12 +20,12 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Watch, prefix_end, prefix_range
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.keys import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
-from etcdtui.model.kubernetes_objects import last_write
+from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
-from etcdtui.runtime.key_cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, is_before
-from etcdtui.runtime.key_names import Sizes
+from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
+from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, is_before
+from etcdtui.runtime.keys.page_bounds import Sizes
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from etcdtui.config.profiles import UiSettings
-    from etcdtui.model.choice import ColumnChoice
+    from etcdtui.model.views.column_choice import ColumnChoice
 
 
 def _file() -> Path:
@@ -29,7 +29,7 @@ def remembered(settings: UiSettings) -> ColumnChoice | None:
     if not keys and not sort:
         return None
     # Imported late, because this function runs before the first frame.
-    from etcdtui.model.choice import ColumnChoice, is_column
+    from etcdtui.model.views.column_choice import ColumnChoice, is_column
 
     listed = keys if isinstance(keys, list | tuple) else ()
     known = tuple(key for key in listed if isinstance(key, str) and is_column(key))

@@ -21,7 +21,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import format_time
 from etcdtui.runtime.history import History, history_file
-from etcdtui.runtime.keys import KeyReader, was_compacted
+from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 
 if TYPE_CHECKING:
     from etcdtui.etcd.storage.snapshot_file import SnapshotFile

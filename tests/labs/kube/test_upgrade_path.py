@@ -8,8 +8,8 @@ import pytest
 
 from tests.labs.kube.support import console_on
 from tests.support.kube import Place
-from tests.support.ladder import assert_no_writes_lost, follow_upgrade_path
 from tests.support.releases import DEBIAN
+from tests.support.upgrade_path import assert_no_writes_lost, follow_upgrade_path
 from tests.support.writer import Writer
 
 pytestmark = [

@@ -19,8 +19,8 @@ from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.route import Route
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from tests.support.patience import scaled_timeout
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
+from tests.support.timeouts import scaled_timeout
 
 SEEDS = int(os.environ.get("ETCDTUI_SSH_SEEDS", "12"))
 WAIT = 30.0

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.patience import LATEST, WORK, CpuSlowdown
+from tests.support.timeouts import LATEST, WORK, CpuSlowdown
 
 CROWDED = """
 import os, subprocess, sys, time
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 
 os.getloadavg = lambda: (0, 0, 0)
 os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])

@@ -1,7 +1,7 @@
 """Decodes the objects that the Kubernetes API server stores in etcd, and shows them as YAML.
 
 A built-in object is a protobuf message in an envelope that begins with ``k8s`` and a zero byte. A custom
-resource is JSON or CBOR. ``kubernetes_schema.txt`` has the field names of every built-in kind
+resource is JSON or CBOR. ``schema.txt`` has the field names of every built-in kind
 (`tests/support/kubernetes_schema.py` generates it). A field that is not in the schema appears by its number.
 """
 
@@ -409,7 +409,7 @@ def _json(raw: bytes) -> Any:
 @cache
 def _schema() -> Mapping[str, str]:
     """Return the schema line of each message."""
-    text = (get_data("etcdtui.model", "kubernetes_schema.txt") or b"").decode()
+    text = (get_data("etcdtui.model.kubernetes", "schema.txt") or b"").decode()
     lines = dict(line.split(": ", 1) for line in text.splitlines())
     return {**lines, "meta.PartialObject": "metadata 1 meta.ObjectMeta"}
 

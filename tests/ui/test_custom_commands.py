@@ -14,7 +14,7 @@ import pytest
 
 from etcdtui.config.profiles import OwnCommand, UiSettings
 from etcdtui.errors import UsageError
-from etcdtui.ui.own_commands import expand, placeholder_values
+from etcdtui.ui.custom_commands import expand, placeholder_values
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import IDS, ScriptedSession, healthy
 from tests.ui.terminal import Terminal

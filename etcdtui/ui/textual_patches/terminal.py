@@ -31,8 +31,8 @@ from textual.drivers.linux_driver import LinuxDriver
 
 from etcdtui.paths import discard_unwritable
 from etcdtui.runtime.console_signals import on_forced_exit
-from etcdtui.ui.frame import Frame
-from etcdtui.ui.keyboard import ASK_BACKGROUND, KeyParser
+from etcdtui.ui.textual_patches.frame import Frame
+from etcdtui.ui.textual_patches.keyboard import ASK_BACKGROUND, KeyParser
 
 # The driver creates its own parser, so the class has to be replaced in its module.
 linux_driver.XTermParser = KeyParser  # type: ignore[attr-defined]

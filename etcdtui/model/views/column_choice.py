@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.tables import NODE_COLUMN_PREFIX, STATUS_COLUMNS, Column, Json, Sheet
+from etcdtui.model.views.tables import NODE_COLUMN_PREFIX, STATUS_COLUMNS, Column, Json, Sheet
 
 STATUS_COLUMN_KEYS = frozenset(column.key for column in STATUS_COLUMNS)
 """The keys of the columns that every cluster has. Node column keys start with `NODE_COLUMN_PREFIX`."""

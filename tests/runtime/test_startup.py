@@ -10,7 +10,7 @@ from etcdtui import paths
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.store import PlanStore, StepStatus
 from etcdtui.providers.factory import OpenCluster
-from etcdtui.runtime.preparing import prepare
+from etcdtui.runtime.startup import prepare
 from tests.ops.worlds import PlanningProvider
 
 

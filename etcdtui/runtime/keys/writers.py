@@ -11,7 +11,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.runtime.keys import reports
+from etcdtui.runtime.keys.browser import reports
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from etcdtui.runtime.session import Session
 from tests.support.consoles import do, done
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import release
 from tests.support.writer import ELECTIONS, Writer
 

@@ -10,17 +10,17 @@ from typing import Any
 
 import pytest
 
-from etcdtui.model.choice import ColumnChoice
 from etcdtui.model.events import Event, Severity
+from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ui import leaving, widgets
+from etcdtui.ui import widgets
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.screens import action, audit, charts, columns, commands, help, main, prompts, reports
+from etcdtui.ui.screens import action, audit, charts, columns, commands, help, main, prompts, quit, reports
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Timeline
-from tests.support.patience import scaled_timeout
+from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
 
@@ -75,7 +75,7 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     ),
     action.DismissPanel: (lambda: action.DismissPanel(FOUND[0]), lambda _: None),
     action.InterruptedScreen: (lambda: action.InterruptedScreen(FOUND), lambda _: None),
-    leaving.LeavePanel: (lambda: leaving.LeavePanel([]), lambda _: None),
+    quit.LeavePanel: (lambda: quit.LeavePanel([]), lambda _: None),
 }
 """For each panel class: a factory, and a function that delivers a late result to the panel."""
 

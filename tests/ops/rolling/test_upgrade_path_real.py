@@ -8,7 +8,7 @@ import pytest
 
 from tests.providers.local.support import demo, wait_healthy
 from tests.support.consoles import console, ready
-from tests.support.ladder import assert_no_writes_lost, follow_upgrade_path
+from tests.support.upgrade_path import assert_no_writes_lost, follow_upgrade_path
 from tests.support.writer import Writer
 
 

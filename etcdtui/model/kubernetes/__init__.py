@@ -1,0 +1,1 @@
+"""Kubernetes objects as the API server stores them in etcd: their keys and their encodings."""

@@ -1,0 +1,1 @@
+"""Replacements for Textual's driver, input parser and compositor. They depend on Textual's private names."""
