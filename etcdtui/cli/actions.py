@@ -10,18 +10,20 @@ import re
 import signal
 import sys
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.action_arguments import options
+from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.printing import confirm, print_error, table
 from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
-from etcdtui.config.profiles import DEMO
+from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Verdict
@@ -40,8 +42,6 @@ def act(args: argparse.Namespace) -> int:
         return bootstrap.wizard(args)
     given, config = options(args), read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.each_action import act_on_each
-
         return act_on_each(profiles, args, given)
     with opened(args, config, read_only=False) as (session, timeout):
         plan = prepared(session, timeout, args, given)
@@ -278,3 +278,38 @@ def _object(interrupted: InterruptedPlan) -> dict[str, object]:
         "why": interrupted.why,
         "steps": [{"title": step.title, "state": str(state.mark)} for step, state in steps],
     }
+
+
+_STEP_END_WAIT = 86_400.0
+"""Seconds to wait for the current step to finish after a signal. A second signal stops immediately."""
+
+
+def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: dict[str, Any]) -> int:
+    """Plan and run an action on each cluster, and return the most severe exit code. Raises UsageError.
+
+    Args:
+        given: the action's options.
+    """
+    if args.save or args.override:
+        raise UsageError("--save and --override work only with one cluster", "specify a single profile")
+    if not (args.yes or args.dry_run):
+        raise UsageError("cannot ask for confirmation with several clusters", "use --yes or --dry-run")
+    stop = Stop(_STEP_END_WAIT)
+    return run_on_each(profiles, args, partial(_reply, args, given, stop), read_only=False, stop=stop)
+
+
+def _reply(
+    args: argparse.Namespace, given: dict[str, Any], stop: Stop, session: Session, timeout: float
+) -> Reply:
+    plan = prepared(session, timeout, args, given)
+    if args.dry_run:
+        refused = [verdict.reason for verdict in session.verdicts(plan) if not verdict.ok]
+        text = f"refused: {'; '.join(refused)}" if refused else f"would {plan.title}"
+        return Reply(
+            exit_codes.REFUSED if refused else 0, text, {"steps": [step.title for step in plan.steps]}
+        )
+    result = session.execute(plan, cancel=stop)
+    code = exit_codes.OF_OUTCOME[result.outcome]
+    details = {"outcome": result.outcome.value, "steps": len(plan.steps), "steps_done": result.steps_done}
+    text = "done" if result.outcome is Outcome.DONE else result.outcome.value
+    return Reply(code, f"{text}: {result.message}", details)

@@ -98,7 +98,8 @@ class Report:
             ],
             "not_checked": [{"check": f.check, "message": f.message} for f in self._unchecked],
             "events": [
-                {"time": _format_utc(e.wall_time), "severity": e.severity.value, "kind": e.kind, "text": e.text}
+                {"time": _format_utc(e.wall_time), "severity": e.severity.value, "kind": e.kind,
+                 "text": e.text}
                 for e in self._events
             ],
             "metrics": self._charts,

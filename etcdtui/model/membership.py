@@ -197,7 +197,8 @@ def predict_promote(snapshot: ClusterState, member_id: int) -> Prediction:
             if leader_index is None
             else f"is at index {learner_index} of {leader_index}"
         )
-        text = f"{sanitize(member.label)} {progress}; etcd requires {LEARNER_READY_RATIO:.0%} of the leader's log"
+        required = f"{LEARNER_READY_RATIO:.0%} of the leader's log"
+        text = f"{sanitize(member.label)} {progress}; etcd requires {required}"
         return Prediction(
             True, NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync"
         )

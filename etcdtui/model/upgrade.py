@@ -207,8 +207,8 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
         return Gate(
             False,
             f"etcd {high.minor} does not support a downgrade to {target}: every member runs it, the cluster "
-            f"version has changed, and only {MIN_DOWNGRADE_TO_34} and newer start on such data; a snapshot saved "
-            "before the upgrade can be restored into a new cluster",
+            f"version has changed, and only {MIN_DOWNGRADE_TO_34} and newer start on such data; "
+            "a snapshot saved before the upgrade can be restored into a new cluster",
             hard=True,
         )
     if low.minor != high.minor:

@@ -1,7 +1,8 @@
 """Turns one member's data into a single-member cluster without losing any of its writes.
 
-``--force-new-cluster`` on the data alone is not enough; see `force_new_cluster_is_safe`. So etcd first applies the
-remaining WAL entries to the database, unreachable for clients. The database is then restored like a snapshot.
+``--force-new-cluster`` on the data alone is not enough; see `force_new_cluster_is_safe`. So etcd first
+applies the remaining WAL entries to the database, unreachable for clients. The database is then restored like
+a snapshot.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Records a day of cluster snapshots, events and metrics in an SQLite file that consoles share.
 
-A snapshot is stored when it differs visibly from the previous one, and otherwise every `UNCHANGED_RECORD_INTERVAL` seconds.
-Several consoles may write to the file, and duplicate records are skipped.
+A snapshot is stored when it differs visibly from the previous one, and otherwise every
+`UNCHANGED_RECORD_INTERVAL` seconds. Several consoles may write to the file. Duplicates are skipped.
 """
 
 from __future__ import annotations

@@ -43,14 +43,15 @@ from etcdtui.model.cluster import (
 from etcdtui.model.topology import join_rows, mark_unreachable
 from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Watching
 from etcdtui.runtime import cross_checks
-from etcdtui.runtime.cpu_starvation import CpuStarvation, cpu_wait_seconds
 from etcdtui.runtime.readings import (
     PROXY_HIDES_MEMBERS,
+    CpuStarvation,
     PollerState,
     alarms_in,
     answered,
     applied_last,
     before_3_4,
+    cpu_wait_seconds,
     current_revision,
     is_proxy_list,
     lost,

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
+from textual.app import App
 from textual.events import Event as InputEvent
 from textual.events import Key
 
 from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize
+from etcdtui.paths import replace_file, state_dir
 from etcdtui.ui.console import Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
@@ -428,8 +432,6 @@ class AppActions(Console):
 
     def action_save_screen(self) -> None:
         """Save a screenshot."""
-        from etcdtui.ui.screenshot import save
-
         try:
             file = save(self, self.session.profile)
         except OSError as error:
@@ -442,3 +444,20 @@ def _title(action_id: str) -> str:
     from etcdtui.ops.registry import ACTIONS
 
     return next(action.title for action in ACTIONS if action.id == action_id)
+
+
+def screen_text(app: App[Any]) -> str:
+    """Return the screen as plain text, including open panels."""
+    strips = app.screen._compositor.render_strips(app.size)
+    return "\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips)
+
+
+def save(app: App[Any], name: str) -> Path:
+    """Save the screen as SVG and as text, and return the path of the SVG file. Raises OSError."""
+    folder = state_dir() / "screenshots"
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    safe = "".join(char if char.isalnum() or char in "-_." else "_" for char in name)[:60]
+    file = folder / f"{safe}-{time.strftime('%Y%m%d-%H%M%S')}.svg"
+    replace_file(file, app.export_screenshot(title=f"etcdtui {name}"), durable=False)
+    replace_file(file.with_suffix(".txt"), screen_text(app) + "\n", durable=False)
+    return file

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -10,6 +10,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
+from etcdtui.ui.spans import Line, Span
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Finding
@@ -118,3 +119,24 @@ def _describe_rows(rows: Sequence[EndpointRow], state: str) -> str:
     few = len(rows) <= MAX_NAMES
     names = ", ".join(sanitize(row.name, 24) for row in rows) if few else f"{len(rows)} members"
     return f"{names} {'is' if len(rows) == 1 else 'are'} {state}"
+
+
+KILL, START = "kill-node", "start-node"
+
+
+def tour(snapshot: ClusterState, selected: EndpointRow | None, key_of: Callable[[str], str]) -> Line:
+    """Return the next hint; empty if there is no leader or the kill and start actions have no keys.
+
+    Args:
+        key_of: returns the key of an action by its ID, or a fallback key if the action has none.
+    """
+    leader, other = snapshot.leader_row, key_of("")
+    if leader is None or other in (key_of(KILL), key_of(START)):
+        return ()
+    kill, start = (
+        Span(key_of(KILL), "key", f"app.perform('{KILL}','{leader.key}')"),
+        Span(key_of(START), "key"),
+    )
+    if selected is not None and selected.key == leader.key:
+        return (kill, Span(" kills the leader, "), start, Span(" starts it again"))
+    return (Span("select the leader: "), kill, Span(" kills it, "), start, Span(" starts it again"))

@@ -6,12 +6,106 @@ import threading
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from textual.app import ComposeResult
+from textual.binding import Binding
+from textual.widgets import Input
+
+from etcdtui.model.text import sanitize
+from etcdtui.ui.listing import Entry
+from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import post
 
 if TYPE_CHECKING:
     from textual.app import App
 
     from etcdtui.ui.screens.panel import Panel
+
+
+class SecretPanel(Panel[str]):
+    """Prompts for a password or passphrase."""
+
+    GUARDED = True
+    ESCAPABLE = False
+
+    def __init__(self, prompt: str) -> None:
+        note = (Span("Kept in memory until the console exits.", "dim"),)
+        super().__init__(
+            "Password required", "Enter: submit · Esc: cancel", [(Span(sanitize(prompt)),), note]
+        )
+
+    def extra(self) -> ComposeResult:
+        """Yield the password field. Its value is not displayed or stored."""
+        field = Input(password=True, compact=True)
+        field.cursor_blink = False
+        yield field
+
+    def on_mount(self) -> None:
+        """Focus the input field."""
+        self.query_one(Input).focus()
+
+    def on_input_submitted(self, event: Input.Submitted) -> None:
+        """Submit the value."""
+        event.stop()
+        self.dismiss(event.value)
+
+
+class HostKeyPanel(Panel[bool]):
+    """Asks the operator to confirm an unknown SSH host key. Only `y` accepts it."""
+
+    GUARDED = True
+    ESCAPABLE = False
+    BINDINGS = [  # noqa: RUF012
+        Binding("y", "accept", "accept", show=False),
+        Binding("n", "close", "refuse", show=False),
+    ]
+
+    def __init__(self, host: str, fingerprint: str) -> None:
+        lines = [
+            (Span("Host: "), Span(sanitize(host), "strong")),
+            (Span(sanitize(fingerprint), "strong"),),
+            (Span("Verify this fingerprint with the host's administrator before accepting it.", "warn"),),
+        ]
+        super().__init__("Unknown host key", "y: accept and add to known_hosts · n, Esc: reject", lines)
+
+    def action_accept(self) -> None:
+        """Accept the key."""
+        self.dismiss(True)
+
+
+class ChoicePanel(Panel[int]):
+    """Shows a list of choices. The result is the index of the selected choice, or None.
+
+    Args:
+        choices: (name, description) pairs.
+    """
+
+    GUARDED = True
+    ESCAPABLE = False
+    BINDINGS = [  # noqa: RUF012
+        Binding("tab", "line(1)", show=False),
+        Binding("shift+tab", "line(-1)", show=False),
+    ]
+
+    def __init__(self, title: str, choices: Sequence[tuple[str, str]]) -> None:
+        super().__init__(sanitize(title), "jk: select · Enter: open · /: filter · Esc: cancel")
+        self._choices = tuple((sanitize(name, 120), sanitize(words, 200)) for name, words in choices)
+
+    def on_mount(self) -> None:
+        """Show the choices."""
+        width = max(len(name) for name, _ in self._choices)
+        self.offer(
+            [
+                Entry(((Span(f"{name:<{width}}", "strong"), Span(f"  {words}")),), str(index))
+                for index, (name, words) in enumerate(self._choices)
+            ]
+        )
+
+    def action_take(self) -> None:
+        """Dismiss the panel with the index of the selected choice."""
+        if self.selected:
+            self.dismiss(int(self.selected))
+
 
 T = TypeVar("T")
 
@@ -39,18 +133,12 @@ class ConsolePrompter:
             self._answered.set()
 
     def ask_secret(self, prompt: str) -> str | None:
-        from etcdtui.ui.screens.prompts import SecretPanel
-
         return self._ask(lambda: SecretPanel(prompt))
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
-        from etcdtui.ui.screens.prompts import HostKeyPanel
-
         return bool(self._ask(lambda: HostKeyPanel(host, fingerprint)))
 
     def choose(self, title: str, choices: Sequence[tuple[str, str]]) -> int | None:
-        from etcdtui.ui.screens.prompts import ChoicePanel
-
         return self._ask(lambda: ChoicePanel(title, choices))
 
     def leave(self) -> None:

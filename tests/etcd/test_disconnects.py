@@ -17,7 +17,7 @@ from etcdtui.errors import DeadlineExceeded, EtcdError, Refused, Unreachable
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
-from etcdtui.etcd.rpc.idle_connection import WATCHER
+from etcdtui.etcd.rpc.disconnects import WATCHER
 from etcdtui.providers.local.ports import port_of
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until

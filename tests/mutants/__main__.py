@@ -33,7 +33,7 @@ MODULES = (
     "model.quorum", "model.membership", "ops.members.checks", "ops.members.executors", "ops.engine.guards",
     "ops.engine.data_checks", "ops.engine.lock", "ops.engine.lock_owner", "ops.engine.node_lock",
     "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log", "ops.engine.resume",
-    "ops.engine.one_plan", "ops.engine.last_seen", "ops.start_all", "ops.rolling.checks",
+    "ops.engine.last_seen", "ops.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
     "ops.recovery.steps", "ops.recovery.undo", "ops.backups.lineage", "ops.recovery.disk_space",
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",

@@ -14,9 +14,9 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ui import widgets
+from etcdtui.ui import prompter, widgets
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.screens import action, audit, charts, columns, commands, help, main, prompts, quit, reports
+from etcdtui.ui.screens import action, audit, charts, columns, commands, help, main, quit, reports
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Timeline
@@ -34,9 +34,9 @@ def nothing() -> None:
 
 Late = Callable[[Any], object]
 LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
-    prompts.SecretPanel: (lambda: prompts.SecretPanel("Password"), lambda _: None),
-    prompts.HostKeyPanel: (lambda: prompts.HostKeyPanel("n1", "SHA256:x"), lambda _: None),
-    prompts.ChoicePanel: (lambda: prompts.ChoicePanel("Which", [("a", "b")]), lambda _: None),
+    prompter.SecretPanel: (lambda: prompter.SecretPanel("Password"), lambda _: None),
+    prompter.HostKeyPanel: (lambda: prompter.HostKeyPanel("n1", "SHA256:x"), lambda _: None),
+    prompter.ChoicePanel: (lambda: prompter.ChoicePanel("Which", [("a", "b")]), lambda _: None),
     help.HelpScreen: (lambda: help.HelpScreen([]), lambda _: None),
     audit.AuditScreen: (lambda: audit.AuditScreen(nothing), lambda p: p.show_records([{"time": "1"}])),
     audit.ChangeScreen: (lambda: audit.ChangeScreen(audit.Change([{"time": "1"}])), lambda _: None),

@@ -15,10 +15,9 @@ from textual.events import Key, MouseScrollDown, MouseScrollUp
 from etcdtui.errors import UsageError
 from etcdtui.model.log_line import read_line, stamp_of
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.log_time import parse_time
 from etcdtui.ui.logfeed import GAP, MAX_LOG_LINES, TAIL_LINES, LogFeed
 from etcdtui.ui.screens import log
-from etcdtui.ui.screens.log import LogScreen, LogView
+from etcdtui.ui.screens.log import LogScreen, LogView, parse_time
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy

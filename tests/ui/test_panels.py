@@ -16,7 +16,7 @@ from etcdtui.model.findings import findings
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ui.results import describe_shrinkage
+from etcdtui.ui.flow import describe_shrinkage
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.reports import HealthScreen, details, report_lines

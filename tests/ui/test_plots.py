@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.views.charts import CHARTS, Values
-from etcdtui.ui.plots import compact_chart, fit_to_data, plot
-from etcdtui.ui.screens.charts import chart_lines
+from etcdtui.ui.screens.charts import chart_lines, compact_chart, fit_to_data, plot
 
 BLANK = "⠀"
 

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
@@ -47,12 +48,36 @@ from etcdtui.ops.engine.executors import (
     reporting_to,
 )
 from etcdtui.ops.engine.lock import HeldLock, held
-from etcdtui.ops.engine.one_plan import one_plan_per_cluster
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step, bind_member
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.providers.timeouts import extended_timeouts
+
+_mutex = threading.Lock()
+_holders: dict[str, Plan] = {}
+
+
+@contextmanager
+def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
+    """Reserve a cluster for a plan within this process. Raises GuardRefused if another plan is running."""
+    keys = [f"name:{plan.cluster_name}"]
+    if plan.cluster_id is not None:
+        keys.append(f"id:{plan.cluster_id:x}")
+    with _mutex:
+        for key in keys:
+            if (holder := _holders.get(key)) is not None:
+                raise GuardRefused(
+                    f"another operation is in progress: {holder.title}", "wait until it finishes"
+                )
+        _holders.update(dict.fromkeys(keys, plan))
+    try:
+        yield
+    finally:
+        with _mutex:
+            for key in keys:
+                del _holders[key]
+
 
 CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""

@@ -93,7 +93,8 @@ def _add(args: Args, context: Context) -> str:
     if (member := added(context.snapshot())) is not None:
         # If the response was lost, take the ID from the member list.
         report_member(args["peer_urls"], member.id)
-    return f"added {member_name_in(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT))} as a {'learner' if args['learner'] else 'voter'}"
+    name = member_name_in(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT))
+    return f"added {name} as a {'learner' if args['learner'] else 'voter'}"
 
 
 @executor("member.promote")

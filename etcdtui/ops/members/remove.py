@@ -170,8 +170,8 @@ def _plan_replacement(request: Request) -> Plan:
             []
             if learner
             else [
-                f"warning: {members_steps.why_learners_unsupported(snapshot)}: the new member is a voter before it has "
-                "caught up"
+                f"warning: {members_steps.why_learners_unsupported(snapshot)}: "
+                "the new member is a voter before it has caught up"
             ]
         ),
     )

@@ -419,7 +419,8 @@ def _downgrade_sentences(snapshot: ClusterState, target: Version) -> tuple[str, 
         return (
             "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
             "so it only works without users and authentication",
-            f"keep {DOWNGRADE_COMPAT_FLAG} as long as the cluster runs 3.4: its WAL refers to 3.5 for a while",
+            f"keep {DOWNGRADE_COMPAT_FLAG} as long as the cluster runs 3.4: "
+            "its WAL refers to 3.5 for a while",
         )
     if not needs_api(snapshot, target):
         return ("the cluster version does not change: members of both versions work together",)

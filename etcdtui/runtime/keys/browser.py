@@ -24,8 +24,7 @@ from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
-from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, is_before
-from etcdtui.runtime.keys.page_bounds import Sizes
+from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster

@@ -19,11 +19,10 @@ from etcdtui.model.events import Event
 from etcdtui.model.topology import moved
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui import render
-from etcdtui.ui.headline import Headline, headline
+from etcdtui.ui.headline import Headline, headline, tour
 from etcdtui.ui.render import Slot, all_column_slots, fit
 from etcdtui.ui.spans import Line, Span, rule, width_of
 from etcdtui.ui.textual_patches.terminal import PartialCompositor
-from etcdtui.ui.tour import tour
 from etcdtui.ui.widgets import Grid, Lines, Timeline
 
 if TYPE_CHECKING:

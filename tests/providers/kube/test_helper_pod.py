@@ -12,8 +12,7 @@ import yaml
 from etcdtui.errors import NotOffered
 from etcdtui.providers.kube.statefulset import data_dir
 from etcdtui.providers.kube.statefulset.helper_pod import failure_reason, helper_pod, is_running, pvc_of
-from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
-from etcdtui.providers.kube.statefulset.selectors import matches
+from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, matches
 from etcdtui.providers.kube.statefulset.spec import read_set
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from tests.support.kube import MANIFESTS

@@ -16,8 +16,8 @@ from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.budgets import min_pods_kept_by
 from etcdtui.providers.kube.statefulset.findings import drift, shared_budgets
 from etcdtui.providers.kube.statefulset.owners import autoscaler_of
+from etcdtui.providers.kube.statefulset.resources import selector_text
 from etcdtui.providers.kube.statefulset.scaling import changed_file
-from etcdtui.providers.kube.statefulset.selectors import selector_text
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from tests.providers.kube.test_resources import READY, manifest, member, pod

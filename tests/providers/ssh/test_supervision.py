@@ -15,8 +15,8 @@ from etcdtui.model.cluster import RunState
 from etcdtui.providers.ssh.host.config_file import changed_file, load, settings_of
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, detect, with_unit
 from etcdtui.providers.ssh.host.flags import read_environment_file, read_settings
+from etcdtui.providers.ssh.host.host import exclude_others
 from etcdtui.providers.ssh.host.manifest import command_in, find_manifest
-from etcdtui.providers.ssh.host.other_pods import exclude_others
 from etcdtui.providers.ssh.host.probe import bus_path, parse_probe
 from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.service import Service

@@ -12,9 +12,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD
+from etcdtui.providers.kube.statefulset.resources import POD, expand_variables, resolve_container
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 from etcdtui.providers.kube.statefulset.volumes import data_dir_of
 
 Json = Mapping[str, Any]

@@ -42,8 +42,9 @@ Json = dict[str, Any]
 JsonView = Mapping[str, Any]
 
 NODE_LABEL = "etcdtui/node"
-"""Label that holds the node name, set together with `HELPER_POD_LABEL`. No selector of the etcd objects matches these
-labels.
+"""Label that holds the node name, set together with `HELPER_POD_LABEL`.
+
+No selector of the etcd objects matches these labels.
 """
 SPEC_HASH_ANNOTATION = "etcdtui/made-for"
 """Annotation that holds a hash of the pod spec. An existing helper pod is reused only if the hash matches."""

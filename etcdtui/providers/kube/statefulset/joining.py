@@ -26,12 +26,13 @@ from etcdtui.providers.kube.statefulset.resources import (
     container_of,
     environment,
     etcd_container,
+    expand_variables,
     options,
+    resolve_container,
     starts_etcd,
 )
 from etcdtui.providers.kube.statefulset.scripts import Files, joins_by_script, member_scripts
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
-from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]
 CLUSTER, STATE = "initial-cluster", "initial-cluster-state"

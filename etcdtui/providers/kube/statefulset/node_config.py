@@ -11,8 +11,13 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, environment
-from etcdtui.providers.kube.statefulset.variables import resolve_container
+from etcdtui.providers.kube.statefulset.resources import (
+    POD,
+    command_name_of,
+    command_of,
+    environment,
+    resolve_container,
+)
 from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
 _UNREAD = TlsFile(

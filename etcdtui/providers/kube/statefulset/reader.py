@@ -18,11 +18,10 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.statefulset.owners import Autoscaler, autoscaler_of
-from etcdtui.providers.kube.statefulset.resources import config_value_of, port_in
+from etcdtui.providers.kube.statefulset.resources import config_value_of, matches, port_in
 from etcdtui.providers.kube.statefulset.scripts import Files
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret
 from etcdtui.providers.kube.statefulset.selection import choose
-from etcdtui.providers.kube.statefulset.selectors import matches
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.timeouts import effective_timeout

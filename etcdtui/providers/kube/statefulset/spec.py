@@ -21,6 +21,8 @@ from etcdtui.providers.kube.statefulset.resources import (
     mounts_of,
     options,
     ports_of,
+    resolve_container,
+    selector_text,
 )
 from etcdtui.providers.kube.statefulset.scripts import (
     Files,
@@ -30,8 +32,6 @@ from etcdtui.providers.kube.statefulset.scripts import (
     member_scripts,
     script_maps,
 )
-from etcdtui.providers.kube.statefulset.selectors import selector_text
-from etcdtui.providers.kube.statefulset.variables import resolve_container
 
 Json = Mapping[str, Any]
 STOPPED_FROM = "etcdtui/stopped-from"

@@ -13,10 +13,11 @@ from etcdtui.providers.kube.statefulset.resources import (
     POD,
     Mount,
     config_value_of,
+    expand_variables,
     options,
+    resolve_container,
 )
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
-from etcdtui.providers.kube.statefulset.variables import expand_variables, resolve_container
 
 Json = Mapping[str, Any]
 HOST_PATH = "hostPath"

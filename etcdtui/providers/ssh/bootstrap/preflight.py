@@ -318,7 +318,8 @@ def _advice(report: HostReport) -> list[str]:
     out = []
     if report.space is not None and MIN_FREE_BYTES <= report.space < RECOMMENDED_FREE_BYTES:
         out.append(
-            f"{si_bytes(report.space)} free: a full database and its WAL may need {si_bytes(RECOMMENDED_FREE_BYTES)}"
+            f"{si_bytes(report.space)} free: a full database and its WAL may need "
+            f"{si_bytes(RECOMMENDED_FREE_BYTES)}"
         )
     p99 = report.fsync_p99
     if p99 is not None and p99 > MAX_FSYNC_P99:
