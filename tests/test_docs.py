@@ -207,6 +207,7 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     # Copy the bytecode too, because recompiling would take most of the test's time.
     shutil.copytree(ROOT / "etcdtui", copy / "etcdtui")
+    shutil.copytree(ROOT / "docs", copy / "docs")
     for block in blocks(ROOT / "docs/architecture.md"):
         if block.language in ("python", "diff"):
             apply(block, copy)
@@ -221,6 +222,8 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
 
     report = json.loads(run("health", "demo", "-o", "report"))
     assert "elections" in {finding["check"] for finding in report["findings"]}
+    assert re.search(r"maintenance:\n(  .*\n)*  +note ", run("--help"))
+    assert "etcdtui note " in run("note", "--help").partition("examples:")[2]
     assert "written at revision" in run("note", "Maintenance until 14:00", "demo", "--yes")
     urls = [row["endpoint"] for row in demo.rows()]
     (tmp_path / "urls").write_text("\n".join(urls))

@@ -4,22 +4,34 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
 
 SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
     "watch": "status members health diagnose wait report record space",
-    "nodes": "start stop restart kill start-all stop-all rolling-restart upgrade downgrade",
-    "members": "move-leader add-member promote remove-member replace-member scale update-peer-urls "
-    "change-address",
-    "maintenance": "settings free-space compact defrag defrag-member disarm-alarm certs purge",
-    "backup and recovery": "snapshot restore recover-quorum salvage undelete diff",
+    "nodes": "",
+    "members": "",
+    "maintenance": "settings certs",
+    "backup and recovery": "snapshot undelete diff",
     "interrupted and saved changes": "plans resume undo forget run audit",
-    "new clusters": "bootstrap render destroy auth-enable auth-disable",
+    "new clusters": "render",
     "settings": "config adopt doctor rights themes completion man",
     "commands of etcdctl": "get put del txn watch compaction lease endpoint member alarm auth user role "
     "version ctl",
 }
-"""The commands in the order and groups that `etcdtui --help` shows."""
+"""The sections of `etcdtui --help`, with the commands that are not actions."""
+ACTION_SUBJECTS = {
+    "node": "nodes",
+    "rolling": "nodes",
+    "members": "members",
+    "maintenance": "maintenance",
+    "recovery": "backup and recovery",
+    "bootstrap": "new clusters",
+}
+"""The section for each `Action.group`."""
 
 _EXAMPLES = """
 launch prod --read-only
@@ -40,54 +52,16 @@ diagnose prod
 diagnose prod --writes 10s
 record prod
 report prod --since 6h > prod.md
-start n2 prod
-stop n2 prod --dry-run
-stop n2 prod
-restart n2 prod --yes
-kill n2 prod
-start-all prod
-stop-all prod --override prod
-bootstrap
-bootstrap prod --dry-run
-destroy prod --dry-run
-destroy prod --override prod
-auth-enable prod --password-file root.pw
-auth-disable prod
-move-leader n2 prod
-add-member prod
-add-member prod --node etcd-e --name m5
-promote m5 prod
-remove-member n3 prod
-replace-member n3 prod
-update-peer-urls n3 https://10.0.0.3:2380 prod
-change-address n2=10.0.1.12 prod
-scale 5 prod
-rolling-restart prod
-upgrade 3.6.17 prod --dry-run
-upgrade 3.6.17 prod --release etcd-v3.6.17-linux-amd64.tar.gz
-downgrade 3.5.32 prod
 settings prod
 settings show prod -o json
 settings set quota-backend-bytes=8GiB auto-compaction-retention=1h prod
 settings unset snapshot-count prod
-compact prod --keep 1000
-defrag prod
-defrag-member n2 prod
-free-space prod
-disarm-alarm prod
 certs prod
 certs list --all -o json
 certs renew prod --ca-key ca-key.pem
 certs renew prod --from new-certs/
 certs rotate-ca prod
 certs rotate-ca prod --clients-have-bundle
-purge /registry/events/ prod --older-than 1h
-purge /registry/secrets/ prod --in-namespace ci --label app=runner --dry-run
-restore snapshot.db prod --dry-run
-restore snapshot.db prod --override prod
-recover-quorum prod --node n2 --override prod
-salvage n1 prod
-salvage /var/lib/etcd --to rescued.db
 plans prod
 resume prod
 resume 3f9c prod
@@ -135,9 +109,25 @@ ctl --profile prod endpoint health
 """
 
 
+def _actions() -> dict[str, Action]:
+    """Return the actions by command name. They are imported here because that is slow."""
+    from etcdtui.ops.registry import ACTIONS
+
+    return {action.id.removesuffix("-node"): action for action in ACTIONS if action.examples}
+
+
+def sections() -> dict[str, list[str]]:
+    """Return the command names in each section of `etcdtui --help`."""
+    actions: dict[str, list[str]] = {subject: [] for subject in SUBJECTS}
+    for name, action in _actions().items():
+        actions[ACTION_SUBJECTS[action.group]].append(name)
+    return {subject: [*actions[subject], *names.split()] for subject, names in SUBJECTS.items()}
+
+
 def examples(command: str) -> list[str]:
     """Return the example command lines for a command. The tests parse and run them."""
-    return [f"etcdtui {line}" for line in _EXAMPLES.split("\n") if f"{line} ".startswith(f"{command} ")]
+    lines = [*_EXAMPLES.split("\n"), *(line for action in _actions().values() for line in action.examples)]
+    return [f"etcdtui {line}" for line in lines if f"{line} ".startswith(f"{command} ")]
 
 
 def usage(parser: argparse.ArgumentParser) -> str:
@@ -162,8 +152,8 @@ def help_text(parser: argparse.ArgumentParser) -> str:
     formatter.add_usage(usage(parser), (), ())
     formatter.add_text(parser.description)
     subjects = {
-        subject: [ungrouped.pop(name) for name in names.split() if name in ungrouped]
-        for subject, names in SUBJECTS.items()
+        subject: [ungrouped.pop(name) for name in names if name in ungrouped]
+        for subject, names in sections().items()
     }
     for subject, listed in {**subjects, "more": list(ungrouped.values())}.items():
         formatter.start_section(subject)

@@ -335,6 +335,7 @@ CHANGE_ADDRESS = Action(
     id="change-address",
     title="Change addresses",
     help="Move members to new addresses: their URLs, their certificates and the member list",
+    examples=("change-address n2=10.0.1.12 prod",),
     scope=Scope.CLUSTER,
     offered=_is_offered,
     plan=plan_change_address,

@@ -140,6 +140,7 @@ START_ALL = Action(
     title="Start all",
     key="A",
     help="Start all stopped nodes and wait until the cluster is healthy",
+    examples=("start-all prod",),
     scope=Scope.CLUSTER,
     offered=can_start,
     plan=plan_start_all,

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.cli import main
 from etcdtui.cli.etcdctl.lines import command_first
-from etcdtui.cli.help import SUBJECTS, examples
+from etcdtui.cli.help import examples, sections
 from etcdtui.cli.parser import build_parser
 
 
@@ -21,7 +21,7 @@ def commands() -> dict[str, argparse.ArgumentParser]:
 
 
 def test_every_command_is_listed_under_a_help_subject(commands: dict[str, argparse.ArgumentParser]) -> None:
-    assert sorted(" ".join(SUBJECTS.values()).split()) == sorted(commands)
+    assert sorted(name for names in sections().values() for name in names) == sorted(commands)
 
 
 def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.ArgumentParser]) -> None:

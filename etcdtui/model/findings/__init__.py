@@ -129,3 +129,7 @@ _CHECKS: tuple[_Check, ...] = (
     storage.snapshots,
     metrics.performance,
 )
+
+
+ClusterSnapshot = ClusterState
+"""The former name. The recipes of earlier releases use it in this module."""

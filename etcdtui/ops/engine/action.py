@@ -101,7 +101,9 @@ class Action:
     fields: tuple[Field, ...] = ()
     """The form fields. Their values are passed in `Request.options`."""
     group: str = "node"
-    """Heading in menus and help: ``node``, ``members``, ``maintenance``, ``rolling``, ``bootstrap``."""
+    """The section of `etcdtui --help`: node, rolling, members, maintenance, recovery or bootstrap."""
+    examples: tuple[str, ...] = ()
+    """Command lines for `--help` and the manual page, without the leading ``etcdtui``."""
     replanned: bool = False
     """Whether an interrupted plan is resumed by planning again instead of running its remaining steps."""
     resumable: bool = False

@@ -78,6 +78,7 @@ UPDATE_PEER_URLS = Action(
     title="Peer URLs",
     key="E",
     help="Change the URLs at which the other members reach a member",
+    examples=("update-peer-urls n3 https://10.0.0.3:2380 prod",),
     scope=Scope.NODE,
     plan=plan_update_peer_urls,
     fields=(

@@ -270,6 +270,7 @@ SCALE = Action(
     title="Scale",
     key="S",
     help="Add or remove members, one at a time, until the cluster has this number of voters",
+    examples=("scale 5 prod",),
     scope=Scope.CLUSTER,
     offered=members_steps.can_grow,
     plan=plan_scale,

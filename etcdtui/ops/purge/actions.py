@@ -89,6 +89,10 @@ PURGE = Action(
     id="purge",
     title="Purge keys",
     help="Delete a flood of keys in batches, after saving them for undelete",
+    examples=(
+        "purge /registry/events/ prod --older-than 1h",
+        "purge /registry/secrets/ prod --in-namespace ci --label app=runner --dry-run",
+    ),
     scope=Scope.CLUSTER,
     plan=plan_purge,
     fields=(

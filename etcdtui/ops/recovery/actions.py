@@ -133,6 +133,7 @@ RESTORE = Action(
     id="restore",
     title="Restore a snapshot",
     help="Rebuild the cluster from a snapshot; writes since then are lost",
+    examples=("restore snapshot.db prod --dry-run", "restore snapshot.db prod --override prod"),
     scope=Scope.CLUSTER,
     offered=recovery_steps.can_recover,
     plan=plan_restore,
@@ -159,7 +160,7 @@ RESTORE = Action(
             default=REVISION_BUMP,
         ),
     ),
-    group="maintenance",
+    group="recovery",
 )
 
 
@@ -401,6 +402,7 @@ RECOVER_QUORUM = Action(
     id="recover-quorum",
     title="Recover from a lost quorum",
     help="Rebuild the cluster from its most recent surviving member; writes that only others have are lost",
+    examples=("recover-quorum prod --node n2 --override prod",),
     scope=Scope.CLUSTER,
     offered=recovery_steps.can_force_new_cluster,
     plan=plan_recover_quorum,
@@ -422,5 +424,5 @@ RECOVER_QUORUM = Action(
             offered=lambda provider: isinstance(provider, Orchestrated),
         ),
     ),
-    group="maintenance",
+    group="recovery",
 )

@@ -214,6 +214,7 @@ SALVAGE = Action(
     id="salvage",
     title="Salvage damaged data",
     help="Save the readable data of a damaged member, and rebuild the cluster from it",
+    examples=("salvage n1 prod", "salvage /var/lib/etcd --to rescued.db"),
     scope=Scope.NODE,
     offered=lambda provider: recovery_steps.can_recover(provider) and isinstance(provider, HasDataFiles),
     plan=plan_salvage,
@@ -227,5 +228,5 @@ SALVAGE = Action(
             default=lambda request: str(snapshots.directory_for(request.snapshot.name)),
         ),
     ),
-    group="maintenance",
+    group="recovery",
 )

@@ -173,9 +173,6 @@ def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
     )
 
 
-Json = Mapping[str, Any]
-
-
 def selector_text(selector: Json | None) -> str:
     """Format a selector for the ``labelSelector`` query parameter, e.g. ``app=etcd,tier in (a,b)``."""
     selector = selector or {}
@@ -210,7 +207,6 @@ def _matches_expression(rule: Json, value: str | None) -> bool:
             return value is None
 
 
-Json = Mapping[str, Any]
 _REFERENCE = re.compile(r"(?<!\$)\$(?:\((?P<inserted>[\w.-]+)\)|\{(?P<braced>\w+)\}|(?P<plain>\w+))")
 _HOSTNAME = re.compile(r"\$\(hostname( -s| --short)?\)|`hostname( -s| --short)?`")
 _LABELED = re.compile(r"metadata\.(annotations|labels)\['(.+)'\]")

@@ -1,0 +1,31 @@
+"""The Python names that the recipes of released versions use stay importable from the same module."""
+
+from __future__ import annotations
+
+from importlib import import_module
+
+import pytest
+
+RECIPE_NAMES = {
+    "config.parse": "KINDS Profile Tree UiSettings _Common",
+    "config.profiles": "ClientProfile Config EndpointsProfile LocalProfile Profile TlsPaths",
+    "etcd.api": "EtcdWriter",
+    "etcd.rpc": "dial",
+    "model.cluster": "ClusterSnapshot",
+    "model.findings": "ClusterSnapshot Finding _CHECKS _Check _ok _warning",
+    "ops.engine.action": "Action Field Kind Request Scope make_plan",
+    "ops.engine.executors": "Context executor",
+    "ops.engine.guards": "guard",
+    "ops.engine.plan": "Args Check Plan Step",
+    "ops.engine.verifications": "verification",
+    "ops.registry": "ACTIONS",
+    "providers.base": "HasNodes Provider StartStop",
+    "providers.endpoints": "target",
+    "providers.factory": "_endpoints",
+}
+
+
+@pytest.mark.parametrize("module", RECIPE_NAMES)
+def test_recipe_names_stay_importable(module):
+    imported = import_module(f"etcdtui.{module}")
+    assert [name for name in RECIPE_NAMES[module].split() if not hasattr(imported, name)] == []
