@@ -13,7 +13,8 @@ from importlib import import_module
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.etcdctl.lines import LINES, command_first
+from etcdtui.cli.etcdctl.lines import LINES
+from etcdtui.cli.etcdctl.recognizing import command_first
 from etcdtui.cli.parser import build_parser
 from etcdtui.cli.printing import print_error
 from etcdtui.cli.results import OUTCOMES, Output, print_outcome, wants_json

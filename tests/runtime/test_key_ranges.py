@@ -22,9 +22,9 @@ from hypothesis import strategies as st
 from etcdtui.errors import Refused
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
 from etcdtui.model.views.key_tree import child_of
+from etcdtui.runtime.keys import browser as runtime_keys
 from etcdtui.runtime.keys import cursor as key_cursor
 from etcdtui.runtime.keys.browser import KeyReader
-from etcdtui.runtime.keys.browser import browser as runtime_keys
 from tests.support.keys import objects
 
 
