@@ -57,7 +57,7 @@ lint: $(DEV)
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Each result is saved to bench/results.json at once. Selected parts only: make bench PARTS="stopping kube"
+# Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled
 	$(BIN)/python -m bench $(PARTS)
 

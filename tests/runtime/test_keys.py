@@ -16,7 +16,8 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import KeyPage
 from etcdtui.model.views.key_tree import Entry
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.keys.browser import KeyReader, browser, count_writes, was_compacted
+from etcdtui.runtime.keys import browser
+from etcdtui.runtime.keys.browser import KeyReader, count_writes, was_compacted
 from etcdtui.runtime.session import Session
 from tests.model.test_stored_values import POD
 from tests.providers.local.support import wait_until
