@@ -14,7 +14,7 @@ from unittest import mock
 
 import pytest
 
-from bench import console, keys, kube, result, scale, snapshot, ssh, status, undelete
+from bench import console, keys, kube, purge, result, scale, snapshot, ssh, status, undelete
 from bench.measure import Row
 
 PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
@@ -22,6 +22,7 @@ PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "console": ("Console", console.run),
     "undelete": ("Undelete and snapshots", undelete.run),
     "snapshot": ("Undelete and snapshots", snapshot.run),
+    "purge": ("Purge", purge.run),
     "scale": ("Membership", scale.run),
     "keys": ("Key browser", keys.run),
     "ssh": ("SSH and Kubernetes", ssh.run),
