@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-labs check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-labs test-discovery check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -42,8 +42,13 @@ test-busy: $(DEV) tools compiled
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"
-	$(BIN)/python -m pytest -m hosts
+	$(MAKE) --no-print-directory test-discovery
+	$(BIN)/python -m pytest -m "hosts and not discovery"
 	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile
+
+# The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
+test-discovery: $(DEV) lab-hosts
+	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
 
 # Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube

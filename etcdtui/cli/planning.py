@@ -28,6 +28,9 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
     deadline = time.monotonic() + GUARD_WAIT
     while True:
         snapshot = wait_for_snapshot(session, timeout)
+        if snapshot.nodes and any(row.member is not None and row.node is None for row in snapshot.rows):
+            # Hosts are discovered from the member list, so they appear one poll after their members.
+            snapshot = wait_for_snapshot(session, timeout)
         try:
             row = _find_row(snapshot, args.node) if hasattr(args, "node") else None
             return session.prepare(args.action, row, given)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -11,13 +12,29 @@ from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.support.tools import missing
 
+DISCOVERING = {"test_access", "test_attacks", "test_outages", "test_salvage", "test_single_seed"}
+"""The files in which etcdtui discovers hosts from the member list."""
 
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """If discovery regresses, it dials private addresses directly. Those must not leave this machine."""
+    if item.get_closest_marker("discovery"):
+        routes = Path("/proc/net/route")
+        if not routes.exists() or any(
+            line.split()[1] == "00000000" for line in routes.read_text().splitlines()
+        ):
+            missing("a network namespace without a default route", "run make test-discovery")
+
+
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Group the tests that share a cluster, so that the cluster is created only once."""
     places = [at for at, item in enumerate(items) if "/labs/hosts/" in str(item.path)]
     ours = sorted((items[at] for at in places), key=_shares)
     for at, item in zip(places, ours, strict=True):
         item.add_marker(pytest.mark.hosts)
+        if item.path.stem in DISCOVERING:
+            item.add_marker(pytest.mark.discovery)
         items[at] = item
 
 
