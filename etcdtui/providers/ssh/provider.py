@@ -84,6 +84,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._discovered = float("-inf")
+        self._quick_discovery_retries = 3
         self._discovered_hosts: dict[str, SshHost] = {}
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
         self._member_urls: dict[str, tuple[str, ...]] = {}
@@ -316,6 +317,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
             with contextlib.closing(self.dial(self._urls(seed)[0])) as api:
                 members = api.member_list(1.0)
         except EtcdtuiError:
+            # The first request also sets up a tunnel and can time out. Retry at the next poll.
+            if self._quick_discovery_retries:
+                self._quick_discovery_retries -= 1
+                self._discovered = float("-inf")
             return
         for member in members:
             address = next(iter(_addresses(member)), "")
