@@ -30,7 +30,7 @@ COMMANDS = {
     "health": "status:health",
     "wait": "waiting:wait",
     "diagnose": "diagnose:diagnose",
-    "certs": "certs:list_certificates",
+    "certs list": "certs:list_certificates",
     "record": "record:record",
     "report": "report:report",
     "doctor": "status:doctor",

@@ -181,6 +181,7 @@ def _certs(commands: Subparsers) -> None:
     certs.default_verb = "list"
     verbs = certs.add_subparsers(dest="verb", metavar="list|renew|rotate-ca", required=True)
     listed = add_command(verbs, "list", "list all certificates and their problems (the default)")
+    listed.set_defaults(command="certs list")
     add_target(listed)
     add_several(listed)
     add_output(listed, "table", "json")
