@@ -302,7 +302,8 @@ class EtcdtuiApp(AppActions):
 
     def on_event_happened(self, message: EventHappened) -> None:
         """Add an event to the timeline unless it is already there."""
-        if message.source is not self.session:
+        # While the console exits, events can still arrive after its screens have been removed.
+        if message.source is not self.session or not self.screen_stack:
             return
         if self.past.at is None and not any(message.event is early for early in self._early):
             self.main.timeline.add([message.event])
