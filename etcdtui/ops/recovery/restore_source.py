@@ -9,7 +9,7 @@ from pathlib import Path
 from etcdtui.errors import GuardRefused
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.backups import lineage, snapshots
-from etcdtui.ops.backups.actions import progress_reporter
+from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.backups.save_snapshot import file_for
 from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Request
