@@ -166,8 +166,8 @@ def test_command_lines_run_on_a_local_cluster(
         args = parser.parse_args(command_first(argv))
         if args.command in ELSEWHERE | PREPARED or getattr(args, "profile", "demo") not in ("demo", "prod"):
             continue
-        # Object storage is tested in tests/ops/backups.
-        if any("s3://" in word for word in argv):
+        # Object storage is tested in tests/ops/backups, and files of deleted keys in tests/cli.
+        if any("s3://" in word or word.endswith(".keys") for word in argv):
             continue
         if args.command == "start":
             assert demo("stop", args.node, "demo", "--yes").returncode == 0

@@ -20,7 +20,7 @@ spin = f"import os\\nwhile os.getppid() == {os.getpid()}: pass"
 others = [subprocess.Popen([sys.executable, "-Sc", spin]) for _ in range(2)]
 while time.thread_time() < 0.6:
     pass
-print(patience(10))
+print(scaled_timeout(10))
 """
 
 

@@ -43,7 +43,7 @@ def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluste
     assert {name: each["exit_code"] for name, each in found.items()} == {"eu-1": 0, "eu-2": 0, "gone": 1}
     assert Path(found["eu-1"]["file"]).is_file()
     assert done.returncode == 1
-    assert one_line(done).startswith("1 of 3 clusters: gone: cannot save a snapshot: no voter answers")
+    assert one_line(done).startswith("1 of 3 clusters: gone: no voter answers")
     refused = cli("snapshot", "save", "eu", "--file", "x.db")
     assert (refused.returncode, "use --directory" in one_line(refused)) == (2, True)
 

@@ -90,8 +90,8 @@ def test_custom_resource_is_stored_as_json() -> None:
 
 
 def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:
-    assert describe(b"") == ("empty", [], None)
-    assert describe(b"one\ntwo\n") == ("text", ["one", "two"], None)
+    assert describe(b"") == ("empty", [], None, False)
+    assert describe(b"one\ntwo\n") == ("text", ["one", "two"], None, False)
     assert describe(b'{"b":1,"a":[2]}').lines == ["{", '  "b": 1,', '  "a": [', "    2", "  ]", "}"]
     assert describe(b"{broken").form == "text"
     assert describe(b"\0\1abc").lines == [

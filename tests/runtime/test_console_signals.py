@@ -14,8 +14,8 @@ from etcdtui.runtime.console_signals import on_forced_exit, handle_signals, on_r
 
 with handle_signals():
     on_request(lambda: None)
-    at_last(lambda: print("released", flush=True))
-    at_last(lambda: 1 / 0)
+    on_forced_exit(lambda: print("released", flush=True))
+    on_forced_exit(lambda: 1 / 0)
     print("running", flush=True)
     while True:
         time.sleep(60)

@@ -73,7 +73,7 @@ def test_unresponsive_api_server_does_not_mark_members_down(three: Place, tmp_pa
 def rests(provider: KubeProvider, before: StatefulSetState) -> bool:
     """Return whether a newer state is cached: the watch is running and has reported no change since."""
     provider.reader().refresh()
-    known = provider.reader()._known(READ_INTERVAL)
+    known = provider.reader()._cached_state(READ_INTERVAL)
     return known is not None and known is not before
 
 

@@ -31,7 +31,7 @@ from tests.ops.worlds import simple
 BY_ID = {a.id: a for a in ACTIONS if a.group == "members" and a.id != "move-leader"}
 KEYS = {
     "add-member": "a", "promote": "P", "remove-member": "D", "replace-member": "R",
-    "update-peer-urls": "E", "scale": "S",
+    "update-peer-urls": "E", "scale": "S", "change-address": "",
 }  # fmt: skip
 
 
