@@ -21,7 +21,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.worker import Worker, run_all
 
-PLANNING_TIMEOUT = 10.0
+PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
 RETRY_INTERVAL = 10.0
 """Seconds until a console plans a refused remedy again although the cluster looks the same."""

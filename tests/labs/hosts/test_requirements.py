@@ -27,7 +27,7 @@ def test_add_member_is_refused_without_etcd_or_disk_space(hosts: Lab, tmp_path: 
             assert seen.session.fresh(5).members == before
 
         spare.run("mv", "/opt/etcd", "/opt/gone")
-        refused("n4: /opt/etcd/etcd was not found: install it as on n")
+        refused("n4: there is no /opt/etcd/etcd: install it as on n")
         spare.run("mv", "/opt/gone", "/opt/etcd")
         spare.run("sh", "-c", OLDER)
         refused(r"/opt/etcd/etcd is etcd 3\.4\.23, and n\d runs 3\.")

@@ -34,13 +34,13 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
         monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)
         second.lock_nodes("the second").release()
         # A console whose clock is years behind still keeps its lock.
-        renewed = node_lock._renewed
+        renewed = node_lock._renewal_spec
 
         def late(name: str) -> dict[str, str]:
             spec = renewed(name)
             return {**spec, "renewTime": f"2020{spec['renewTime'][4:]}"}
 
-        monkeypatch.setattr(node_lock, "_renewed", late)
+        monkeypatch.setattr(node_lock, "_renewal_spec", late)
         lock = first.lock_nodes("the first")
         with pytest.raises(NodesLocked):
             second.lock_nodes("the second")

@@ -130,7 +130,8 @@ def test_renewal_replaces_all_certificates_without_a_restart(cluster):
     (cluster.root / "n2/peer-key.pem").chmod(0o440)
     before, pids = cluster.files(), cluster.pids()
     old = json.loads(cluster.certs("-o", "json", code=1).rpartition("]")[0] + "]")
-    assert "certs renew p" in run(cluster.cli, "diagnose", "p", "--watch", "0.1s", code=6)
+    diagnosis = run(cluster.cli, "diagnose", "p", "--watch", "0.1s", code=6)
+    assert "certs renew p" in diagnosis, diagnosis
     assert "not renewed: n1:" + str(cluster.root / "n1/backup-job.pem") in cluster.certs("renew", "--dry-run")
     assert cluster.certs("renew", "--yes").count("a new handshake gets the new certificate") >= 2
 
