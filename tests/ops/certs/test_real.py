@@ -78,7 +78,9 @@ class Cluster:
 def write_pair(stem, pair):
     stem.parent.mkdir(exist_ok=True, parents=True)
     stem.with_suffix(".pem").write_text(pair[0])
-    stem.with_name(f"{stem.name}-key.pem").write_text(pair[1])
+    key_file = stem.with_name(f"{stem.name}-key.pem")
+    key_file.unlink(missing_ok=True)  # an earlier test may have made it read-only
+    key_file.write_text(pair[1])
 
 
 @contextlib.contextmanager
