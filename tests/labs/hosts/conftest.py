@@ -12,8 +12,15 @@ from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.support.tools import missing
 
-DISCOVERING = {"test_access", "test_attacks", "test_outages", "test_salvage", "test_single_seed"}
-"""The files in which etcdtui discovers hosts from the member list."""
+DISCOVERING = {
+    "test_access",
+    "test_attacks",
+    "test_backups",
+    "test_outages",
+    "test_salvage",
+    "test_single_seed",
+}
+"""The files in which etcdtui discovers hosts from the member list, or uses object storage."""
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
