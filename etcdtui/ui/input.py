@@ -108,7 +108,7 @@ class InputApp(App[ReturnType]):
 
     def _handle_exception(self, error: Exception) -> None:
         """Exit with the error. NoMatches is ignored during shutdown, when a new screen has no widgets."""
-        if not (self._exit and isinstance(error, NoMatches)):
+        if not ((self._exit or not self.is_running) and isinstance(error, NoMatches)):
             super()._handle_exception(error)
 
     async def on_event(self, event: Event) -> None:
