@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import signal
 import subprocess
@@ -195,7 +196,9 @@ def test_closed_standard_streams_do_not_cause_a_crash(cli: Cli, closed: str) -> 
 def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> None:
     with started(demo, "record", "demo") as process:
         until(process, "recording demo in ")
-        assert demo("stop", "n2", "demo", "-y").returncode == 0
+        wait_until(lambda: "connected: " in demo("report", "demo").stdout, "the first poll is recorded", 60)
+        # Not `etcdtui stop`, because a planned stop is not recorded as an outage.
+        os.kill(next(row["pid"] for row in demo.rows() if row["name"] == "n2"), signal.SIGKILL)
         # Wait, because on a busy machine a short outage can fall between two polls.
         wait_until(lambda: "n2 down: " in demo("report", "demo").stdout, "the outage is recorded", 60)
         assert demo("start", "n2", "demo", "-y").returncode == 0
