@@ -137,6 +137,9 @@ ELSEWHERE = {
     "auth-enable",
     "auth-disable",
     "record",
+    "certs",
+    "certs list",
+    "change-address",
 }
 """Commands that need a terminal, hosts or Kubernetes, or that run until they are stopped."""
 PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade", "free-space", "defrag"}
