@@ -18,7 +18,7 @@ from etcdtui.model.findings import combine, startup
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.quorum import cut_off, quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
@@ -37,6 +37,9 @@ DIAGNOSIS_TIMEOUT = 5.0
 """Seconds for all sources together. A source that takes longer is reported as not checked."""
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
+_STEP_DOWN_TIMEOUT = 2.5
+"""A leader without a quorum steps down within two election timeouts, which is 2 s by default."""
+_CHECK_DISK = "check its disk (dmesg, iostat -x)"
 _LAST_LINES = 20
 _MAX_CLIENTS = 10
 _DAY = 86_400.0
@@ -189,7 +192,25 @@ def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> 
         reader.status(_CONNECT_TIMEOUT)
     except DeadlineExceeded:
         text = f"{name} is stuck: it serves its metrics, but status requests time out"
-        yield critical("stuck member", text, row=row.key, manual="check its disk (dmesg, iostat -x)")
+        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
+
+
+def _stale_term(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+    """Find a member whose raft loop is blocked: it still answers, but with the leader of an old term.
+
+    A member that is only cut off from its peers forgets its leader after an election timeout.
+    """
+    before, leadership = row.reading.answer, snapshot.leadership
+    if before is None or leadership is None or not before.leader or before.raft_term >= leadership[0]:
+        return
+    if row not in cut_off(snapshot) or not snapshot.is_ours(before):
+        return
+    time.sleep(_STEP_DOWN_TIMEOUT)
+    after = session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
+    if (after.raft_term, after.leader) == (before.raft_term, before.leader):
+        terms = f"it stays in raft term {after.raft_term}, while the quorum is in term {leadership[0]}"
+        text = f"{sanitize(row.name, 60)} is stuck: {terms}"
+        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
 
 
 def _member_lists(session: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:
@@ -249,6 +270,7 @@ SOURCES = (
     Source("logs", _log),
     Source("lost data", _data),
     Source("stuck member", _hanging),
+    Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),
     Source("flood", find_flood, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),

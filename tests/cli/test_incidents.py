@@ -70,11 +70,11 @@ def add_member(demo, *flags):
 
 
 @contextlib.contextmanager
-def faulty_disk(pid, fault):
-    """Inject a fault into every fdatasync of a process."""
+def faulty_disk(pid, fault, files=()):
+    """Inject a fault into every fdatasync of a process, or only into those of some files."""
     strace = shutil.which("strace") or missing("strace", "apt-get install strace")
     argv = [strace, "-f", "-q", "-o", os.devnull, "-p", str(pid), "-e", f"inject=fdatasync:{fault}"]
-    with subprocess.Popen(argv) as tracer:
+    with subprocess.Popen([*argv, *(f"--trace-path={file}" for file in files)]) as tracer:
         try:
             yield tracer
         finally:
@@ -252,12 +252,15 @@ def test_slow_disk(cli, tmp_path):
 
 
 @pytest.mark.slow
-def test_hanging_disk_of_the_leader(cli, tmp_path):
-    """https://github.com/etcd-io/etcd/issues/15247"""
+@pytest.mark.parametrize("blocked", ["snap/db", "wal/*.wal"])
+def test_hanging_disk_of_the_leader(cli, tmp_path, blocked):
+    """The symptoms depend on the file that is synced first: https://github.com/etcd-io/etcd/issues/15247"""
     with running(tmp_path / "c") as cluster:
         leader = cluster.leader()
         others = [url for url in cluster.urls if url != leader.client_url]
-        with Writer(others), faulty_disk(leader.pid, "delay_exit=600000000") as tracer:
+        files = list(leader.data_dir.glob(f"member/{blocked}"))
+        assert files
+        with Writer(others), faulty_disk(leader.pid, "delay_exit=600000000", files) as tracer:
             resolve_incident(
                 "The disk of the leader hangs.", cli, *endpoints(cluster),
                 message=f"^{leader.name} is stuck", manual=lambda _: tracer.kill(),
