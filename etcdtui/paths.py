@@ -107,7 +107,6 @@ def of_profile(directory: str, profile: str, ending: str) -> Path:
 
 
 def demo_dir() -> Path:
-    """Return the directory of the demo cluster."""
     return data_dir() / "demo"
 
 

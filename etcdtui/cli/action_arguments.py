@@ -41,7 +41,6 @@ def add_actions(commands: Subparsers) -> None:
 
 
 def add_action(commands: Subparsers, action: Action, name: str) -> None:
-    """Add the command of one action."""
     command = add_command(commands, name, _lower_first(action.help))
     command.set_defaults(action=action.id)
     if action.scope is Scope.NODE:

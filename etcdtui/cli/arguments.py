@@ -104,7 +104,6 @@ def _with_current_names(args: Sequence[str]) -> list[str]:
 
 
 def add_command(commands: Subparsers, name: str, text: str) -> Parser:
-    """Add a subcommand with `text` as its help."""
     command: Parser = commands.add_parser(name, help=text, description=as_sentence(text))
     return command
 
@@ -173,12 +172,10 @@ def add_decision(command: argparse.ArgumentParser) -> None:
 
 
 def add_config(command: argparse.ArgumentParser) -> None:
-    """Add the option for the configuration file."""
     command.add_argument("--config", metavar="FILE", help="configuration file")
 
 
 def add_timeout(command: argparse.ArgumentParser, *flags: str) -> None:
-    """Add the per-request timeout option."""
     text = "timeout per request, such as 500ms"
     command.add_argument(*flags, type=checked(profiles.seconds), metavar="TIME", help=text)
 
@@ -242,7 +239,6 @@ def add_all(command: Parser) -> None:
 
 
 def add_several(command: Parser) -> None:
-    """Add the options for running a command on several clusters."""
     add_all(command)
     command.add_argument(
         "--parallel",

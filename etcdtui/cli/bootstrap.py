@@ -228,7 +228,6 @@ class CliWizardBackend:
         )
 
     def close(self) -> None:
-        """Close the connections."""
         if self._provider is not None:
             self._provider.close()
             self._provider = None

@@ -85,7 +85,6 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
 
 
 def _reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
-    """Return the diagnosis of one of several clusters."""
     from etcdtui.cli.fleet import Reply
 
     result = _diagnose(args, session, timeout)

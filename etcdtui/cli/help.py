@@ -117,7 +117,6 @@ def _actions() -> dict[str, Action]:
 
 
 def sections() -> dict[str, list[str]]:
-    """Return the command names in each section of `etcdtui --help`."""
     actions: dict[str, list[str]] = {subject: [] for subject in SUBJECTS}
     for name, action in _actions().items():
         actions[ACTION_SUBJECTS[action.group]].append(name)
@@ -141,7 +140,6 @@ def usage(parser: argparse.ArgumentParser) -> str:
 
 
 def help_text(parser: argparse.ArgumentParser) -> str:
-    """Return the output of `--help`."""
     command = parser.prog.partition(" ")[2]
     if command:
         text = argparse.ArgumentParser.format_help(parser)

@@ -11,7 +11,6 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 
 
 def add_commands(commands: Any) -> None:
-    """Add both commands to the parser."""
     from etcdtui.cli import arguments
 
     command = arguments.add_command(commands, "space", "list the prefixes whose keys use the most space")

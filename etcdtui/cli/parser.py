@@ -53,7 +53,6 @@ def build_parser(asked: str = "") -> Parser:
 
 
 def _add_console_options(command: Parser) -> None:
-    """Add the options of the console."""
     command.add_argument("--read-only", action="store_true", help="disable all changes")
     command.add_argument(
         "--refresh", type=checked(profiles.seconds), metavar="TIME", help="refresh interval, such as 1s"

@@ -83,7 +83,6 @@ def print_outcome(
 
 
 def _ids_in(plan: Plan | None, snapshot: ClusterState | None) -> frozenset[int]:
-    """Return the IDs of the cluster and of its members."""
     ids: list[int | None] = []
     if plan is not None:
         ids += [plan.cluster_id, plan.founds, *plan.member_ids]

@@ -120,7 +120,6 @@ def _save(
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: float) -> Reply:
-    """Save a snapshot of one of several clusters."""
     from etcdtui.cli.fleet import Reply
 
     saved = _save(args, config, session, timeout, lambda _expected: lambda _size: None)

@@ -122,7 +122,6 @@ def _unhealthy(report: HealthReport) -> list[str]:
 
 
 def _health_reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
-    """Return the health of one of several clusters."""
     from etcdtui.cli.fleet import Reply
 
     snapshot = wait_for_snapshot(session, timeout)

@@ -131,7 +131,6 @@ def means_kubernetes(args: argparse.Namespace) -> bool:
 
 
 def _ssh(args: argparse.Namespace) -> SshProfile:
-    """Return a profile for the hosts in the arguments."""
     from etcdtui.config.remote import SshProfile
 
     user, password = split_user(args.user or "")
@@ -149,7 +148,6 @@ def _ssh(args: argparse.Namespace) -> SshProfile:
 
 
 def _kube(args: argparse.Namespace) -> KubeProfile:
-    """Return a profile for the StatefulSet in the arguments."""
     from etcdtui.config.remote import KubeProfile
 
     if args.statefulset and args.static_pods:

@@ -52,7 +52,6 @@ def is_out_of_service(snapshot: ClusterState) -> bool:
 
 
 def exit_code(messages: list[str], snapshot: ClusterState) -> int:
-    """Return the exit code for a cluster with these problems."""
     if not messages:
         return 0
     return exit_codes.NO_QUORUM if is_out_of_service(snapshot) else exit_codes.FAILED

@@ -101,7 +101,6 @@ def _until(
 
 
 def _reply(condition: str, stop: threading.Event, session: Session, timeout: float) -> Reply:
-    """Wait for one of several clusters."""
     from etcdtui.cli.fleet import Reply
 
     missing: list[str] = []

@@ -119,11 +119,9 @@ class Draft:
 
     @property
     def name(self) -> str:
-        """Return the name of the cluster and its profile."""
         return self.text("name")
 
     def field(self, key: str) -> About:
-        """Look up a field for the selected location."""
         return next(about for about in FIELDS if about.key == key and about.location in ("", self.kind))
 
     def text(self, key: str) -> str:
@@ -262,6 +260,5 @@ def parsed(about: About, typed: str) -> Any:
 
 
 def without_empty(mapping: Mapping[str, Any]) -> dict[str, Any]:
-    """Remove empty values."""
     # Keep 0, although it compares equal to False.
     return {key: value for key, value in mapping.items() if value or (value == 0 and value is not False)}

@@ -52,12 +52,10 @@ TLS_KEYS = tuple(name for name in TlsPaths._fields if name != "verify")
 
 
 def profile_keys(profile: type[Profile]) -> tuple[str, ...]:
-    """Return the valid keys for a profile kind."""
     return ("kind", *(f.name for f in dataclasses.fields(profile) if f.name not in ("name", "config_file")))
 
 
 def parse(tree: Tree, file: Path, actions: Actions | None) -> Config:
-    """Parse a configuration file."""
     tree.only(TOP_KEYS)
     ui = tree.child("ui")
     errors: dict[str, ConfigError] = {}
@@ -83,7 +81,6 @@ def _profiles(tree: Tree, errors: dict[str, ConfigError]) -> Profiles:
 
 
 def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
-    """Parse the `ui` section."""
     tree.only(UI_KEYS)
     defaults = UiSettings()
     keymap, commands = tree.child("keymap"), tree.child("commands")
@@ -204,7 +201,6 @@ class _Common(TypedDict):
 
 
 def profile(name: str, tree: Tree) -> Profile:
-    """Parse a profile."""
     if not re.fullmatch(NAME, name):
         tree.fail(f"expected a name of {NAME_HAS}")
     kind = tree.text("kind", "one of " + ", ".join(KINDS))
@@ -294,7 +290,6 @@ class _Client(TypedDict):
 
 
 def _client(tree: Tree) -> _Client:
-    """Parse the keys of `ClientProfile`."""
     tls = tree.child("tls")
     password_keys = [key for key in ("password", "password_file", "password_command") if tree.has(key)]
     if len(password_keys) > 1:

@@ -34,7 +34,6 @@ def as_yaml(mapping: Mapping[str, Value], indent: int = 0) -> str:
 
 
 def as_flow(value: Value) -> str:
-    """Return a value as YAML on a single line."""
     text = yaml.safe_dump(value, default_flow_style=True, sort_keys=False, width=2**31, allow_unicode=True)
     return text.removesuffix("\n").removesuffix("\n...").strip()
 

@@ -32,7 +32,6 @@ _NAMES = {
 
 
 def kind_of(node: yaml.Node) -> str:
-    """Describe a node's type for an error message."""
     return _NAMES.get(node.tag, f"a value tagged {sanitize(node.tag)}")
 
 
@@ -146,7 +145,6 @@ class Tree:
         return text
 
     def has(self, name: str) -> bool:
-        """Return whether the key has a value."""
         return name in self.items and self.items[name][1].tag != _NULL
 
     def _scalar(self, name: str, tags: tuple[str, ...], expected: str) -> str | None:
@@ -279,7 +277,6 @@ class Tree:
             yield item.value, item
 
     def endpoints(self, name: str) -> tuple[str, ...]:
-        """Return a list of endpoints."""
         out = []
         for value, node in self._texts(name, "a list of host:port", one=False):
             try:
@@ -297,7 +294,6 @@ class Tree:
         return Tree(self.file, self.items[name][1], self.dotted(name), self.notes, duplicates)
 
     def mappings(self, name: str, expected: str) -> Iterator[Tree]:
-        """Yield the mappings in a list."""
         if not self.has(name):
             return
         node = self.items[name][1]

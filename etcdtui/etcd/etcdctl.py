@@ -330,7 +330,6 @@ class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
 
 
 def _put(key: bytes, value: bytes, lease: int) -> str:
-    """Format a put as a line of an ``etcdctl txn`` script."""
     with_lease = f"--lease={lease:x} " if lease else ""
     return f"put {with_lease}-- {json.dumps(_as_argument(key))} {json.dumps(_as_argument(value))}"
 

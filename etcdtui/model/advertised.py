@@ -43,5 +43,4 @@ def is_elsewhere(member: Member, members: Iterable[Member], readings: Mapping[st
 
 
 def peer_hosts(member: Member) -> set[str]:
-    """Return the host names in a member's peer URLs."""
     return {host for url in member.peer_urls if (host := urlsplit(url).hostname)}

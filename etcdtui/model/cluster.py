@@ -153,7 +153,6 @@ class EndpointStatus:
 
     @property
     def is_leader(self) -> bool:
-        """Whether this member reports itself as leader."""
         return self.leader != 0 and self.leader == self.member_id
 
 
@@ -209,7 +208,6 @@ class Reading:
 
     @property
     def state(self) -> State:
-        """The state to show."""
         if self.outcome is not None or self.status is None:
             return self.outcome or State.UNKNOWN
         if self.status.is_learner:
@@ -327,7 +325,6 @@ class EndpointRow:
 
     @property
     def state(self) -> State:
-        """The state to show."""
         return self.reading.state
 
     @property
@@ -517,7 +514,6 @@ class ClusterState:
 
     @property
     def leader_row(self) -> EndpointRow | None:
-        """The leader's row."""
         leader = self.leader_id
         return self.row_of_member(leader) if leader is not None else None
 
@@ -538,19 +534,15 @@ class ClusterState:
         return tuple(by_id.values())
 
     def row_of_member(self, member_id: int) -> EndpointRow | None:
-        """Return the row of a member, by its ID."""
         return next((row for row in self.rows if row.member_id == member_id), None)
 
     def row_of_node(self, name: str) -> EndpointRow | None:
-        """Return the row of a node, by its name."""
         return next((row for row in self.rows if row.node is not None and row.node.name == name), None)
 
     def node(self, name: str) -> Node | None:
-        """Return a node by its name."""
         return next((node for node in self.nodes if node.name == name), None)
 
     def row_by_key(self, key: str) -> EndpointRow | None:
-        """Return the row with that `EndpointRow.key`."""
         return next((row for row in self.rows if row.key == key), None)
 
     def find(self, word: str) -> EndpointRow | None:

@@ -56,17 +56,14 @@ def unique_token(planned: str, number: int) -> str:
 
 
 def client_url(plan: Bootstrap, member: MemberPlan) -> str:
-    """Return a member's advertised client URL."""
     return f"{_scheme(plan)}://{member.dialed}:{member.client_port}"
 
 
 def peer_url(plan: Bootstrap, member: MemberPlan) -> str:
-    """Return a member's advertised peer URL."""
     return f"{_scheme(plan)}://{member.dialed}:{member.peer_port}"
 
 
 def initial_cluster(plan: HostsBootstrap) -> str:
-    """Return the value of ``--initial-cluster``."""
     return ",".join(f"{member.name}={peer_url(plan, member)}" for member in plan.members)
 
 
@@ -91,17 +88,14 @@ def _listen(plan: Bootstrap, member: MemberPlan, port: int, *, local: bool) -> s
 
 
 def data_dir(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return a member's data directory on its host."""
     return plan.data_dir.replace("{name}", member.name).rstrip("/")
 
 
 def config_file(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return the member's configuration file on its host."""
     return f"{plan.config_dir.rstrip('/')}/{member.name}.yaml"
 
 
 def tls_dir(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return a member's certificate directory on its host."""
     return f"{plan.config_dir.rstrip('/')}/tls/{member.name}"
 
 
@@ -251,7 +245,6 @@ def _name(key: object) -> str:
 
 
 def as_flags(settings: Settings) -> tuple[str, ...]:
-    """Return the settings as etcd command line flags."""
     out = []
     for key, value in settings.items():
         if key == "discovery-config":

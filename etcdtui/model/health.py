@@ -76,7 +76,6 @@ class Finding:
 
     @property
     def is_problem(self) -> bool:
-        """Whether the finding is a warning or critical."""
         return self.severity in (Severity.WARNING, Severity.CRITICAL)
 
 

@@ -128,7 +128,6 @@ class Period:
 
     @property
     def seconds(self) -> float:
-        """The length of the period."""
         return self.after.at - self.before.at
 
     def increase(self, family: str, *labels: str) -> float:

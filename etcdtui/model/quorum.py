@@ -36,7 +36,6 @@ class QuorumStatus:
 
     @property
     def has_quorum(self) -> bool:
-        """Whether enough voters are healthy."""
         return self.confirmed or (self.voters > 0 and self.healthy >= self.quorum)
 
     @property
@@ -56,7 +55,6 @@ class QuorumStatus:
         return f"{self.responding} of {self.voters} voters responding, no leader"
 
     def sentence(self) -> str:
-        """Return the status in words, for a header or a guard's reason."""
         if self.confirmed:
             reachable = (
                 f"{self.healthy} of {self.voters} voters reachable" if self.known else "voters unknown"

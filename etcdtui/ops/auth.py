@@ -50,7 +50,6 @@ def root_step(secret_id: str) -> Step:
 
 
 def user_step(name: str, secret_id: str, access: str, prefix: str) -> Step:
-    """Return the step that creates another user, with a role of the same name."""
     keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
     return Step(
         verb="auth.user",
@@ -186,7 +185,6 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
 
 @executor("auth.disable")
 def _disable_now(_args: Args, context: Context) -> str:
-    """Disable authentication."""
     api = voter(context)
     if not api.auth_is_on(CALL_TIMEOUT):
         return "authentication was already disabled"

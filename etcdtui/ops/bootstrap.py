@@ -37,7 +37,6 @@ def bootstrappable(provider: Provider) -> Bootstrappable:
 
 
 def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
-    """Convert a provider's bootstrap step to a plan step."""
     own = {"peers": list(provider.peer_urls())}
     return Step(
         verb="found.look" if step.read_only else "found.do",

@@ -199,7 +199,6 @@ class DeletedKeysFile:
                 yield KeyValue(*row)
 
     def count(self) -> int:
-        """Return the number of keys."""
         with self._reading():
             return int(self._database.execute("SELECT count(*) FROM keys").fetchone()[0])
 
@@ -211,7 +210,6 @@ class DeletedKeysFile:
             return None if kv is None or 0 < revision < kv.mod_revision else kv
 
     def close(self) -> None:
-        """Close the file."""
         self._database.close()
 
     @contextlib.contextmanager

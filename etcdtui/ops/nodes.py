@@ -33,12 +33,10 @@ START_TIMEOUT = 60.0
 
 
 def can_start(provider: Provider) -> bool:
-    """Return whether a provider can start and stop nodes."""
     return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
 
 
 def can_kill(provider: Provider) -> bool:
-    """Return whether a provider can kill nodes."""
     return isinstance(provider, Killable) and isinstance(provider, HasNodes)
 
 
@@ -261,7 +259,6 @@ def start_sentence(snapshot: ClusterState, starting: list[Node]) -> str:
 
 
 def plan_start_node(request: Request) -> Plan:
-    """Plan to start a node and to wait until its member is healthy."""
     row, node = target(request, "start")
     if node.run_state.has_process:
         raise AlreadyDone(f"{sanitize(node.name)} runs already{node_detail(node)}")

@@ -44,7 +44,6 @@ def load(data: bytes) -> list[x509.Certificate]:
 
 
 def describe(certificate: x509.Certificate) -> Certificate:
-    """Return the public fields of a certificate."""
     usages = list(_extension(certificate, x509.ExtendedKeyUsage) or ())
     constraints = _extension(certificate, x509.BasicConstraints)
     return Certificate(
@@ -294,7 +293,6 @@ def common_name_problems(leaf: x509.Certificate, peers: Iterable[MemberSettings]
 
 
 def usage_problems(leaf: x509.Certificate, required: Iterable[str]) -> Iterator[Problem]:
-    """Yield a problem for each extended key usage that a certificate lacks."""
     usages = describe(leaf).usages
     for usage in required:
         if usages and usage not in usages:
@@ -302,7 +300,6 @@ def usage_problems(leaf: x509.Certificate, required: Iterable[str]) -> Iterator[
 
 
 def name_problems(leaf: x509.Certificate, hosts: Iterable[str]) -> Iterator[Problem]:
-    """Yield a problem for each host that a certificate is not valid for."""
     names = alternative_names(leaf)
     for host in hosts:
         if not any(covers(name, host) for name in names):

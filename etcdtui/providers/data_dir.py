@@ -72,7 +72,6 @@ class StoredData:
         return self.raft_term, self.raft_index
 
     def sentence(self) -> str:
-        """Describe the data in one line."""
         if self.empty:
             archived = f"; an operation has archived its data in {sanitize(self.archived)}"
             return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"

@@ -47,7 +47,6 @@ def normalize(url: str, *, tls: bool = False) -> str:
 
 
 def is_tls(url: str) -> bool:
-    """Return whether a full URL uses TLS."""
     return url.startswith(("https://", "unixs://"))
 
 
@@ -126,7 +125,6 @@ class EndpointsProvider(LoggedIn):
         self._login = Login(credentials, tls_only=any(is_tls(url) for url in self._seeds))
 
     def seeds(self) -> tuple[str, ...]:
-        """Return the endpoints as full URLs."""
         return self._seeds
 
     def dial(self, url: str) -> EtcdWriter:

@@ -54,7 +54,6 @@ class HasNodeConfig(Protocol):
 
 
 def tls_paths(settings: MemberSettings) -> dict[str, str]:
-    """Return the paths of the TLS files, by the name of the setting."""
     return {name: path for name in (*CERTIFICATE_SETTINGS, *KEY_SETTINGS) if (path := settings.get(name))}
 
 

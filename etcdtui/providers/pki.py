@@ -193,7 +193,6 @@ OPERATOR = Names("etcdtui")
 
 
 def utc_now() -> datetime.datetime:
-    """Return the current time with its time zone."""
     return datetime.datetime.now(datetime.UTC)
 
 

@@ -113,5 +113,4 @@ class SnapshotProvider:
         return cast("EtcdWriter", SnapshotEndpoint(self._file))
 
     def close(self) -> None:
-        """Close the file."""
         self._file.close()

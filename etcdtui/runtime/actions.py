@@ -68,7 +68,6 @@ class ActionService:
         self.store = store or PlanStore(paths.plans_dir())
 
     def actions(self) -> tuple[Action, ...]:
-        """Return the available actions."""
         return actions_for(self._session.provider, self._session.read_only)
 
     def prepare(

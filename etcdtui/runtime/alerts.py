@@ -142,7 +142,6 @@ def _payload(profile: str, key: str, message: str, is_active: bool, wall_time: f
 
 
 def record_file(profile: str) -> Path:
-    """Return the path of a profile's delivery record."""
     return paths.of_profile("findings", profile, ".json")
 
 

@@ -73,7 +73,6 @@ _HIGHEST = (
 
 
 def history_file(name: str) -> Path:
-    """Return the path of a profile's history file."""
     return paths.of_profile("history", name, ".sqlite")
 
 
@@ -276,7 +275,6 @@ class History:
             raise ProviderError(f"{self.file}: {error}") from None
 
     def size(self) -> int:
-        """Return the size of the history files in bytes."""
         return sum(path.stat().st_size for path in self.file.parent.glob(f"{self.file.name}*"))
 
     def _one(self, query: str, *values: object) -> float | None:

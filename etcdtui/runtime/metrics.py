@@ -32,7 +32,6 @@ class MetricsReader:
         """The error of the last scrape, by endpoint."""
 
     def measures(self) -> Mapping[str, Measures]:
-        """Return the latest measures by endpoint."""
         return dict(self._measures)
 
     def read(self, url: str, reader: EtcdReader, timeout: float) -> None:

@@ -62,7 +62,6 @@ def is_proxy_list(members: Collection[Member]) -> bool:
 
 
 def answered(previous: Reading, status: EndpointStatus, began: float, ended: float) -> Reading:
-    """Build the `Reading` for an endpoint that responded."""
     rtt = ended - began
     if not previous.answered:
         # The first request includes connection setup, so it is excluded from the mean round-trip time.

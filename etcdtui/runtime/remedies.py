@@ -126,7 +126,6 @@ class RemedyWatcher:
         self._worker = Worker(self._plan, lambda _error: None)
 
     def close(self) -> None:
-        """Stop planning; does not block."""
         self._worker.close()
 
     def update(self, snapshot: ClusterState) -> None:

@@ -119,7 +119,6 @@ class EtcdtuiApp(AppActions):
         return self.settings.keymap.get(f"action.{action.id}", action.key)
 
     def _load_actions(self) -> None:
-        """Load the available actions and their keys."""
         self.actions = tuple(self.session.actions())
         self.bound = {action.id: self._key_of(action) for action in self.actions}
         self.main.show_keys()
@@ -138,7 +137,6 @@ class EtcdtuiApp(AppActions):
     # -- opening and closing ---------------------------------------------------------------
 
     def get_default_screen(self) -> Screen[None]:
-        """Return the main screen."""
 
         def keys(width: int) -> Line:
             if self.flow.preparing:

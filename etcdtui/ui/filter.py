@@ -35,11 +35,9 @@ class FilterField(Input):
         self._done = done
 
     def on_input_changed(self, event: Input.Changed) -> None:
-        """Pass on the new text."""
         event.stop()
         self._changed(event.value)
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
-        """Return to the list."""
         event.stop()
         self._done()

@@ -85,14 +85,12 @@ class InputApp(App[ReturnType]):
             self.use_theme(themes.for_background(self.theme, light=message.light))
 
     def use_theme(self, name: str) -> None:
-        """Load a theme and use it."""
         spec, _ = themes.find_theme(name)
         if spec is not None:
             self.register_theme(spec.to_textual())
             self.theme = spec.name
 
     def on_from_thread(self, message: FromThread) -> None:
-        """Run a callback from another thread."""
         message.callback()
 
     def run_or_raise(self) -> ReturnType | None:

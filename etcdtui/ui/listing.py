@@ -32,7 +32,6 @@ class Entry(NamedTuple):
 
 
 def text_of(line: Line) -> str:
-    """Return a line without its styles."""
     return "".join(span.text for span in line)
 
 
@@ -87,7 +86,6 @@ class Listing(ScrollView, can_focus=False):
 
     @property
     def text(self) -> str:
-        """Return the visible entries as plain text."""
         return "\n".join(
             text_of(line).rstrip() for entry in self._entries for line in entry.lines + entry.more
         )
@@ -174,7 +172,6 @@ class Listing(ScrollView, can_focus=False):
             self._move(index)
 
     def render_line(self, y: int) -> Strip:
-        """Return one visible line."""
         row = y + self.scroll_offset.y
         if row >= len(self._lines):
             return strip_of(self, (), self.size.width)

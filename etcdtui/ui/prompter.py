@@ -41,11 +41,9 @@ class SecretPanel(Panel[str]):
         yield field
 
     def on_mount(self) -> None:
-        """Focus the input field."""
         self.query_one(Input).focus()
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
-        """Submit the value."""
         event.stop()
         self.dismiss(event.value)
 
@@ -69,7 +67,6 @@ class HostKeyPanel(Panel[bool]):
         super().__init__("Unknown host key", "y: accept and add to known_hosts · n, Esc: reject", lines)
 
     def action_accept(self) -> None:
-        """Accept the key."""
         self.dismiss(True)
 
 
@@ -92,7 +89,6 @@ class ChoicePanel(Panel[int]):
         self._choices = tuple((sanitize(name, 120), sanitize(words, 200)) for name, words in choices)
 
     def on_mount(self) -> None:
-        """Show the choices."""
         width = max(len(name) for name, _ in self._choices)
         self.offer(
             [

@@ -91,7 +91,6 @@ def _status_tone(snapshot: ClusterState, row: EndpointRow, key: str, text: str) 
 
 
 def status_sheet(snapshot: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
-    """Return all columns and cells of the endpoint table."""
     columns = status_columns(snapshot)
     rows = []
     for row in snapshot.rows:
@@ -103,7 +102,6 @@ def status_sheet(snapshot: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
 
 
 def member_sheet(snapshot: ClusterState) -> Sheet:
-    """Return the cells of the member list."""
     styles = ("dim", "", "strong", "", "", "dim", "")
     rows = []
     # The endpoint table has a row for every member. Use its order.
@@ -451,7 +449,6 @@ def title_lines(title: str, width: int) -> list[str]:
 
 
 def preferred_width(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
-    """Return the preferred width of a column for these values."""
     widest = max((cell_len(t) for t in texts), default=0)
     floor = column.width if column.key in FIXED_WIDTH_COLUMNS else 0
     return max(title_width(column.title, lines), min(widest, MAX_WIDTHS.get(column.key, widest)), floor)

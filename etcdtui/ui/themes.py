@@ -46,7 +46,6 @@ class ThemeSpec(NamedTuple):
     variables: Mapping[str, str]
 
     def to_textual(self) -> Theme:
-        """Return the theme as a Textual object."""
         from textual.theme import BUILTIN_THEMES, Theme
 
         variables = {key: NO_STYLE if value == "none" else value for key, value in self.variables.items()}

@@ -86,17 +86,14 @@ class Grid(ScrollView, can_focus=True):
 
     @property
     def keys(self) -> tuple[str, ...]:
-        """Return the row keys in order."""
         return self._sheet.keys
 
     @property
     def header_height(self) -> int:
-        """Return the number of title lines."""
         return max((len(lines) for lines in self._titles), default=1)
 
     @property
     def line_count(self) -> int:
-        """Return the number of lines needed to show all rows."""
         return self.header_height + len(self._sheet.rows)
 
     def show(self, slots: Sequence[Slot], sheet: Sheet, follow: str | None = None) -> None:
@@ -282,7 +279,6 @@ class Lines(Widget):
                 self.refresh(Region(x1, y, x2 - x1, 1))
 
     def render_line(self, y: int) -> Strip:
-        """Return one line."""
         line = self.lines[y] if y < len(self.lines) else ()
         return strip_of(self, line, self.size.width)
 
@@ -366,7 +362,6 @@ class Timeline(ScrollView, can_focus=True):
         self.refresh()
 
     def replace(self, events: Iterable[Event]) -> None:
-        """Replace all events."""
         self._events, self._heights, self._lines = [], [], []
         self.add(events)
         self._resize()

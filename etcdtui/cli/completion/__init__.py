@@ -164,7 +164,6 @@ _NAMES: dict[str, Callable[[], Iterator[str]]] = {
 
 
 def script(shell: str) -> str:
-    """Return the completion script for a shell."""
     return (Path(__file__).parent / f"etcdtui.{shell}").read_text(encoding="utf-8")
 
 

@@ -126,7 +126,6 @@ class Cluster:
         return profile.endpoints if isinstance(profile, EndpointsProfile) else self.provider.seeds()
 
     def at(self, url: str) -> Verbatim:
-        """Return the connection to an endpoint."""
         if url not in self._connections:
             self._connections[url] = self.provider.dial(url)
         connection = self._connections[url]
@@ -199,7 +198,6 @@ class Cluster:
             raise LineError(f"{self.profile.name} is read-only", REFUSED)
 
     def close(self) -> None:
-        """Close all connections."""
         for connection in self._connections.values():
             connection.close()
         self.provider.close()

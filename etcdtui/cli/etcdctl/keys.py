@@ -181,7 +181,6 @@ def delete_fields(args: argparse.Namespace) -> dict[str, Any]:
 
 
 def simple_key(kv: Any, args: argparse.Namespace) -> Iterator[bytes]:
-    """Yield a key and its value."""
     if not getattr(args, "print_value_only", False):
         yield _hex(kv.key) if args.hex else kv.key
     yield _hex(kv.value) if args.hex else kv.value
@@ -192,19 +191,16 @@ def _hex(data: bytes) -> bytes:
 
 
 def simple_range(answer: Any, args: argparse.Namespace) -> Texts:
-    """Yield the keys and values of a range."""
     return (line for kv in answer.kvs for line in simple_key(kv, args))
 
 
 def simple_put(answer: Any, args: argparse.Namespace) -> Texts:
-    """Yield the outcome, and the previous key and value."""
     yield "OK"
     if answer.HasField("prev_kv"):
         yield from simple_key(answer.prev_kv, args)
 
 
 def simple_delete(answer: Any, args: argparse.Namespace) -> Texts:
-    """Yield the number of deleted keys, and their previous values."""
     yield str(answer.deleted)
     for kv in answer.prev_kvs:
         yield from simple_key(kv, args)

@@ -33,7 +33,6 @@ def server_name(target: Target) -> str:
 
 
 def is_unix(target: Target) -> bool:
-    """Return whether the target's address is a unix socket."""
     return target.address.startswith("unix:")
 
 

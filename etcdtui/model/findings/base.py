@@ -39,7 +39,6 @@ def warning(
     manual: str = "",
     details: Iterable[str] = (),
 ) -> Finding:
-    """Return a `problem` that is a warning."""
     return problem(
         Severity.WARNING, check, message, *candidates,
         row=row, cause=cause, follows=follows, manual=manual, details=details,
@@ -56,7 +55,6 @@ def critical(
     manual: str = "",
     details: Iterable[str] = (),
 ) -> Finding:
-    """Return a `problem` that is critical."""
     return problem(
         Severity.CRITICAL, check, message, *candidates,
         row=row, cause=cause, follows=follows, manual=manual, details=details,
@@ -74,5 +72,4 @@ def not_checked(check: str, reason: str, row: str = "") -> Finding:
 
 
 def names(rows: Iterable[EndpointRow]) -> str:
-    """Return the names of rows, separated by commas and safe to print."""
     return ", ".join(sanitize(row.name, 60) for row in rows)

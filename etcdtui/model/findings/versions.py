@@ -13,7 +13,6 @@ from etcdtui.model.versions import Version, first_fixed, known_issues, parse_ver
 
 
 def versions(snapshot: ClusterState) -> Iterator[Finding]:
-    """Report version skew and known issues."""
     check = "version skew"
     rows_by_version: dict[Version, list[EndpointRow]] = {}
     for row, status in snapshot.answering:

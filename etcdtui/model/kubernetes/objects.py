@@ -344,7 +344,6 @@ def _envelope(value: bytes) -> tuple[tuple[str, str], bytes]:
 
 
 def _schema_of(api_version: str, kind: str) -> str:
-    """Return the name of an object's message in the schema."""
     group = api_version.split("/")[0].split(".")[0] if "/" in api_version else "core"
     name = f"{'apiserverinternal' if group == 'internal' else group}.{kind}"
     return name if name in _schema() else "meta.PartialObject"

@@ -70,7 +70,6 @@ Values = Sequence[float | None]
 
 
 def latest(values: Values) -> float | None:
-    """Return the newest known value."""
     return next((value for value in reversed(values) if value is not None), None)
 
 

@@ -41,7 +41,6 @@ class ColumnChoice:
 
 
 def is_column(key: str) -> bool:
-    """Return whether this is a valid column key."""
     return key in STATUS_COLUMN_KEYS or key.startswith(NODE_COLUMN_PREFIX)
 
 

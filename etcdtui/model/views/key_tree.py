@@ -113,7 +113,6 @@ class WriteCount:
 
     @property
     def total(self) -> int:
-        """Return the total number of writes."""
         return self._puts.total() + self._deletes.total()
 
     def add(self, key: bytes, size: int, deleted: bool, manager: str = "") -> None:

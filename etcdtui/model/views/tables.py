@@ -267,7 +267,6 @@ MEMBER_TITLES: tuple[str, ...] = ("ID", "status", "name", "peer addrs", "client 
 
 
 def member_cells(snapshot: ClusterState, member: Member) -> tuple[str, ...]:
-    """Return one member's row under `MEMBER_TITLES`; sanitized."""
     row = snapshot.row_of_member(member.id)
     node = row.node if row else None
     return (
@@ -320,11 +319,9 @@ class Sheet(NamedTuple):
 
     @property
     def keys(self) -> tuple[str, ...]:
-        """The row keys in order."""
         return tuple(key for key, _ in self.rows)
 
     def texts(self) -> dict[str, list[str]]:
-        """Return the texts of each column."""
         return {key: [cells[at].text for _, cells in self.rows] for at, key in enumerate(self.columns)}
 
     def only(self, columns: Sequence[str]) -> Sheet:

@@ -65,7 +65,6 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
 
 
 def encrypt(blocks: Iterable[bytes], write: Write, key: object) -> None:
-    """Encrypt a stream."""
     _run_pyrage("encrypt_io", "", blocks, write, [key])
 
 
@@ -115,7 +114,6 @@ class _FileAdapter:
         return data
 
     def write(self, data: bytes) -> int:
-        """Pass on pyrage's output."""
         try:
             self._write(data)
         except BaseException as error:

@@ -99,7 +99,6 @@ class SaveResult(NamedTuple):
     origin: Origin
 
     def sentence(self) -> str:
-        """Return a one-line summary."""
         keys = f", {plural(self.origin.keys, 'key')}" if self.origin.keys is not None else ""
         member = f"{sanitize(self.origin.member)} (etcd {sanitize(self.origin.version)})"
         return f"{self.store.location(self.name)}: {self.status.sentence()}{keys}; from {member}"
@@ -185,7 +184,6 @@ def _earliest_clock(api: EtcdReader) -> float:
 
 
 def save_step(snapshot: ClusterState, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
-    """Return the plan step that saves a snapshot of a member to a file."""
     return Step(
         verb="snapshot.save",
         args={

@@ -83,7 +83,6 @@ class SnapshotStatus:
     """The cluster metadata in the file; None if it was not read."""
 
     def sentence(self) -> str:
-        """Return a one-line summary."""
         text = f"{si_bytes(self.size)}, {'SHA-256 verified' if self.complete else NO_CHECKSUM}"
         if self.hash is None:
             return f"{text}, revision {'not read' if self.revision is None else self.revision}"

@@ -50,7 +50,6 @@ class SnapshotStore:
         return cls(open_storage(str(location)))
 
     def location(self, name: str) -> str:
-        """Return the path or address of a snapshot, for messages."""
         return f"{self.storage}{sanitize(name)}"
 
     def listing(self, *, skip_denied: bool = False) -> Listing:

@@ -118,7 +118,6 @@ REPORT_INTERVAL = 0.5
 
 
 def executor(verb: str) -> Callable[[Executor], Executor]:
-    """Register an executor."""
 
     def enter(function: Executor) -> Executor:
         EXECUTORS[verb] = function
@@ -128,7 +127,6 @@ def executor(verb: str) -> Callable[[Executor], Executor]:
 
 
 def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> str:
-    """Execute a step and return its result message."""
     if step.verb not in table:
         raise UsageError(f"this version of etcdtui has no step {step.verb!r}")
     if other := other_member(step, context.snapshot()):

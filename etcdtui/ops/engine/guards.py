@@ -47,7 +47,6 @@ GUARDS: dict[str, Guard] = {}
 
 
 def guard(name: str) -> Callable[[Guard], Guard]:
-    """Register a guard."""
 
     def enter(function: Guard) -> Guard:
         GUARDS[name] = function

@@ -125,7 +125,6 @@ class Plan:
     """The options of the action, without secrets."""
 
     def to_json(self) -> dict[str, Any]:
-        """Return the plan as JSON values."""
         return asdict(self)
 
     @classmethod

@@ -46,7 +46,6 @@ class InterruptedPlan:
 
     @property
     def title(self) -> str:
-        """The plan's title."""
         return self.entry.plan.title
 
     @property

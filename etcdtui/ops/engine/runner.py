@@ -340,7 +340,6 @@ class _Run:
         return self._await(step, step.verify, summary)
 
     def _update(self, steps: tuple[Step, ...]) -> None:
-        """Replace the plan's steps, in memory and on disk."""
         self.plan = replace(self.plan, steps=steps)
         self.log.update(self.plan)
 

@@ -66,7 +66,6 @@ class Owner:
 
 
 def current() -> Owner:
-    """Return the Owner for the current process."""
     return Owner(socket.gethostname(), _place(), os.getpid(), _start_time(os.getpid()) or "")
 
 
@@ -229,7 +228,6 @@ class PlanFile:
     entry: StoredPlan
 
     def mark(self, index: int, mark: StepStatus, result: str = "") -> None:
-        """Set the status of a step."""
         states = list(self.entry.states)
         states[index] = StepState(mark, without_secrets(sanitize(result)), _now())
         self._write(replace(self.entry, states=tuple(states)))

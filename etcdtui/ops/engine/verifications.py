@@ -34,7 +34,6 @@ VERIFICATIONS: dict[str, Verification] = {}
 
 
 def verification(name: str) -> Callable[[Verification], Verification]:
-    """Register a verification."""
 
     def enter(function: Verification) -> Verification:
         VERIFICATIONS[name] = function
@@ -171,7 +170,6 @@ def _nodes_down(_args: Args, snapshot: ClusterState) -> CheckResult:
 
 @verification("quorum")
 def _quorum(_args: Args, snapshot: ClusterState) -> CheckResult:
-    """Check that enough voters are healthy for a quorum."""
     figures = quorum_status(snapshot)
     return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 

@@ -106,7 +106,6 @@ def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
 
 
 def disarm_step(kind: str, quota: int | None) -> Step:
-    """Return the step that disarms all alarms of a kind."""
     return Step(
         verb="alarm.disarm",
         args={"kind": kind},

@@ -247,7 +247,6 @@ def _require_healthy(snapshot: ClusterState, exclude: set[int]) -> None:
 
 
 def _reason(snapshot: ClusterState, row: EndpointRow) -> str:
-    """Return the member's name with the reason why it was selected for removal."""
     if not is_healthy(snapshot, row):
         return f"{row.name} ({row.state})"
     return f"{row.name} ({'leads' if row.member_id == snapshot.leader_id else 'newest'})"

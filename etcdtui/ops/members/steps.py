@@ -69,7 +69,6 @@ def why_learners_unsupported(snapshot: ClusterState) -> str:
 
 
 def learners(snapshot: ClusterState) -> bool:
-    """Return whether new members join as learners."""
     return not why_learners_unsupported(snapshot)
 
 

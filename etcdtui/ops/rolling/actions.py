@@ -181,7 +181,6 @@ def _upgrade_while_stopped(
 
 
 def can_switch(provider: Provider) -> bool:
-    """Return whether a provider can switch nodes to another etcd version."""
     return nodes.can_start(provider) and isinstance(provider, Upgradable)
 
 
@@ -266,7 +265,6 @@ def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
 
 
 def _gated(steps: tuple[Step, ...], gate: Check) -> tuple[Step, ...]:
-    """Add a guard to the first step."""
     return (replace(steps[0], guards=(gate, *steps[0].guards)), *steps[1:])
 
 

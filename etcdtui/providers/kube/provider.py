@@ -361,7 +361,6 @@ class KubeProvider(KubePods):
         return read_config(self.siblings.of(node), node)
 
     def local_tls(self) -> TlsPaths | None:
-        """See `HasTlsFiles`."""
         return self.profile.tls
 
     def _client_secret(self) -> str:
@@ -423,21 +422,18 @@ class KubeProvider(KubePods):
 
     @cached_property
     def lifecycle(self) -> Lifecycle:
-        """Starts, stops and upgrades pods."""
         from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 
         return Lifecycle(self)
 
     @cached_property
     def budgets(self) -> Budgets:
-        """Reads and sets PodDisruptionBudgets."""
         from etcdtui.providers.kube.statefulset.budgets import Budgets
 
         return Budgets(self)
 
     @cached_property
     def scaling(self) -> Scaling:
-        """Adds and removes pods."""
         from etcdtui.providers.kube.statefulset.scaling import Scaling
 
         return Scaling(self, self.lifecycle)

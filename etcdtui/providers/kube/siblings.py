@@ -79,7 +79,6 @@ class Siblings(Generic[OfSet]):
         """Sibling providers by StatefulSet name."""
 
     def all(self) -> tuple[OfSet, ...]:
-        """Return the providers of all StatefulSets, starting with the profile's provider."""
         return (self._provider, *self.found.values())
 
     def of(self, node: str) -> OfSet:

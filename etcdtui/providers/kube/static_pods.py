@@ -73,7 +73,6 @@ class StaticPodsState(StatefulSetState):
         return f"{self.etcd.name}: {plural(len(self.pods), 'pod')}, {self._ready()} ready"
 
     def note(self) -> str:
-        """Return a short summary."""
         return f"{self.etcd.namespace} {self._ready()}/{len(self.pods)} static pods ready"
 
     def _ready(self) -> int:
@@ -150,7 +149,6 @@ class StaticPods(KubePods):
     reader_type = StaticPodsReader
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the profile keys that select these static pods."""
         namespace = {"namespace": self._state.etcd.namespace} if self._state is not None else {}
         return {**namespace, "static_pods": True}
 

@@ -145,7 +145,6 @@ class ClusterSpec:
     """Additional flags for every node, for example ``--heartbeat-interval=50``."""
 
     def node(self, name: str) -> NodeSpec | None:
-        """Return the node with this name, or None."""
         return next((node for node in self.nodes if node.name == name), None)
 
     def next_version(self, node: NodeSpec) -> str:
@@ -164,7 +163,6 @@ class ClusterSpec:
         return replace(self, nodes=tuple(node if old.name == node.name else old for old in self.nodes))
 
     def argv(self, node: NodeSpec, directory: Path, binary: str) -> list[str]:
-        """Return the command line that starts `node`."""
         return [
             binary, "--name", node.name, "--data-dir", str(directory / node.data_dir),
             "--listen-client-urls", node.client_url, "--advertise-client-urls", node.client_url,

@@ -48,7 +48,6 @@ class LocalArchive:
         return replace(held, archived=self._last_archive(node)) if archived else held
 
     def data_files(self, node: str) -> LocalFiles:
-        """Return the database and WAL files of a node; see `HasDataFiles`."""
         return LocalFiles(self._cluster.node(node).data_dir)
 
     def _last_archive(self, node: str) -> str:
@@ -189,7 +188,6 @@ def holds_member(data_dir: Path) -> bool:
 
 
 def check_no_member(node: str, data_dir: Path) -> None:
-    """Raise NodeError if a data directory holds a member's data."""
     if holds_member(data_dir):
         raise NodeError(f"{node}: {data_dir} holds the data of a member", "move it elsewhere first")
 
@@ -207,7 +205,6 @@ class LocalRestores:
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Describe `restore_node`."""
         local = self._cluster.node(node)
         argv = [*restore_tool(self._cluster.binary_for(node)), "snapshot", "restore", snapshot]
         argv += restore_flags(node, initial_cluster, token)

@@ -52,7 +52,6 @@ def free_ports(count: int) -> list[int]:
 
 
 def port_of(url: str) -> int:
-    """Return the port in the URL of a local node."""
     return urlsplit(url).port or 0
 
 

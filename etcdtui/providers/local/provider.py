@@ -266,11 +266,9 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
         return NodeLock(self.directory, holder)
 
     def node_names(self) -> tuple[str, ...]:
-        """Return the names of the nodes in order."""
         return tuple(self._cluster.nodes)
 
     def seeds(self) -> tuple[str, ...]:
-        """Return the nodes' client URLs."""
         return tuple(node.spec.client_url for node in self._cluster.nodes.values())
 
     def dial(self, url: str) -> EtcdWriter:

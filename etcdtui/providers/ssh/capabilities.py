@@ -29,11 +29,9 @@ class NodeCapabilities:
     name: str
 
     def hosts(self) -> dict[str, EtcdHost]:
-        """See `SshProvider`."""
         raise NotImplementedError
 
     def add_event(self, severity: Severity, text: str) -> None:
-        """See `SshProvider`."""
         raise NotImplementedError
 
     def _host(self, node: str) -> EtcdHost:
@@ -97,7 +95,6 @@ class NodeCapabilities:
     # -- DataInspectable, Archivable, Restorable, ForcingNew ---------------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
-        """Describe the contents of a stopped node's data directory."""
         return self._host(node).data_dir.inspect()
 
     def data_files(self, node: str) -> DataFiles:
@@ -112,7 +109,6 @@ class NodeCapabilities:
         return self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
 
     def archive(self, node: str, archive_id: str) -> str:
-        """Archive a stopped node's data under `archive_id`."""
         return self._configurable_host(node).data_dir.archive(archive_id)
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
@@ -125,7 +121,6 @@ class NodeCapabilities:
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Return the shell commands that are equivalent to `restore_node`."""
         members = self._by_member(initial_cluster)
         return self._configurable_host(node).data_dir.describe_restore(snapshot, members, token)
 
@@ -235,7 +230,6 @@ class NodeCapabilities:
         return tuple(Release(version, per_host[0][version]) for version in order)
 
     def _connected_hosts(self) -> list[EtcdHost]:
-        """Return the connected hosts that run a member."""
         from etcdtui.providers.ssh.connection.connection import Status
 
         hosts = self.hosts().values()

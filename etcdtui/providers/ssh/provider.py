@@ -254,7 +254,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._on_change = callback
 
     def add_event(self, severity: Severity, text: str) -> None:
-        """Queue an event for `new_events`."""
         with self._lock:
             self._events.append(Event(time.time(), "provider", severity, sanitize(text, 300)))
 
@@ -371,7 +370,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
     # -- endpoints -----------------------------------------------------------------------------------
 
     def _default_url(self, host: EtcdHost) -> str:
-        """Return the default client URL of a host."""
         scheme = "https" if self._tls or self.host_tls(host) else "http"
         name = host.connection.hop.host
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
@@ -423,7 +421,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._host_tls.get(host.name, self.profile.host_tls)
 
     def local_tls(self) -> TlsPaths | None:
-        """See `HasTlsFiles`."""
         return self.profile.tls
 
     def tls_layout(self, node: str) -> TlsLayout:

@@ -113,7 +113,6 @@ class KeyNames:
 
 
 def common(one: bytes, other: bytes) -> int:
-    """Return the length of the common prefix of two byte strings."""
     size = min(len(one), len(other))
     differ = int.from_bytes(one[:size], "big") ^ int.from_bytes(other[:size], "big")
     return size - (differ.bit_length() + 7) // 8

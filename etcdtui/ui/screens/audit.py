@@ -168,7 +168,6 @@ class AuditScreen(Panel[None]):
         self.offer(entries or [Entry(((Span("No changes", "dim"),),))])
 
     def show_error(self, reason: str) -> None:
-        """Show the error that prevented reading the audit log."""
         self.show([(Span(sanitize(reason), "bad"),)])
 
     def action_take(self) -> None:

@@ -95,7 +95,6 @@ class ClustersScreen(ModalScreen[None]):
         self.set_interval(CHANGE_POLL_INTERVAL, self._draw_changes)
 
     def on_resize(self) -> None:
-        """Fit the columns."""
         self._draw()
 
     def _draw_changes(self) -> None:
@@ -148,28 +147,23 @@ class ClustersScreen(ModalScreen[None]):
     # -- keys ------------------------------------------------------------------------------
 
     def open(self, name: str | None) -> None:
-        """Open a cluster by its name."""
         if name is not None and not self.opening:
             self.opening = name
             self._draw()
             self._opened(name)
 
     def action_open(self) -> None:
-        """Open the selected cluster."""
         self.open(self._grid.selected_key)
 
     def on_grid_selected(self, event: Grid.Selected) -> None:
-        """Open a clicked cluster."""
         event.stop()
         self.action_open()
 
     def action_number(self, number: int) -> None:
-        """Open a cluster by its number."""
         names = [summary.name for summary in self._fleet.summaries()]
         self.open(names[number - 1] if number <= len(names) else None)
 
     def action_last(self) -> None:
-        """Open the previously displayed cluster."""
         self.open(self._last or None)
 
     def action_again(self) -> None:
@@ -177,11 +171,9 @@ class ClustersScreen(ModalScreen[None]):
         self._fleet.connect_now()
 
     def action_go(self, where: str) -> None:
-        """Move the cursor."""
         self._grid.action_go(where)
 
     def action_filter(self) -> None:
-        """Open the filter."""
         field = self.query_one(FilterField)
         field.add_class("-open")
         field.focus()

@@ -46,7 +46,6 @@ class ColumnsScreen(Panel[None]):
         self._changed = changed
 
     def on_mount(self) -> None:
-        """Show the columns."""
         self._draw()
 
     def _draw(self) -> None:

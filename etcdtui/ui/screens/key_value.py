@@ -113,7 +113,6 @@ class ValueScreen(Sheet[bool]):
         self._stale_warning = ""
 
     def on_mount(self) -> None:
-        """Read the key."""
         self.query_one(TextView).focus()
         self.heading(Span(self._label, "title"))
         self.about(())
@@ -138,7 +137,6 @@ class ValueScreen(Sheet[bool]):
         return sanitize(self._key.decode("utf-8", "backslashreplace"), 300)
 
     def action_latest(self) -> None:
-        """Read the latest revision."""
         self._later = []
         self._read(lambda: self._reader.get(self._key), "the key no longer exists")
 
@@ -193,13 +191,11 @@ class ValueScreen(Sheet[bool]):
     # -- revisions -------------------------------------------------------------------------
 
     def action_earlier(self) -> None:
-        """Show the previous revision of the key."""
         if (shown := self._shown) is not None:
             missing = f"created at revision {shown.kv.create_revision}: no earlier revision"
             self._read(lambda: self._reader.before(shown.kv), missing)
 
     def action_later(self) -> None:
-        """Show the next revision of the key."""
         if self._later:
             following = self._later.pop()
             self._read(lambda: following, "")
@@ -258,13 +254,11 @@ class ValueScreen(Sheet[bool]):
         self._say(f"copied the stored value{note}")
 
     def action_copy_text(self) -> None:
-        """Copy the displayed text."""
         if self._shown is not None and not self._hidden:
             self.app.copy_to_clipboard("\n".join(self.query_one(TextView).lines))
             self._say("copied the text as shown")
 
     def action_watch(self) -> None:
-        """Watch the key."""
         from etcdtui.ui.screens.key_reports import WatchScreen
 
         self.app.push_screen(WatchScreen(self._reader, self._key, one=True))
@@ -361,11 +355,9 @@ class EditScreen(Sheet[bool]):
         """True after the first Esc with unsaved changes. A second Esc discards them."""
 
     def content(self) -> ComposeResult:
-        """Return the editor."""
         yield TextArea(self._initial_text, soft_wrap=False, tab_behavior="indent", show_line_numbers=True)
 
     def on_mount(self) -> None:
-        """Focus the editor."""
         area = self.query_one(TextArea)
         area.cursor_blink = False
         area.focus()

@@ -141,7 +141,6 @@ class KeysScreen(ListSheet[None]):
         self._kubernetes = detected
 
     def on_unmount(self) -> None:
-        """Stop reading."""
         self._stop()
 
     def _stop(self) -> None:
@@ -230,7 +229,6 @@ class KeysScreen(ListSheet[None]):
 
     @property
     def _entry(self) -> Entry | None:
-        """Return the selected entry."""
         return self._entries.get(self._selected)
 
     @property
@@ -240,7 +238,6 @@ class KeysScreen(ListSheet[None]):
         return entry.key if entry is not None and entry.is_prefix else self._prefix
 
     def on_resize(self) -> None:
-        """Fit the columns."""
         self._draw()
 
     def _show_keys(self) -> None:
@@ -352,11 +349,9 @@ class KeysScreen(ListSheet[None]):
         run(self.app, read, self.while_open(show), lambda _: None)
 
     def on_grid_selected(self) -> None:
-        """Open the entry that was clicked."""
         self.action_open()
 
     def action_open(self) -> None:
-        """Open the selected prefix or key."""
         entry = self._entry
         self._note = ""
         if entry is None:
@@ -485,7 +480,6 @@ class KeysScreen(ListSheet[None]):
         self.app.push_screen(WritersScreen(self._reader, self._prefix))
 
     def action_watch(self) -> None:
-        """Watch the selected prefix or key."""
         from etcdtui.ui.screens.key_reports import WatchScreen
 
         entry = self._entry

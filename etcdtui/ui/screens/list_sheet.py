@@ -26,7 +26,6 @@ class ListSheet(Sheet[T]):
     ]
 
     def action_go(self, where: str) -> None:
-        """Move the cursor."""
         self.query_one(Grid).action_go(where)
 
     @staticmethod
@@ -56,7 +55,6 @@ class ListSheet(Sheet[T]):
         self.set_focus(field)
 
     def close_field(self) -> None:
-        """Close the field, and go back to the list."""
         self.set_focus(self.query_one(Grid))
         self.query_one(Input).display = False
 
@@ -68,5 +66,4 @@ class ListSheet(Sheet[T]):
             self.answered(event.value)
 
     def answered(self, text: str) -> None:
-        """Handle the text that the user submitted."""
         raise NotImplementedError

@@ -114,7 +114,6 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.refresh()
 
     def clear(self, *, following: bool) -> None:
-        """Remove all lines."""
         self._all, self._shown, self._marked = [], [], None
         self.following = following
         self._resize()
@@ -154,7 +153,6 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         return False
 
     def follow(self, on: bool) -> None:
-        """Start or stop following new lines."""
         self.following = on
         if on:
             self.scroll_to(y=self.max_scroll_y, animate=False, force=True)
@@ -176,7 +174,6 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.go(int(self.app.scroll_sensitivity_y))
 
     def sideways(self, cells: int) -> None:
-        """Scroll horizontally."""
         self._shift = max(0, self._shift + cells)
         self.refresh()
 
@@ -335,7 +332,6 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.set_interval(REDRAW_INTERVAL, self._draw)
 
     def on_unmount(self) -> None:
-        """Stop reading the log."""
         self._feed.close()
 
     def _draw(self) -> None:
@@ -367,7 +363,6 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.set_focus(field)
 
     def on_input_changed(self, event: Input.Changed) -> None:
-        """Filter while typing."""
         event.stop()
         if self._asking == "filter":
             self._filter = event.value
@@ -421,13 +416,11 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.query_one("#log-hint", Static).update(Content(text))
 
     def action_follow(self) -> None:
-        """Toggle following."""
         view = self.query_one(LogView)
         view.follow(not view.following)
         self._title()
 
     def action_wrap(self) -> None:
-        """Toggle line wrapping."""
         self.query_one(LogView).wrap()
 
     def action_go(self, lines: int) -> None:
@@ -439,7 +432,6 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.action_go(pages * max(1, self.query_one(LogView).size.height - 1))
 
     def action_sideways(self, cells: int) -> None:
-        """Scroll horizontally."""
         self.query_one(LogView).sideways(cells)
 
     def action_leave(self) -> None:
@@ -450,5 +442,4 @@ class LogScreen(ModalScreen[None], AboutMember):
             self.dismiss(None)
 
     def action_close(self) -> None:
-        """Close the log."""
         self.dismiss(None)

@@ -128,7 +128,6 @@ class MainScreen(Screen[None]):
 
     @property
     def selected(self) -> EndpointRow | None:
-        """Return the selected row."""
         key = self.endpoints.selected_key
         return self.snapshot.row_by_key(key) if key is not None else None
 
@@ -143,7 +142,6 @@ class MainScreen(Screen[None]):
 
     @property
     def columns(self) -> tuple[str, ...]:
-        """Return the keys of the visible columns."""
         return tuple(slot.key for slot in self.endpoints.slots)
 
     def choose(self, choice: ColumnChoice) -> None:
@@ -159,7 +157,6 @@ class MainScreen(Screen[None]):
         return self._pane
 
     def show(self, snapshot: ClusterState) -> None:
-        """Draw a snapshot."""
         follow = moved(self.selected, snapshot)
         if snapshot is not self.snapshot:
             self.snapshot, self._arrived = snapshot, time.monotonic()
@@ -206,7 +203,6 @@ class MainScreen(Screen[None]):
         self.timeline.replace(events)
 
     def show_header(self) -> None:
-        """Draw the header."""
         lines = render.header_lines(
             self.snapshot,
             self._read_only,
@@ -230,7 +226,6 @@ class MainScreen(Screen[None]):
         return age if age > 2 * self.snapshot.refresh + STALE_GRACE else 0
 
     def show_detail(self) -> None:
-        """Draw the details of the selected row."""
         width, height = self._area.width, self._detail_height
         self._detail.show(render.detail_lines(self.snapshot, self.selected, self._hidden, width, height))
 
@@ -254,7 +249,6 @@ class MainScreen(Screen[None]):
             self._arrange()
 
     def show_findings(self, lines: Sequence[Line]) -> None:
-        """Draw the findings pane."""
         title = (Span(" c ", "key", "app.health"), Span("findings ", "dim", "app.health"))
         self._findings.show([rule(title, self._area.width), *lines])
 
@@ -380,18 +374,15 @@ class MainScreen(Screen[None]):
             self.show_header()
 
     def on_grid_title_clicked(self, event: Grid.TitleClicked) -> None:
-        """Sort by a clicked column."""
         event.stop()
         if event.grid is self.endpoints:
             self.call_later(self.app.run_action, f"sort_by('{event.key}')")
 
     def on_grid_selected(self, event: Grid.Selected) -> None:
-        """Open the details of a clicked row."""
         event.stop()
         self.call_later(self.app.run_action, "details")
 
     def on_descendant_focus(self) -> None:
-        """Highlight the title of the focused pane."""
         if self._area.width:
             self._arrange()
 
@@ -462,7 +453,6 @@ class MainScreen(Screen[None]):
         self.show(self.snapshot)
 
     def action_go(self, where: str) -> None:
-        """Move the cursor in the focused pane."""
         widget = self.query_one(f"#{self.pane}")
         if isinstance(widget, Grid | Timeline):
             widget.action_go(where)

@@ -115,7 +115,6 @@ class Panel(ModalScreen[T]):
         yield from ()
 
     def show(self, lines: Sequence[Line]) -> None:
-        """Replace the text."""
         self.offer([Entry((line,)) for line in lines])
 
     def offer(self, entries: Sequence[Entry]) -> None:
@@ -129,11 +128,9 @@ class Panel(ModalScreen[T]):
         return self._listing.selected
 
     def heading(self, line: Line) -> None:
-        """Change the title."""
         self._update("panel-title", prose([line]))
 
     def hint(self, text: str) -> None:
-        """Change the key hints."""
         self._hint = text
         self._update("panel-hint", Content(text if self.ready else ""))
 
@@ -142,7 +139,6 @@ class Panel(ModalScreen[T]):
             widget.update(content)
 
     def action_close(self) -> None:
-        """Dismiss the panel with the result None."""
         self.dismiss(None)
 
     def action_leave(self) -> None:
@@ -162,7 +158,6 @@ class Panel(ModalScreen[T]):
         self.action_take()
 
     async def action_filter(self) -> None:
-        """Open the filter."""
         if self._filter is None:
             from etcdtui.ui.filter import FilterField
 

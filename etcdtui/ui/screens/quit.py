@@ -54,5 +54,4 @@ class LeavePanel(Panel[str]):
         super().__init__("Quit?", "y: stop and quit · k: keep running and quit · Esc: stay", lines)
 
     def action_answer(self, answer: str) -> None:
-        """Close the panel and return the answer."""
         self.dismiss(answer)

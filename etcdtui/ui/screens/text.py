@@ -28,7 +28,6 @@ V = TypeVar("V")
 
 
 def plain(text: str) -> Line:
-    """Return an unstyled line of text."""
     return (Span(text),)
 
 
@@ -103,7 +102,6 @@ class TextView(ScrollView, can_focus=True):
         self.scroll_to(y=target, animate=False, force=True)
 
     def action_sideways(self, cells: int) -> None:
-        """Scroll horizontally."""
         self._shift = 0 if self.wrap else max(0, self._shift + cells)
         self.refresh()
 
@@ -164,7 +162,6 @@ class Sheet(ModalScreen[T]):
         yield TextView("text")
 
     def heading(self, *spans: Span) -> None:
-        """Change the title."""
         self._update("title", prose([spans]))
 
     def about(self, lines: Sequence[Line]) -> None:
@@ -187,7 +184,6 @@ class Sheet(ModalScreen[T]):
             self.hint(*self._keys)
 
     def action_help(self) -> None:
-        """Open a list of all keys."""
         from etcdtui.ui.screens.help import HelpScreen
 
         parts = (key.split(": ", 1) for key in self._keys)

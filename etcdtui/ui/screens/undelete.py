@@ -235,7 +235,6 @@ class UndeleteScreen(ListSheet[bool]):
             yield f"not listed: {', '.join(f'{count} {reason}' for reason, count in self._left_out.items())}"
 
     def on_resize(self) -> None:
-        """Fit the columns."""
         super().on_resize()
         self._draw()
 
@@ -263,7 +262,6 @@ class UndeleteScreen(ListSheet[bool]):
             self._draw()
 
     async def action_filter(self) -> None:
-        """Open the filter."""
         if self._filter is None:
             self._filter = FilterField(self._set_filter, lambda: self.set_focus(self.query_one(Grid)))
             await self.query_one("#sheet").mount(self._filter, before="#sheet-hint")

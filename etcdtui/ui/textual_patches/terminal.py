@@ -65,7 +65,6 @@ class TerminalOutput:
         """Whether the terminal is lagging. New output is dropped until it catches up."""
 
     def fileno(self) -> int:
-        """Return the file descriptor."""
         return self._file.fileno()
 
     def write(self, text: str) -> None:

@@ -140,7 +140,6 @@ class WizardApp(InputApp[Draft]):
         yield Static("", id="keys")
 
     def on_mount(self) -> None:
-        """Focus the first field."""
         for field in self.query(Input):
             field.cursor_blink = False
         self._forget_signals = self.exit_on_signal()
@@ -165,7 +164,6 @@ class WizardApp(InputApp[Draft]):
 
     @property
     def page_id(self) -> str:
-        """Return the ID of the current page's widget."""
         plan = f"page-{PLAN}" if self.draft.kind == KUBE else "member-table"
         return (f"page-{WHERE}", plan, f"page-{HOW}", "review")[self.at]
 
@@ -215,7 +213,6 @@ class WizardApp(InputApp[Draft]):
         self.action_next(by)
 
     def action_next(self, by: int) -> None:
-        """Focus the next or previous field of the page."""
         fields = list(self._fields())
         if fields:
             at = fields.index(self.focused) if self.focused in fields else -by
@@ -230,7 +227,6 @@ class WizardApp(InputApp[Draft]):
             self.action_page(1)
 
     def action_add_row(self) -> None:
-        """Add a member."""
         if self.page_id == "member-table" and len(self.draft.rows) < MAX_MEMBER_ROWS:
             self.draft.rows.append({})
             table = self.query_one(MemberTable)
@@ -239,7 +235,6 @@ class WizardApp(InputApp[Draft]):
             self.screen.set_focus(table.cell(len(self.draft.rows) - 1, "host"))
 
     def action_drop_row(self) -> None:
-        """Delete the selected member."""
         focused = self.focused
         if isinstance(focused, Cell) and len(self.draft.rows) > 1:
             del self.draft.rows[focused.row]
@@ -304,7 +299,6 @@ class WizardApp(InputApp[Draft]):
         return not any(problem.hard for problem in self.problems)
 
     def action_check_again(self) -> None:
-        """Run the preflight checks again."""
         self._checked_draft = {}
         self._preflight_if_needed()
 
@@ -379,7 +373,6 @@ class WizardApp(InputApp[Draft]):
     # -- drawing ---------------------------------------------------------------------------
 
     def on_resize(self) -> None:
-        """Redraw the tabs for the new width."""
         self._draw()
 
     def _draw(self) -> None:

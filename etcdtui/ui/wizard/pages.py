@@ -33,7 +33,6 @@ class FieldPage(VerticalScroll, can_focus=False):
         self._draft = draft
 
     def compose(self) -> ComposeResult:
-        """Yield a label and an input for every field."""
         for field in self._fields:
             with Horizontal(classes="field"):
                 yield Label(field.label)
@@ -103,7 +102,6 @@ class MemberTable(VerticalScroll, can_focus=False):
                     yield Cell(row, column)
 
     def fill(self) -> None:
-        """Show the rows of the draft."""
         for row in range(MAX_MEMBER_ROWS):
             values = self._draft.rows[row] if row < len(self._draft.rows) else None
             self.query_one(f"#row-{row}").display = values is not None
@@ -112,7 +110,6 @@ class MemberTable(VerticalScroll, can_focus=False):
         self.show_defaults()
 
     def show_defaults(self) -> None:
-        """Show the defaults in the empty cells."""
         for cell in self.query(Cell):
             if cell.row < len(self._draft.rows):
                 hint = "host name or address" if cell.column == "host" else ""

@@ -104,7 +104,6 @@ class Manifests:
         return self.object("v1", "Service", self.name, spec=spec)
 
     def client_service(self) -> Json:
-        """Return the client Service, which routes only to ready pods."""
         spec = {"selector": self.labels, "ports": [_port("client", CLIENT_PORT)]}
         return self.object("v1", "Service", f"{self.name}-client", spec=spec)
 

@@ -123,7 +123,6 @@ class KubeBootstrapProvider(KubeProvider):
         return super()._client_tls() or generated
 
     def local_tls(self) -> TlsPaths | None:
-        """Return the profile's TLS files, else the generated ones."""
         is_generated = self.boot.tls is Tls.GENERATED and self._store.bundle[1].exists()
         return self.profile.tls or (TlsPaths(*self._store.bundle) if is_generated else None)
 

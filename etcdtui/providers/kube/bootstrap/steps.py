@@ -76,7 +76,6 @@ def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json, path: str) 
 
 
 def _owners(meta: Json) -> list[str]:
-    """Return the UIDs in an object's ownerReferences."""
     return [owner["uid"] for owner in meta.get("ownerReferences") or ()]
 
 
@@ -116,7 +115,6 @@ class Installation:
         return summary
 
     def apply_secrets(self) -> str:
-        """Apply the Secrets with generated certificates."""
         return self._apply(tls_secrets(self.manifests, self.store))
 
     def apply_objects(self) -> str:
@@ -124,7 +122,6 @@ class Installation:
         return self._apply(self._objects()[:-1])
 
     def apply_stateful_set(self) -> str:
-        """Apply the StatefulSet."""
         return self._apply([self.manifests.stateful_set()])
 
     def finalize(self) -> str:
@@ -387,7 +384,6 @@ members.
 
 
 def path_of(manifest: Json) -> str:
-    """Return the API path of an object."""
     meta = manifest["metadata"]
     return _PATHS[manifest["kind"]].format(namespace=meta["namespace"], name=meta["name"])
 

@@ -224,7 +224,6 @@ class Api:
             answer.close()
 
     def close(self) -> None:
-        """Close the connections."""
         with self._lock:
             pools, self._pools = self._pools, None
         if pools is not None:

@@ -96,7 +96,6 @@ class PortForward:
         _close_websocket(unused)
 
     def close(self) -> None:
-        """Stop accepting connections and close the open ones."""
         self._listener.close()
         self.cut()
 

@@ -43,7 +43,6 @@ class Stanza:
         return text_of(self.settings.get(key))
 
     def flag(self, key: str) -> bool:
-        """Return a boolean setting."""
         value = plain(self.settings.get(key))
         return value if isinstance(value, bool) else text_of(value).lower() in ("true", "yes", "on", "1")
 

@@ -115,7 +115,6 @@ class DataDir:
         self._pods = HelperPods(client)
 
     def describe_archive(self, node: str, archive_id: str) -> str:
-        """Describe the helper pod and the command that archives the data."""
         place = self._pods.place(node)
         moved = f"mv {place.data_dir}/member {place.beside(f'shelf-{archive_id}')}/"
         return f"{self._pods.describe(node)}; {moved}"
@@ -142,7 +141,6 @@ class DataDir:
         return f"{node}: holds no data" if moved.code == NOTHING else f"{node}: data archived in {archive}"
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
-        """Describe the command that moves the archived data back."""
         place, pod = self._pods.place(node), self._pods.describe(node)
         return f"in {pod}: mv {place.beside(f'shelf-{archive_id}')}/member {place.data_dir}/"
 
@@ -274,7 +272,6 @@ class DataDir:
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
     ) -> str:
-        """Describe the upload and the restore command."""
         flags = [*restore_flags(node, initial_cluster, token), "--data-dir", self._pods.place(node).data_dir]
         command = f"etcdutl snapshot restore {FILE} {shlex.join(flags)}"
         return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}"
@@ -377,7 +374,6 @@ class DataDir:
         return inspect(helper.node, self._files(helper))
 
     def describe_read_database(self, node: str) -> str:
-        """Describe the commands that read the database."""
         data = self._pods.place(node).data_dir
         return f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}; cat member/snap/db"
 

@@ -285,7 +285,6 @@ class HelperPods:
         return self._shells.get(image, True)
 
     def no_shell_error(self) -> NotOffered:
-        """Return the error for helper pods without a shell."""
         return NotOffered(
             f"image {sanitize(self._client.state().etcd.image, 120)} has no shell for helper pods",
             "set helper_image in the profile, or --helper-image, to an image with a shell (busybox)",

@@ -245,7 +245,6 @@ class Joining:
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "join the cluster")
 
     def describe_require_data(self) -> str:
-        """Describe the patch that `require_data` sends."""
         return short_call("PATCH", self._client.reader().set_path, f"{STATE}: new")
 
     def require_data(self) -> str:

@@ -302,7 +302,6 @@ class Lifecycle:
         return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
 
     def describe_start_all(self) -> str:
-        """Describe the StatefulSet patch that starts all nodes."""
         state = self._client.state()
         empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
         return self.describe_replicas(state.etcd.size) + empty
@@ -432,7 +431,6 @@ class Lifecycle:
         return settings + of_file(settings_in(text), f"ConfigMap {etcd.config_map}")
 
     def describe_switch(self, node: str, version: str) -> str:
-        """Describe the patch that changes the image in the template."""
         del node
         self._client.require_permissions(permissions.PATCH_SET)
         etcd = self._client.state().etcd

@@ -22,7 +22,6 @@ class Owner:
     """Advice on making the change permanent."""
 
     def sentence(self) -> str:
-        """Return a warning for the review."""
         return f"warning: {self.name} manages this StatefulSet and may revert the change: {self.way}"
 
 

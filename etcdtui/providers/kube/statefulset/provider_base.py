@@ -253,7 +253,6 @@ class KubeProviderBase(LoggedIn):
         return tuple(pod for pod, when in self._started.items() if when > since)
 
     def pod_path(self, node: str) -> str:
-        """Return the API path of a pod."""
         return f"{self.reader().core}/pods/{node}"
 
     def pvc_uids(self) -> dict[str, str]:

@@ -228,17 +228,14 @@ class StatefulSetReader:
 
     @property
     def set_path(self) -> str:
-        """API path of the StatefulSet."""
         return f"/apis/apps/v1/namespaces/{self.namespace}/statefulsets/{self.name}"
 
     @property
     def autoscalers_path(self) -> str:
-        """API path of the namespace's HorizontalPodAutoscalers."""
         return f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
 
     @property
     def budgets_path(self) -> str:
-        """API path of the namespace's PodDisruptionBudgets."""
         return f"/apis/policy/v1/namespaces/{self.namespace}/poddisruptionbudgets"
 
     def read_set(self) -> EtcdSet:

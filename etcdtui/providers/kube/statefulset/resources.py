@@ -14,7 +14,6 @@ POD = "{pod}"
 
 
 def command_of(container: Json) -> list[str]:
-    """Return a container's command and arguments."""
     return [str(w) for w in (*(container.get("command") or ()), *(container.get("args") or ()))]
 
 
@@ -159,7 +158,6 @@ class Mount:
 
 
 def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
-    """Return the volumes mounted in a container of a StatefulSet."""
     spec = data["spec"]
     kinds = {
         volume["name"]: next((key for key in volume if key != "name"), "emptyDir")

@@ -243,7 +243,6 @@ class Scaling:
         )
 
     def describe_size(self, nodes: int) -> str:
-        """Describe the patch to the StatefulSet."""
         return self._lifecycle.describe_replicas(nodes)
 
     def set_size(self, nodes: int) -> str:

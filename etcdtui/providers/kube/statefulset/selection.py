@@ -37,7 +37,6 @@ class Candidate:
 
     @property
     def label(self) -> str:
-        """Display name in the form ``namespace/name``."""
         return f"{sanitize(self.namespace)}/{sanitize(self.statefulset) or 'static pods'}"
 
     @property

@@ -159,7 +159,6 @@ class EtcdSet:
         return f"the replicas were set to {self.replicas}{by}"
 
     def pod(self, ordinal: int) -> str:
-        """Return the name of the pod with this ordinal."""
         return f"{self.name}-{ordinal}"
 
     def ordinal(self, pod: str) -> int | None:
@@ -198,7 +197,6 @@ class EtcdSet:
         return f"{'https' if secure else 'http'}://{host}:{self.client_port}"
 
     def pvc_names(self, pod: str) -> tuple[str, ...]:
-        """Return the PVCs of a pod."""
         return tuple(f"{template}-{pod}" for template in self.pvcs)
 
 

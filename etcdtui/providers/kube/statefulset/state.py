@@ -37,7 +37,6 @@ class PodState:
 
 
 def pod_state(pod: Json, container: str) -> PodState:
-    """Return the state of the etcd container in a pod."""
     status = pod.get("status") or {}
     phase = str(status.get("phase", "Unknown"))
     ready = _is_ready(pod)
@@ -182,7 +181,6 @@ class StatefulSetState:
         return tuple(sorted(name for name in old if not self._differs_only_in_join_settings(self.pods[name])))
 
     def _differs_only_in_join_settings(self, pod: Json) -> bool:
-        """Return whether a pod differs from the template only in the settings for joining a cluster."""
         container: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
         all_equal, others_equal = (
             startup_signature(container, joining=joining)

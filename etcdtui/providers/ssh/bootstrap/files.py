@@ -47,14 +47,12 @@ class HostFile:
 
 
 def etcd_binary_path(plan: HostsBootstrap) -> str:
-    """Return the path of the etcd binary to start."""
     if plan.release.source is Source.INSTALLED:
         return plan.release.where or "etcd"
     return f"{plan.install_dir.rstrip('/')}/current/etcd"
 
 
 def unit_name(plan: HostsBootstrap, member: MemberPlan) -> str:
-    """Return the name of the member's systemd unit."""
     return plan.unit.replace("{name}", member.name)
 
 
@@ -76,7 +74,6 @@ def files_of(
 
 
 def paths_of(plan: HostsBootstrap, member: MemberPlan) -> list[str]:
-    """Return the paths of a member's configuration file and unit."""
     return [file.path for file in files_of(plan, member, "", bootstrapped=False)]
 
 
@@ -86,7 +83,6 @@ def token_in(settings: Mapping[str, Any]) -> str:
 
 
 def with_header(member: MemberPlan, cluster: str, settings: Mapping[str, Any]) -> str:
-    """Render settings as a configuration file, with a header that marks it as written by etcdtui."""
     return f"{_header(member, cluster)}\n{etcd_config.as_yaml(settings)}"
 
 
@@ -95,7 +91,6 @@ def _header(member: MemberPlan, cluster: str) -> str:
 
 
 def command_line(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
-    """Return the command line that starts etcd."""
     return (etcd_binary_path(plan), f"--config-file={etcd_config.config_file(plan, member)}")
 
 
@@ -239,13 +234,11 @@ class MemberInstall:
     # -- create --------------------------------------------------------------------------------------
 
     def install_release(self, tarball: tuple[Path, str] | None, report: Callable[[str], None]) -> str:
-        """Install the planned release of etcd; see `Releases.install`."""
         boot = self.boot
         places = target_of(boot), link_of(boot)
         return self.host.releases.install(boot.release, *places, tarball, self.record, report)
 
     def create_directories(self) -> str:
-        """Create the account and the directories."""
         args = [self.boot.run_as_user, self.data, self.boot.config_dir, "yes" if self.unit else "no"]
         changes = self.record.script(_DIRECTORIES, *args).splitlines()
         return f"{self.host.name}: {', '.join(changes) or 'up to date'}"
@@ -442,7 +435,6 @@ class MemberInstall:
 
 
 def command_runner_for(host: Host, boot: HostsBootstrap) -> Run:
-    """Return the function that runs commands: with sudo for systemd units, otherwise as the SSH user."""
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
 
 
@@ -477,7 +469,6 @@ def key_mode(plan: HostsBootstrap) -> int:
 
 
 def certificate_paths(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
-    """Return the paths of a member's certificates and keys on the host."""
     names = [f"{kind}{end}.pem" for kind in ("server", "peer") for end in ("", "-key", "-ca")]
     return tuple(f"{etcd_config.tls_dir(plan, member)}/{name}" for name in names)
 

@@ -469,6 +469,5 @@ def _required_tools(boot: HostsBootstrap) -> list[str]:
 
 
 def _member_hostnames(boot: HostsBootstrap) -> list[str]:
-    """Return the member addresses that are host names rather than IP addresses."""
     names = [member.dialed for member in boot.members]
     return [name for name in names if not name.startswith("[") and not is_address(name)]

@@ -120,7 +120,6 @@ class SshBootstrapProvider(SshProvider):
         return super().client_tls(host)
 
     def local_tls(self) -> TlsPaths | None:
-        """Return the profile's TLS files, else the generated ones."""
         is_generated = self.boot.tls is Tls.GENERATED and self._store.bundle[1].exists()
         return self.profile.tls or (TlsPaths(*self._store.bundle) if is_generated else None)
 
@@ -208,7 +207,6 @@ class SshBootstrapProvider(SshProvider):
             )
 
     def _tarball(self, progress: Progress) -> tuple[Path, str] | None:
-        """Return the local release tarball, or None if the hosts download etcd or already have it."""
         if self.boot.release.source not in (Source.TARBALL, Source.URL):
             return None
         return releases.local_tarball(self.boot.release, self._downloads, progress)

@@ -105,7 +105,6 @@ _UNDO_SCOPE = "limited to files that the bootstrap created, according to each ho
 
 
 def host_step(name: str, per_member: Each, *, starts: bool = False, final: bool = False) -> BootstrapStep:
-    """Build the plan step for an entry of `STEPS`."""
     return BootstrapStep(
         name, STEPS[name].title, per_member(STEPS[name].describe), starts=starts, final=final
     )

@@ -213,7 +213,6 @@ class Connection:
 
     @property
     def reconnects(self) -> int:
-        """The number of times the connection was re-established."""
         return max(0, self._times_up - 1)
 
     def wait_for_reconnect(self, before: int, timeout: float) -> bool:

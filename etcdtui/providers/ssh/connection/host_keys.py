@@ -160,7 +160,6 @@ def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
 
 
 def _revocation_entry(lines: list[Line], own: str, signer: str) -> Line | None:
-    """Return the entry that revokes a host key or the CA that signed it."""
     return next((line for line in lines if line.marker == "@revoked" and line.key in (own, signer)), None)
 
 

@@ -25,6 +25,5 @@ class CommandResult:
 
 
 def last_line(text: str) -> str:
-    """Return the last non-empty line of a text."""
     lines = [line for line in text.splitlines() if line.strip()]
     return lines[-1].strip() if lines else ""

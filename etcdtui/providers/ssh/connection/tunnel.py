@@ -45,7 +45,6 @@ class Tunnel:
         self._listener = Listener(path, self._serve)
 
     def close(self) -> None:
-        """Close the socket and all forwarded connections without waiting."""
         self._listener.close()
         with self._lock:
             ends, self._open = self._open, set()
@@ -219,7 +218,6 @@ class AutoTlsConnection:
             raise TlsFailed(f"TLS failed: {where}: {why}") from None
 
     def settimeout(self, seconds: float | None) -> None:
-        """Set the timeout of the underlying connection."""
         self._inner.settimeout(seconds)
 
     def recv(self, size: int) -> bytes:
@@ -248,7 +246,6 @@ class AutoTlsConnection:
             self._inner.sendall(out)
 
     def close(self) -> None:
-        """Close the underlying connection."""
         self._inner.close()
 
     def _handshake(self) -> None:

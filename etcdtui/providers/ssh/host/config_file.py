@@ -72,7 +72,6 @@ def _loader() -> Any:
         """Treats tabs between tokens as spaces, like etcd's parser."""
 
         def scan_to_next_token(self) -> None:
-            """See `yaml.scanner.Scanner`."""
             if self.index == 0 and self.peek() == "\ufeff":
                 self.forward()
             while True:

@@ -153,7 +153,6 @@ class DataDir:
     # -- archive -----------------------------------------------------------------------------------
 
     def describe_archive(self, name: str) -> str:
-        """Describe the command that `archive` and `archive_old_data` run."""
         return self.host.shell.describe(f"mv {self._shown}/member {self._shown}.{name}/")
 
     def archive(self, archive_id: str) -> str:
@@ -180,7 +179,6 @@ class DataDir:
         )
 
     def describe_unarchive(self, archive_id: str) -> str:
-        """Describe the command that `unarchive` runs."""
         return self.host.shell.describe(f"mv {self._shown}.shelf-{archive_id}/member {self._shown}/")
 
     def unarchive(self, archive_id: str) -> str:
@@ -285,7 +283,6 @@ class DataDir:
         self._run(_ROOM, posixpath.normpath(path), owner)
 
     def holds_member(self) -> bool:
-        """Return whether the data directory holds a member's data."""
         return bool(self._run('[ ! -e "$1/member" ] || echo yes', self._full_path()))
 
     def archive_as(self, name: str) -> str:

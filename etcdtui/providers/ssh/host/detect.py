@@ -129,12 +129,10 @@ class DetectedService:
 
     @property
     def client_urls(self) -> tuple[str, ...]:
-        """Advertised client URLs."""
         return split_urls(self.settings.get("advertise-client-urls", ""))
 
     @property
     def peer_urls(self) -> tuple[str, ...]:
-        """Advertised peer URLs."""
         return split_urls(self.settings.get("initial-advertise-peer-urls", ""))
 
 

@@ -33,7 +33,6 @@ UNRESPONSIVE_GRACE = 5.0
 
 
 def host_tls_hint(name: str) -> str:
-    """Return the hint for a host whose TLS files are missing or rejected."""
     return f"name the CA, client certificate and key on the host in host_tls or host_settings.{name}.host_tls"
 
 
@@ -59,35 +58,30 @@ class EtcdHost(Host):
 
     @cached_property
     def service(self) -> Service:
-        """Starts, stops and kills etcd."""
         from etcdtui.providers.ssh.host.service import Service
 
         return Service(self, self.log, self.data_dir)
 
     @cached_property
     def log(self) -> Log:
-        """Reads the etcd log."""
         from etcdtui.providers.ssh.host.log import Log
 
         return Log(self)
 
     @cached_property
     def files(self) -> Files:
-        """Reads and writes etcd's configuration files."""
         from etcdtui.providers.ssh.host.files import Files
 
         return Files(self)
 
     @cached_property
     def data_dir(self) -> DataDir:
-        """Manages etcd's data directory."""
         from etcdtui.providers.ssh.host.data_dir import DataDir
 
         return DataDir(self.files)
 
     @cached_property
     def releases(self) -> Releases:
-        """Manages the etcd releases installed on the host."""
         from etcdtui.providers.ssh.host.releases import Releases
 
         return Releases(self.files)

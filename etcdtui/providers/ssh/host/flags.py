@@ -89,7 +89,6 @@ def environment_lines(text: str) -> Iterator[tuple[str, str, str]]:
 
 
 def read_environment_file(text: str) -> dict[str, str]:
-    """Return the variables of an environment file."""
     return {key: value for _, key, value in environment_lines(text) if key}
 
 
@@ -99,7 +98,6 @@ def parse_environment_file(text: str) -> dict[str, str]:
 
 
 def split_urls(text: str) -> tuple[str, ...]:
-    """Split a comma-separated list of URLs."""
     return tuple(url.strip() for url in text.split(",") if url.strip())
 
 

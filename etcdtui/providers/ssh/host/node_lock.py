@@ -54,7 +54,6 @@ class NodeLock:
         return all(command.ended() for command in self.commands)
 
     def release(self) -> None:
-        """Stop the commands that hold the locks."""
         for command in self.commands:
             command.close()
 

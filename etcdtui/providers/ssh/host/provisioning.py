@@ -348,7 +348,6 @@ _RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- 
 
 
 def describe_decommission(host: EtcdHost) -> str:
-    """Describe the commands that `decommission` runs."""
     detected = host.etcd
     data = f"mv {detected.data_dir}/member {detected.data_dir}.aside-<time>/"
     if detected.manager is ServiceManager.SYSTEMD:

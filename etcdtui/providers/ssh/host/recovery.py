@@ -62,7 +62,6 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
 
 
 def describe_copy(host: EtcdHost, archive_id: str, sole: SoleMember) -> str:
-    """Describe `copy_archived`."""
     path = host.data_dir.path()
     return host.shell.describe(sole_member.describe(path, f"{path}.shelf-{archive_id}", sole))
 

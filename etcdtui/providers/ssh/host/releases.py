@@ -320,7 +320,6 @@ def link_of(plan: HostsBootstrap) -> str:
 
 
 def tarball_name(release: ReleasePlan) -> str:
-    """Return the name of the tarball."""
     return release.where.rstrip("/").rpartition("/")[2].partition("?")[0] or "etcd.tar.gz"
 
 

@@ -217,7 +217,6 @@ class Service:
         return f"{host.name}: started" + (f" (pid {pid})" if pid else "")
 
     def stop(self, timeout: float) -> str:
-        """Stop etcd and wait until it has exited."""
         return self._end("stop", timeout)
 
     def kill(self) -> str:

@@ -195,7 +195,6 @@ class Source:
 
     @property
     def drop_in_path(self) -> str:
-        """Path of etcdtui's drop-in file for the unit."""
         return f"{ADMIN_UNIT_DIR}/{self.unit}.d/etcdtui.conf"
 
 
@@ -351,7 +350,6 @@ def command_of(source: Source, changes: Changes) -> list[str]:
 
 
 def with_host(url: str, address: str) -> str:
-    """Replace the host in a URL."""
     parts = urlsplit(url)
     name = f"[{address}]" if ":" in address else address
     return urlunsplit(parts._replace(netloc=f"{name}:{parts.port}" if parts.port else name))

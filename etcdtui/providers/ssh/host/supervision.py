@@ -182,7 +182,6 @@ def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
 
 
 def supervisor_named(name: str) -> Supervisor | None:
-    """Look up a supervisor by its recorded name."""
     return next((row for row in SUPERVISORS if row.name == name), None)
 
 

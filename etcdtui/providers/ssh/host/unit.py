@@ -143,7 +143,6 @@ def split_words(text: str) -> list[str]:
 
 
 def unit_variables(unit: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables from the unit's ``Environment`` setting."""
     exact = bus_words(unit.get(f"{BUSCTL_PREFIX}Environment", ""))
     words = exact[2:] if exact else split_words(unit.get("Environment", ""))
     return {key: value for key, _, value in (word.partition("=") for word in words)}
