@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.cli.etcdctl.recognizing import command_first
+from etcdtui.cli.entrypoint import command_first
 from etcdtui.cli.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
 from etcdtui.etcd.rpc import dial

@@ -7,14 +7,14 @@ import contextlib
 import errno
 import gc
 import os
+import re
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.etcdctl.lines import LINES
-from etcdtui.cli.etcdctl.recognizing import command_first
+from etcdtui.cli.etcdctl.lines import LINES, command_at
 from etcdtui.cli.parser import build_parser
 from etcdtui.cli.printing import print_error
 from etcdtui.cli.results import OUTCOMES, Output, print_outcome, wants_json
@@ -66,6 +66,8 @@ COMMANDS = {
 """``module:function`` of each command. The module is imported only when the command runs."""
 ACTING = "actions:act"
 """``module:function`` that handles all other commands, which are actions."""
+_SHARED = {"defrag": "", "move-leader": "[0-9a-f]{10,16}", "compact": r"\d+"}
+"""Commands that exist in both etcdtui and etcdctl, with a regex for etcdctl's argument."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -154,3 +156,36 @@ def _run(argv: Sequence[str]) -> int:
     handled = command_signals.handling(command_signals.stop_at_once)
     with handled, command_signals.deadline(getattr(args, "deadline", None)):
         return run(args)
+
+
+def command_first(argv: Sequence[str], environ: Mapping[str, str] = os.environ) -> list[str]:
+    """Move the command before its flags, because etcdctl accepts them in any order.
+
+    Without a command, the console opens. A command that both tools have is routed to `ctl` if it specifies
+    endpoints the etcdctl way and uses nothing specific to etcdtui.
+    """
+    at = command_at(argv)
+    flags, words = argv[:at], list(argv[at:]) or ["launch"]
+    if {"-h", "--help", "--version"} & set(flags):
+        return list(argv)
+    if words[0] == "help":
+        return [*words[1:], "--help"]
+    if words[0] == "ctl":
+        return ["ctl", *flags, *words[1:]]
+    end = words.index("--") if "--" in words else len(words)
+    words[end:end] = flags
+    return ["ctl", *words] if words[0] in _SHARED and _is_etcdctl_syntax(words, environ) else words
+
+
+def _is_etcdctl_syntax(line: Sequence[str], environ: Mapping[str, str]) -> bool:
+    if {"-h", "--help"} & set(line):
+        return False
+    try:
+        parsed = build_parser("ctl").parse_args(["ctl", *line])
+    except EtcdtuiError:
+        return False
+    finally:
+        Output.as_etcdctl = False
+    has_endpoints = parsed.endpoints or getattr(parsed, "cluster", False) or environ.get("ETCDCTL_ENDPOINTS")
+    words = parsed.words[parsed.command == "ctl" :]
+    return bool(has_endpoints) and re.fullmatch(_SHARED[line[0]], " ".join(words)) is not None

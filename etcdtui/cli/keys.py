@@ -29,8 +29,7 @@ def browse(args: argparse.Namespace) -> int:
     from etcdtui.config.profiles import UiSettings
     from etcdtui.providers.snapshot_provider import SnapshotProvider
     from etcdtui.runtime.session import Session
-    from etcdtui.ui.app import run_console
-    from etcdtui.ui.browse import BrowserApp
+    from etcdtui.ui.app import BrowserApp, run_console
 
     def opened() -> int:
         with opened_file(args.file, args.identity) as file:

@@ -17,9 +17,9 @@ from etcdtui.errors import UsageError
 from etcdtui.model.events import Event
 from etcdtui.model.text import si_bytes
 from etcdtui.runtime import alerts
-from etcdtui.runtime.allocator import use_single_malloc_arena
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
+from etcdtui.shared_threads import use_single_malloc_arena
 
 METRICS_INTERVAL = 5.0
 

@@ -25,8 +25,7 @@ from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, READ_ONLY_VERBS
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.store import PlanStore
-from etcdtui.ops.recovery import resume_guards as recovery_rest
-from etcdtui.ops.recovery import undo as recovery_undo
+from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -272,7 +271,7 @@ class ActionService:
         rest = resume.finish_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, snapshot, self._session.provider)
         rest = check_resumed(rest, self._session.provider, snapshot)
-        return recovery_rest.guarded(rest, interrupted, self._session.provider)
+        return guard_resume(rest, interrupted, self._session.provider)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
         old = interrupted.entry.plan
@@ -286,7 +285,7 @@ class ActionService:
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, snapshot, self._session.provider)
-        return recovery_undo.guarded(undo, interrupted, snapshot, self._session.provider, key)
+        return guard_undo(undo, interrupted, snapshot, self._session.provider, key)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""

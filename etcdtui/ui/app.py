@@ -17,11 +17,12 @@ from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import UsageError
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
+from etcdtui.shared_threads import use_single_malloc_arena
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
-from etcdtui.ui.footer import footer_line
+from etcdtui.ui.headline import footer_line
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
 from etcdtui.ui.screens.main import MainScreen
@@ -41,6 +42,7 @@ INTERRUPTED_INTERVAL = 5.0
 METRICS_INTERVAL = 5.0
 """Interval in seconds between polls of the members' metrics."""
 _DEFAULTS = UiSettings()
+DAMAGE_WARNING_DURATION = 20.0
 
 
 class EtcdtuiApp(AppActions):
@@ -161,8 +163,6 @@ class EtcdtuiApp(AppActions):
         self.call_after_refresh(self._begin)
 
     def _begin(self) -> None:
-        from etcdtui.runtime.allocator import use_single_malloc_arena
-
         if not self.is_headless:
             # This affects only threads that start later.
             use_single_malloc_arena()
@@ -349,3 +349,26 @@ def run_console(app: EtcdtuiApp) -> int:
     Re-raises the error after a crash.
     """
     return app.run_or_raise() or app.return_code or 0
+
+
+class BrowserApp(EtcdtuiApp):
+    """Opens the key browser and exits when the browser is closed."""
+
+    CSS = "Sheet #sheet { margin: 0; }"
+    """The browser fills the screen, to hide the header with the cluster health."""
+    warnings: tuple[str, ...] = ()
+    """What was skipped in a damaged file."""
+
+    def _begin(self) -> None:
+        from etcdtui.ui.screens.keys import KeysScreen
+
+        super()._begin()
+        self.push_screen(KeysScreen(self.session, is_file=True), lambda _: self.exit(0))
+        if self.warnings:
+            text = "\n".join(map(sanitize, self.warnings))
+            self.notify(
+                text, title="Damaged file", severity="warning", timeout=DAMAGE_WARNING_DURATION, markup=False
+            )
+
+    def _start_polling(self) -> None:
+        self.session.start()

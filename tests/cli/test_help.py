@@ -8,7 +8,7 @@ import shlex
 import pytest
 
 from etcdtui.cli import main
-from etcdtui.cli.etcdctl.recognizing import command_first
+from etcdtui.cli.entrypoint import command_first
 from etcdtui.cli.help import examples, sections
 from etcdtui.cli.parser import build_parser
 

@@ -31,11 +31,11 @@ from tests.mutants.faults import Fault, faults
 
 MODULES = (
     "model.quorum", "model.membership", "ops.members.checks", "ops.members.executors", "ops.engine.guards",
-    "ops.engine.data_checks", "ops.engine.lock", "ops.engine.lock_owner", "ops.engine.node_lock",
+    "ops.engine.data_checks", "ops.engine.lock",
     "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log", "ops.engine.resume",
     "ops.engine.last_seen", "ops.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
-    "ops.recovery.steps", "ops.recovery.undo", "ops.backups.lineage", "ops.recovery.disk_space",
+    "ops.recovery.steps", "ops.recovery.resume_guards", "ops.backups.lineage", "ops.recovery.disk_space",
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")

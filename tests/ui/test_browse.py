@@ -11,7 +11,7 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session
-from etcdtui.ui.browse import BrowserApp
+from etcdtui.ui.app import BrowserApp
 from tests.support.etcd import running
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import screen_text, shows, until

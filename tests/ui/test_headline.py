@@ -8,8 +8,7 @@ import pytest
 
 from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ui.footer import footer_line
-from etcdtui.ui.headline import headline
+from etcdtui.ui.headline import footer_line, headline
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.render import header_lines
 from tests.ui.pilot import console, shows

@@ -7,30 +7,164 @@ lease by its full TTL (``server/lease/lessor.go``, Promote).
 from __future__ import annotations
 
 import contextlib
+import json
 import threading
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from typing import TypeVar
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.errors import EtcdError, EtcdtuiError, GuardRefused, Refused, Unreachable
+from etcdtui.errors import (
+    EtcdError,
+    EtcdtuiError,
+    GuardRefused,
+    NodesLocked,
+    ProviderError,
+    Refused,
+    Unreachable,
+)
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine import node_lock
+from etcdtui.ops.engine import store
+from etcdtui.ops.engine.audit import who
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.lock_owner import LockOwner, holder_of
-from etcdtui.ops.engine.node_lock import NodeLock
 from etcdtui.ops.engine.plan import Check, Plan
-from etcdtui.providers.base import Lockable, boottime
+from etcdtui.ops.engine.store import Owner
+from etcdtui.providers import base
+from etcdtui.providers.base import Lockable, Provider, boottime
 
+_NODE_VERB_PREFIXES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
 T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class LockOwner:
+    """The console that holds the lock, or an unknown client that wrote the lock's key."""
+
+    who: str
+    """User and host, for example ``ops@bastion``."""
+    owner: Owner | None
+    """The owner's process; None if etcdtui did not write the value."""
+    plan: str
+    title: str
+    since: float
+    """Unix time, by the owner's clock."""
+
+    def encode(self) -> bytes:
+        """Return the value of the lock's key."""
+        process = self.owner.to_json() if self.owner is not None else None
+        fields = {"who": self.who, "process": process, "plan": self.plan, "title": self.title}
+        return json.dumps({**fields, "since": self.since}).encode()
+
+    @classmethod
+    def decode(cls, value: bytes) -> LockOwner:
+        """Parse the value of the lock's key. A value that etcdtui did not write gives an unknown owner."""
+        try:
+            data = json.loads(value)
+            process, since = Owner.from_json(data["process"]), float(data["since"])
+            if not 0 <= since < 1e11:
+                raise ValueError
+            return cls(str(data["who"]), process, str(data["plan"]), str(data["title"]), since)
+        except (ValueError, KeyError, TypeError, AttributeError, OverflowError, RecursionError):
+            return cls("a key that etcdtui did not write", None, "", "", 0.0)
+
+    @property
+    def is_stale(self) -> bool:
+        """Return whether the owner is known to be gone.
+
+        This is true if its process ran on this machine and has exited, or is the current process. The runner
+        executes one plan at a time, so an earlier plan of this process has finished.
+        """
+        if self.owner is None or not self.owner.is_here:
+            return False
+        return not self.owner.alive or self.owner == store.current()
+
+    def sentence(self, remaining: int | None = None) -> str:
+        """Describe the lock's owner, operation and start time.
+
+        Args:
+            remaining: seconds until the lease expires, if known.
+        """
+        if self.owner is None:
+            return f"{self.who} holds the cluster"
+        since = time.strftime("%H:%M:%S", time.localtime(self.since))
+        ends = f" (lease expires in {remaining} s unless renewed)" if remaining and remaining > 0 else ""
+        return f"{sanitize(self.who, 80)} holds the cluster: {sanitize(self.title, 120)}, since {since}{ends}"
+
+
+def holder_of(plan: Plan) -> LockOwner:
+    """Return this process as the owner of a lock for a plan."""
+    return LockOwner(who()["user"] or "?", store.current(), plan.id, plan.title, time.time())
+
+
+class NodeLockHeldError(GuardRefused):
+    """Another console has locked the nodes. If `overridable`, the operator may take over the lock."""
+
+    def __init__(self, taken: NodesLocked) -> None:
+        hint = "if it has lost its connection, type the cluster's name to take over" if taken.forcible else ""
+        super().__init__(LockOwner.decode(taken.holder.encode()).sentence(), hint or "wait until it finishes")
+        self.overridable = taken.forcible
+
+
+class NodeLock:
+    """A plan's lock on the nodes themselves. It excludes other consoles while etcd cannot hold the lock.
+
+    Args:
+        holder: the owner that other consoles see.
+    """
+
+    def __init__(self, provider: Provider, plan: Plan, holder: LockOwner) -> None:
+        self._provider = provider if isinstance(provider, Lockable) else None
+        self._holder = holder.encode().decode()
+        self._lock: base.NodeLock | None = None
+        self.wanted = any(step.verb.startswith(_NODE_VERB_PREFIXES) for step in plan.steps)
+        """Whether the plan acts on nodes, so that etcd may go down while it runs."""
+        self.problem = ""
+        """The reason why locking failed; empty if it succeeded or the provider has no node lock."""
+
+    @property
+    def held(self) -> bool:
+        """Whether the lock is held and not known to be lost."""
+        return self._lock is not None and not self._lock.lost()
+
+    def take(self, *, force: bool = False) -> None:
+        """Acquire the lock unless it is already held. On failure, `problem` is set.
+
+        Raises NodeLockHeldError if another console holds the lock.
+        """
+        if self._provider is None or self.held:
+            return
+        self.release()
+        try:
+            self._lock, self.problem = self._provider.lock_nodes(self._holder, force=force), ""
+        except NodesLocked as taken:
+            raise NodeLockHeldError(taken) from None
+        except ProviderError as error:
+            self.problem = error.message
+
+    def release(self) -> None:
+        """Release the lock. If that fails, the lock expires or is dropped with the connection."""
+        lock, self._lock = self._lock, None
+        if lock is not None:
+            with contextlib.suppress(ProviderError):
+                lock.release()
+
+
+def _node_lock_refusal(provider: Provider) -> NodeLockHeldError | None:
+    """Return a refusal if another console has locked the nodes; None if not, or if that is unknown."""
+    if isinstance(provider, Lockable):
+        with contextlib.suppress(ProviderError):
+            if taken := provider.nodes_locked():
+                return NodeLockHeldError(taken)
+    return None
 
 
 def candidates(snapshot: ClusterState) -> Iterator[int]:
@@ -116,7 +250,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     if not lock.enabled:
         return Verdict(check, True, f"{UNPROTECTED}: the change lock is switched off", warning=True)
     if problem := _unwritable(context.snapshot()):
-        if taken := node_lock.refusal(context.provider):
+        if taken := _node_lock_refusal(context.provider):
             return Verdict(check, False, str(taken), taken.overridable)
         if isinstance(context.provider, Lockable):
             return Verdict(check, True, "no other console is changing the nodes")

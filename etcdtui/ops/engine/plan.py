@@ -205,7 +205,7 @@ class Result:
 
 
 FORMAT = 2
-"""Increment this when the fields of a plan change, and convert the old format in `older_plans`."""
+"""Increment this when the fields of a plan change, and convert the old format in `plan_migration`."""
 MAX_BYTES = 4_000_000
 """A size limit for plan files, in case a device or log file is given by mistake."""
 

@@ -12,7 +12,7 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.providers.base import Provider
-from etcdtui.providers.disks import Disk, HasDisks
+from etcdtui.providers.data_dir import Disk, HasDisks
 
 _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""

@@ -1,21 +1,168 @@
-"""Guards resuming a restore or recovery, which would discard any writes to the old cluster since then."""
+"""Guards against losing writes when an interrupted restore or recovery is undone or resumed.
+
+Undoing discards the writes to the new cluster. Resuming discards later writes to the old cluster.
+"""
 
 from __future__ import annotations
 
+import contextlib
+import threading
 from dataclasses import replace
+from typing import Any
 
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural
-from etcdtui.ops.engine.data_checks import read_data
+from etcdtui.ops.engine.data_checks import read_data, stored_data
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan
+from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.base import Provider
+from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated
 
+_CLUSTER_CREATING_VERBS = ("node.restore", "data.copy", "node.force-new")
+_STARTING_VERBS = ("node.start", "nodes.start", "node.force-new")
+_OWN_REVISIONS = 2
+"""Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
+_COUNT_TIMEOUT = 5.0
+"""Timeout in seconds for reading the new cluster's changes."""
 
-def guarded(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Plan:
+
+def guard_undo(
+    undo: Plan, interrupted: InterruptedPlan, snapshot: ClusterState, provider: Provider, lock: str
+) -> Plan:
+    """Add a guard against losing writes to an undo plan, if the new cluster may have served clients.
+
+    If the new cluster is down, the writes are counted from the data of its nodes.
+
+    Args:
+        lock: key of the change lock. Writes to it are not counted.
+    """
+    executed, plan = interrupted.executed, interrupted.entry.plan
+    founding = [step for step in executed if step.verb in _CLUSTER_CREATING_VERBS]
+    if not founding or not any(step.verb == "data.unshelve" for step in undo.steps):
+        return undo
+    args: dict[str, Any] = {
+        "cluster_id": plan.founds if plan.founds is not None else plan.cluster_id,
+        "nodes": sorted({step.args["node"] for step in founding}),
+        "changes": None,
+        "revision": 0,
+    }
+    first, answering = _first_revisions(founding, plan), _answering(args, snapshot)
+    if answering:
+        now, url = max(answering)
+        args["revision"], begun = now, _revisions_since_start(now, first)
+        if first:
+            args["changes"] = (
+                _count_client_changes(provider, url, now - begun + 1, now, lock.encode()) if begun else 0
+            )
+    else:
+        started = any(step.verb in _STARTING_VERBS for step in executed)
+        if not started and isinstance(provider, Orchestrated):
+            # Someone else may have started the pods, but reading their data would require helper pods.
+            return undo
+        stored = [data for name in args["nodes"] if (data := stored_data(provider, name)) is not None]
+        if first and len(stored) == len(args["nodes"]):
+            args["changes"] = max(_stored_changes(data, first) for data in stored)
+        elif not started:
+            return undo
+    begin, *rest = undo.steps
+    begin = replace(begin, guards=(Check("new-cluster-unused", args), *begin.guards))
+    return replace(undo, steps=(begin, *rest))
+
+
+def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
+    """Return the possible initial revisions of the new cluster, or an empty list if unknown.
+
+    There are two candidates if it depends on the restore tool whether the revision is bumped.
+    """
+    recorded = {step.args["revision"] for step in founding if "revision" in step.args}
+    return sorted(recorded) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
+
+
+def _answering(args: Args, snapshot: ClusterState) -> list[tuple[int, str]]:
+    """Return the revision and URL of each responding member of the new cluster."""
+    rows = (row for row in snapshot.rows if row.node is not None and row.node.name in args["nodes"])
+    answers = ((row.endpoint, row.reading.answer) for row in rows)
+    wanted = args["cluster_id"]
+    return [(status.revision, url) for url, status in answers if status and status.cluster_id == wanted]
+
+
+def _revisions_since_start(revision: int, first: list[int]) -> int:
+    """Return the number of revisions since the new cluster was created."""
+    since = revision - max((start for start in first if start <= revision), default=0)
+    # A recovery bumps the revision by `REVISION_BUMP`, which is not a client write.
+    return since % REVISION_BUMP or since
+
+
+def _count_client_changes(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
+    """Count the revisions in a range that clients wrote. Counts all if the history cannot be read."""
+    api = provider.dial(url)
+    try:
+        return _read_changes(api, begin, end, lock)
+    except EtcdtuiError:
+        return end - begin + 1
+    finally:
+        api.close()
+
+
+def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
+    """Count the revisions in a range, excluding lease expiries and lock writes. Raises EtcdError."""
+    watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIMEOUT, revision=begin, previous=True), set(), 0
+    timeout = threading.Timer(_COUNT_TIMEOUT, watch.close)
+    timeout.start()
+    try:
+        with contextlib.closing(watch):
+            for report in watch:
+                for event in report.events:
+                    at = event.key.mod_revision
+                    expired = event.deleted and event.previous is not None and event.previous.lease
+                    if at <= end and (expired or event.key.key == lock):
+                        others.add(at)
+                if at >= end:
+                    break
+    finally:
+        timeout.cancel()
+    return end - begin + 1 - len(others)
+
+
+def _stored_changes(data: StoredData, first: list[int]) -> int:
+    """Estimate the number of client writes in the data of a stopped member of the new cluster."""
+    begun = _revisions_since_start(data.revision, first)
+    if not data.replayed:
+        return begun
+    # After a SIGKILL, some writes are only in the WAL. The WAL started empty, so subtract etcd's own entries:
+    # two per member, one per election, and the cluster version.
+    own = 2 * data.members + data.raft_term + 2
+    return max(begun, data.raft_index - own)
+
+
+@guard("new-cluster-unused")
+def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
+    """Check that the new cluster has accepted no writes, because the undo would discard them.
+
+    Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),
+    ``revision`` (the cluster's revision at planning time, 0 if it did not respond).
+    """
+    archived = "undoing archives its data, and the old data serves again"
+    changes, before = args["changes"], args["revision"]
+    if changes is None:
+        return Answer(False, f"clients may have written to the new cluster: {archived}", True)
+    now = max((revision for revision, _ in _answering(args, snapshot)), default=before)
+    # Add the writes since planning. There is no baseline if the cluster was down at that time.
+    changes += max(0, now - before - _OWN_REVISIONS) if before else 0
+    if not changes:
+        return Answer(True, "the new cluster has taken no changes")
+    text = f"the new cluster has taken {plural(changes, 'change')}, which will be lost"
+    return Answer(False, f"{text}: {archived}", True)
+
+
+def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Plan:
     """Add a guard to a resumed plan if the old cluster has elected a leader and accepted writes.
 
     This happens if someone started the nodes after the interruption. They may be down again by now, so their

@@ -30,10 +30,9 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES
-from etcdtui.ops.rolling.downgrade_api import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
+from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_settings
 from etcdtui.ops.rolling.executors import release_installer, upgradable
-from etcdtui.ops.rolling.settings import check_settings
+from etcdtui.ops.rolling.steps import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.start_all import plan_start_all
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import CanCheckV2Store, ReleaseInstaller, Upgradable

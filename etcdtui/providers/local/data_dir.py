@@ -17,8 +17,7 @@ from etcdtui.model.formats import newer
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
-from etcdtui.providers.data_dir import LocalFiles, StoredData, inspect
-from etcdtui.providers.disks import Disk
+from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json

@@ -14,8 +14,7 @@ from etcdtui.providers.capabilities import Release
 
 if TYPE_CHECKING:
     from etcdtui.model.upgrade_settings import Setting
-    from etcdtui.providers.data_dir import DataFiles, StoredData
-    from etcdtui.providers.disks import Disk
+    from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.node_files import Changes, FileEdit
     from etcdtui.providers.sole_member import SoleMember

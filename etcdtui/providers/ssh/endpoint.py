@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls, SshProfile
@@ -30,11 +30,14 @@ from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
+from etcdtui.model.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.ssh.connection.tunnel import AutoTlsConnection, Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
-from etcdtui.providers.ssh.urls import served_at
+
+if TYPE_CHECKING:
+    from etcdtui.providers.ssh.host.host import Host
 
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
@@ -424,3 +427,21 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     )
     # etcd asks for a client certificate whenever it has a trusted CA.
     return HostTls(ca, cert, key) if trusted_ca and cert and key else HostTls(ca)
+
+
+def own_urls(host: Host) -> dict[str, str]:
+    """Map the URLs that etcdtui uses for a host's etcd to the URLs that etcd advertises.
+
+    By default, etcd and k0s advertise the same loopback URL everywhere. etcdtui replaces a loopback address
+    with the host's address, so that each host has a distinct URL.
+    """
+    address, given = host.connection.hop.host, host.etcd.client_urls
+    if is_loopback(f"//{address}") or not all(map(is_loopback, given)):
+        return {url: url for url in given}
+    name = f"[{address}]" if ":" in address else address
+    return {urlsplit(url)._replace(netloc=f"{name}:{urlsplit(url).port}").geturl(): url for url in given}
+
+
+def served_at(host: Host, url: str) -> str:
+    """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
+    return own_urls(host).get(url, url)

@@ -28,7 +28,7 @@ from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import Hop, parse_host
-from etcdtui.providers.ssh.urls import own_urls, served_at
+from etcdtui.providers.ssh.endpoint import own_urls, served_at
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import TlsPaths

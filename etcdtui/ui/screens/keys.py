@@ -24,8 +24,7 @@ from etcdtui.ops.keys import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.render import Slot
-from etcdtui.ui.screens.list_sheet import ListSheet
-from etcdtui.ui.screens.text import TextView
+from etcdtui.ui.screens.text import ListSheet, TextView
 from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets import Grid

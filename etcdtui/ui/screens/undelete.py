@@ -25,7 +25,7 @@ from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, open_source, sug
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.filter import FilterField
 from etcdtui.ui.render import Slot
-from etcdtui.ui.screens.list_sheet import ListSheet
+from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Grid
 

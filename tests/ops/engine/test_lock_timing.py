@@ -15,8 +15,7 @@ from etcdtui.errors import DeadlineExceeded, Refused
 from etcdtui.model.cluster import Alarm
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.audit import who
-from etcdtui.ops.engine.lock import UNPROTECTED, check_lock
-from etcdtui.ops.engine.lock_owner import LockOwner
+from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_runner_timing import planned

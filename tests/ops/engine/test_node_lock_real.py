@@ -10,8 +10,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.ops.engine.lock import held
-from etcdtui.ops.engine.lock_owner import LockOwner
+from etcdtui.ops.engine.lock import LockOwner, held
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.store import Owner
 from etcdtui.providers.local.provider import LocalProvider
@@ -23,7 +22,7 @@ from tests.support.timeouts import scaled_timeout
 HOLDER = """
 import sys, time
 from pathlib import Path
-from etcdtui.ops.engine.lock_owner import holder_of
+from etcdtui.ops.engine.lock import holder_of
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.local.provider import LocalProvider
 plan = Plan("x", "restore", "restore a snapshot", "demo", None, ())

@@ -12,8 +12,7 @@ from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import NodeError, NodesLocked
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.lock import UNPROTECTED, check_lock
-from etcdtui.ops.engine.lock_owner import LockOwner
+from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_lock_timing import taken as takes_the_key

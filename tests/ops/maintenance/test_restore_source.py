@@ -20,8 +20,7 @@ from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.recovery.disk_space import missing_space
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
-from etcdtui.providers.data_dir import StoredData
-from etcdtui.providers.disks import Disk, measure
+from etcdtui.providers.data_dir import Disk, StoredData, measure
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, simple
 

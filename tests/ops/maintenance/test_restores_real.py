@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.disks import Disk
+from etcdtui.providers.data_dir import Disk
 from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready

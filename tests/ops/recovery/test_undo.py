@@ -15,7 +15,7 @@ from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.recovery import resume_guards, undo
+from etcdtui.ops.recovery import resume_guards
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.data_dir import StoredData
 from tests.model.test_membership import seen
@@ -66,13 +66,13 @@ def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
 )
 def test_writes_are_estimated_from_a_stopped_members_data(data: StoredData, count: int) -> None:
     # If the restore tool could not bump the revision, the lower initial revision applies.
-    assert undo._stored_changes(data, [100, 1_000_000]) == count
-    assert undo._stored_changes(replace(data, replayed=0), [1_000_000]) == data.revision
+    assert resume_guards._stored_changes(data, [100, 1_000_000]) == count
+    assert resume_guards._stored_changes(replace(data, replayed=0), [1_000_000]) == data.revision
 
 
 def test_revision_bump_is_not_counted_as_writes() -> None:
-    assert undo._revisions_since_start(100 + 2 * REVISION_BUMP + 7, [100]) == 7
-    assert undo._revisions_since_start(100 + REVISION_BUMP, [100]) > 0
+    assert resume_guards._revisions_since_start(100 + 2 * REVISION_BUMP + 7, [100]) == 7
+    assert resume_guards._revisions_since_start(100 + REVISION_BUMP, [100]) > 0
 
 
 BACK = Step("data.unshelve", {"node": "n1"}, "back n1", "")
@@ -96,10 +96,10 @@ def test_undo_is_guarded_only_if_the_new_cluster_has_run(
 ) -> None:
     interrupted = left(marks, *steps, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
-    found = undo.guarded(plan, interrupted, snapshot, PlanningProvider(), "lock")
+    found = resume_guards.guard_undo(plan, interrupted, snapshot, PlanningProvider(), "lock")
     assert [guard.name for guard in found.steps[0].guards] == [UNUSED] * guarded
     other = replace(plan, steps=(replace(BACK, verb="node.stop"),))
-    assert undo.guarded(other, interrupted, snapshot, PlanningProvider(), "lock") is other
+    assert resume_guards.guard_undo(other, interrupted, snapshot, PlanningProvider(), "lock") is other
 
 
 class Served(PlanningProvider):
@@ -169,11 +169,11 @@ def test_client_writes_are_counted(
     changes: int | None,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(undo, "_COUNT_TIMEOUT", 600.0)
+    monkeypatch.setattr(resume_guards, "_COUNT_TIMEOUT", 600.0)
     restored = [replace(RESTORE, args={"node": name, "revision": begins}) for name in ("n1", "n2")]
     interrupted = left("ddd", *restored, START, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
-    (guard,) = undo.guarded(plan, interrupted, snapshot, provider, "lock").steps[0].guards
+    (guard,) = resume_guards.guard_undo(plan, interrupted, snapshot, provider, "lock").steps[0].guards
     assert guard.args == {
         "cluster_id": CLUSTER, "nodes": ["n1", "n2"], "changes": changes, "revision": revision,
     }  # fmt: skip
@@ -196,15 +196,15 @@ def test_counting_times_out_if_the_watch_sends_nothing(monkeypatch: pytest.Monke
         def close(self) -> None:
             self.ended.set()
 
-    monkeypatch.setattr(undo, "_COUNT_TIMEOUT", 0.05)
-    assert undo._count_client_changes(Silent(), "url", 6, 10, b"lock") == 5
+    monkeypatch.setattr(resume_guards, "_COUNT_TIMEOUT", 0.05)
+    assert resume_guards._count_client_changes(Silent(), "url", 6, 10, b"lock") == 5
 
 
 def test_guard_uses_the_new_cluster_id_or_else_the_old_one() -> None:
     """A recovery can keep the cluster ID, in which case the plan has no new ID."""
     unshelve = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK, replace(BACK, verb="node.start")))
     for founds, expected in ((None, CLUSTER), (7, 7)):
-        found = undo.guarded(
+        found = resume_guards.guard_undo(
             unshelve, left("dd", RESTORE, START, founds=founds), UP, PlanningProvider(), "lock"
         )
         assert found.steps[0].guards[0].args["cluster_id"] == expected
@@ -221,7 +221,7 @@ def test_initial_revision_falls_back_to_the_count_step() -> None:
     count = Step("keys.count", {"revisions": [9, 5]}, "", "")
     interrupted = left("dd-", RESTORE, START, count, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
-    (guard,) = undo.guarded(plan, interrupted, UP, Served(change(10)), "lock").steps[0].guards
+    (guard,) = resume_guards.guard_undo(plan, interrupted, UP, Served(change(10)), "lock").steps[0].guards
     assert guard.args["changes"] == 1
 
 
@@ -229,7 +229,7 @@ def test_write_count_is_unknown_without_an_initial_revision() -> None:
     """Plans from older etcdtui versions do not record it."""
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     for snapshot in (UP, DOWN):
-        found = undo.guarded(
+        found = resume_guards.guard_undo(
             plan, left("dd", RESTORE, START, founds=CLUSTER), snapshot, Disks(n1=full(1)), "lock"
         )
         assert found.steps[0].guards[0].args["changes"] is None
@@ -255,5 +255,5 @@ def test_resume_is_guarded_only_if_a_quorum_has_accepted_writes(
     interrupted = left("d--", *archives, clusters=(CLUSTER,))
     interrupted = replace(interrupted, entry=replace(interrupted.entry, began_at=(5, 10)))
     plan = Plan("p2", "test", "finish: test", "lab", CLUSTER, tuple(archives[1:]))
-    found = resume_guards.guarded(plan, interrupted, Disks(**held))
+    found = resume_guards.guard_resume(plan, interrupted, Disks(**held))
     assert [guard.name for guard in found.steps[0].guards] == ["old-cluster-unused"] * guarded

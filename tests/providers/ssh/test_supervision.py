@@ -18,11 +18,11 @@ from etcdtui.providers.ssh.host.flags import read_environment_file, read_setting
 from etcdtui.providers.ssh.host.host import exclude_others
 from etcdtui.providers.ssh.host.manifest import command_in, find_manifest
 from etcdtui.providers.ssh.host.probe import bus_path, parse_probe
-from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.service import Service
 from etcdtui.providers.ssh.host.shell_command import unwrap_command
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action
+from etcdtui.providers.ssh.host.tools import PROGRAM
 from etcdtui.providers.ssh.host.unit import environment_files
 from tests.support.tools import etcd
 

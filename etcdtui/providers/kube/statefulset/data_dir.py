@@ -12,8 +12,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.data_dir import ShellFiles, StoredData, inspect
-from etcdtui.providers.disks import Disk, measure
+from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.helper_pod import (

@@ -13,8 +13,7 @@ from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.formats import newer
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.data_dir import ShellFiles, StoredData, inspect
-from etcdtui.providers.disks import Disk, measure
+from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, sha256, stamp

@@ -26,9 +26,9 @@ from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
 from etcdtui.providers.ssh.host.flags import parse_environment_file
-from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.settings import read
 from etcdtui.providers.ssh.host.supervision import Action
+from etcdtui.providers.ssh.host.tools import PROGRAM
 from etcdtui.providers.ssh.host.unit import start_of
 from etcdtui.providers.tls import client_context
 

@@ -10,7 +10,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.program import PROGRAM
+from etcdtui.providers.ssh.host.tools import PROGRAM
 
 MIN_FREE_BYTES = 300_000_000
 """The disk space that a new member allocates immediately."""

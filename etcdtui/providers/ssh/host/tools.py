@@ -1,16 +1,48 @@
-"""Finds the etcd binary on a host and the matching snapshot restore tool."""
+"""Recognizes the etcd binary on a host by its contents, and finds the matching snapshot restore tool."""
 
 from __future__ import annotations
 
 import re
 
 from etcdtui.errors import NodeError
+from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.new_host_files import image_of
-from etcdtui.providers.ssh.host.program import PROGRAM
 from etcdtui.providers.ssh.host.settings import read
 
+PROGRAM = (
+    SAFELY
+    + r"""
+# Go notes in each program the packages that it was made of: this one makes a server.
+is_etcd() {
+    [ -f "$1" ] && [ "$(head -c 4 -- "$1" | tail -c 3)" = ELF ] &&
+        LC_ALL=C grep -qaE 'etcd(/server(/v[0-9]+)?)?/etcdmain\.' -- "$1"
+}
+version() {
+    is_etcd "$(command -v -- "$1")" || return 1
+    safely "$1" --version 2>/dev/null | sed -n 's/^etcd Version: *\([0-9A-Za-z.+-]*\)$/\1/p' | head -n 1
+}
+# The folder of a release holds no other programs, unlike /bin.
+is_release() {
+    is_etcd "$1/etcd" || return 1
+    for each in "$1"/*; do
+        case ${each##*/} in etcd | etcdctl | etcdutl | etcd-dump-*) continue;; esac
+        [ ! -f "$each" ] || [ ! -x "$each" ] || return 1
+    done
+}
+# Prints the link that selects the release of a program: its folder, or the program itself; nothing for none.
+link_to() {
+    if [ -L "${1%/*}" ] && is_release "${1%/*}"; then echo "${1%/*}"
+    elif [ -L "$1" ] && is_release "$(dirname "$(readlink -f -- "$1")")"; then echo "$1"; fi
+}
+"""
+)
+"""Shell functions that recognize etcd, so that no other file is run or replaced. Includes `SAFELY`.
+
+``is_etcd FILE`` tests whether a file is the etcd server. ``version PROGRAM`` prints its version. See the
+comments in the script for ``is_release FOLDER`` and ``link_to PROGRAM``.
+"""
 # A static pod's binaries are in its image, so search the layers that the container runtime has unpacked.
 # Since etcd 3.6, only etcdutl can restore snapshots.
 FIND_TOOL = (
