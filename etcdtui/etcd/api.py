@@ -63,12 +63,14 @@ class EtcdReader(Protocol):
         *,
         revision: int = 0,
         previous: bool = False,
+        fragment: bool = True,
     ) -> Watch:
         """Watch a range (see `read_range`), starting at a revision, or at the current revision for 0.
 
         Args:
             timeout: seconds to wait for the watch to start. The watch itself has no deadline.
             previous: whether to report the value before each change.
+            fragment: whether etcd splits large responses. Without it, a response over 64 MiB fails the watch.
         """
 
     def lease_ttl(self, lease: int, timeout: float) -> int:

@@ -222,9 +222,10 @@ class CtlReader:
         *,
         revision: int = 0,
         previous: bool = False,
+        fragment: bool = True,
     ) -> Watch:
         """Raise Refused, because etcdctl's output is only available after it exits."""
-        del start, end, timeout, revision, previous
+        del start, end, timeout, revision, previous, fragment
         raise Refused("keys cannot be watched through etcdctl", "permit port forwarding")
 
     def lease_ttl(self, lease: int, timeout: float) -> int:

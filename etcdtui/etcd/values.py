@@ -45,8 +45,7 @@ class KeyPage:
         return [kv for kv in self.keys if text in kv.key]
 
 
-@dataclass(frozen=True, slots=True)
-class KeyEvent:
+class KeyEvent(NamedTuple):
     """One change of a key."""
 
     deleted: bool

@@ -70,6 +70,7 @@ class SnapshotEndpoint:
         *,
         revision: int = 0,  # noqa: ARG002
         previous: bool = False,  # noqa: ARG002
+        fragment: bool = True,  # noqa: ARG002
     ) -> Watch:
         raise Refused("a file cannot be watched")
 

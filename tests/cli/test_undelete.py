@@ -22,7 +22,7 @@ from etcdtui.errors import AlreadyDone, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import client, dial
 from etcdtui.etcd.values import KeyEvent, KeyValue
-from etcdtui.ops.undelete.chosen import ChosenKey
+from etcdtui.ops.undelete.chosen import MAX_KEYS, ChosenKey
 from etcdtui.ops.undelete.writer import Writer
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import target
@@ -204,7 +204,7 @@ def test_interrupted_plan_resumes_with_the_remaining_keys(
     store.api.put(b"/app/0", b"newer", 20)
     (file,) = (state_dir() / "plans").glob("*.json")
     assert main(["resume", file.stem, "--endpoints", store.cluster.urls[0], "--yes"]) == 0
-    assert "201 keys written back" in capsys.readouterr().out
+    assert f"{301 - MAX_KEYS} keys written back" in capsys.readouterr().out
     after = store.all()
     assert after[b"/app/0"].value == b"newer"
     assert len(after) == 302
@@ -323,9 +323,54 @@ def test_slow_watch_does_not_hide_deletions(
     store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     store.api.compact(store.revision, 20)
+    store.api.put(b"/brief/a", b"1", 20)
+    store.api.delete(b"/brief/a", 20)
     monkeypatch.setattr(moments, "_FIRST_EVENT_TIMEOUT", 0)
+    assert store.run("diff", "/brief/") == 0
+    assert "1 deleted" in capsys.readouterr().out
+
+
+def test_slow_watch_is_not_restarted_if_the_number_of_keys_has_changed(
+    store: Store, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    store.api.compact(store.revision, 20)
+    monkeypatch.setattr(moments, "_FIRST_EVENT_TIMEOUT", 0)
+    watches = _spy_on_watches(monkeypatch)
     assert store.run("diff", "/app/") == 0
     assert "301 deleted" in capsys.readouterr().out
+    assert [prefix for prefix, _ in watches] == [b"/app/"]
+
+
+def test_history_that_is_too_large_for_one_response_and_for_memory_is_restored(
+    store: Store, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    store.api.compact(store.revision, 20)
+    values = {b"/large/%d" % number: bytes([number]) * 900_000 for number in range(3)}
+    store.api.put(b"/large/2", b"earlier", 20)
+    store.api.delete(b"/large/2", 20)
+    for key, value in values.items():
+        store.api.put(key, value, 20)
+    store.api.delete(b"/large/", 20, end=b"/large0")
+    options = dict(client._OPTIONS) | {"grpc.max_receive_message_length": 3_000_000}
+    monkeypatch.setattr(client, "_OPTIONS", tuple(options.items()))
+    monkeypatch.setattr(moments, "_MAX_CACHED_BYTES", 1_000_000)
+    monkeypatch.setattr(moments, "_FIRST_EVENT_TIMEOUT", 60)
+    watches = _spy_on_watches(monkeypatch)
+    assert store.run("undelete", "/large/", "--yes") == 0
+    assert watches == [(b"/large/", False), (b"/large/", True)]
+    assert {key: kv.value for key, kv in store.all().items() if key in values} == values
+
+
+def _spy_on_watches(monkeypatch: pytest.MonkeyPatch) -> list[tuple[bytes, bool]]:
+    """Return a list that receives the prefix of each watch, and whether it asks for fragments."""
+    watch, watches = moments.ClusterMoment.watch, []
+
+    def spy(cluster, prefix, revision, *, fragment):
+        watches.append((prefix, fragment))
+        return watch(cluster, prefix, revision, fragment=fragment)
+
+    monkeypatch.setattr(moments.ClusterMoment, "watch", spy)
+    return watches
 
 
 def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.CaptureFixture[str]) -> None:

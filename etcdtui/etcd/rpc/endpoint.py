@@ -170,6 +170,7 @@ class Endpoint:
         *,
         revision: int = 0,
         previous: bool = False,
+        fragment: bool = True,
     ) -> Watch:
         # A watch has no deadline and reports a stale token unclearly, so check both with a Range first.
         self.read_range(start, b"", timeout, serializable=True, count_only=True)
@@ -179,7 +180,7 @@ class Endpoint:
             range_end=end,
             start_revision=revision,
             prev_kv=previous,
-            fragment=True,
+            fragment=fragment,
         )
 
     def lease_ttl(self, lease: int, timeout: float) -> int:

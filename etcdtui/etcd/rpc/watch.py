@@ -21,6 +21,8 @@ from etcdtui.etcd.rpc.messages import key_value
 from etcdtui.etcd.values import KeyEvent, KeyEvents
 
 _COMPACTED = "etcdserver: mvcc: required revision has been compacted"
+_DELETE = 1
+"""``Event.DELETE`` of etcd's API."""
 
 
 def watch_method(client: Client) -> Any:
@@ -77,7 +79,7 @@ class StreamedWatch:
             for answer in self._call:
                 if answer.canceled:
                     raise _refusal(answer, self._connection.target)
-                events = tuple(_event(event) for event in answer.events)
+                events = tuple(map(_event, answer.events))
                 yield KeyEvents(answer.header.revision, events, answer.fragment)
         except grpc.RpcError as exc:
             if self._interrupted:
@@ -100,7 +102,7 @@ class StreamedWatch:
 
 def _event(event: Any) -> KeyEvent:
     previous = key_value(event.prev_kv) if event.HasField("prev_kv") else None
-    return KeyEvent(event.type == event.DELETE, key_value(event.kv), previous)
+    return KeyEvent(event.type == _DELETE, key_value(event.kv), previous)
 
 
 def _refusal(answer: Any, target: Target) -> Exception:

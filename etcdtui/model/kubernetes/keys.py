@@ -76,9 +76,9 @@ class KubernetesKey(NamedTuple):
 
 def parse_key(key: bytes, roots: tuple[bytes, ...] = ROOTS) -> KubernetesKey | None:
     """Return the parts of a key; None if it is not the key of a Kubernetes object below one of the roots."""
-    root = next((root for root in roots if key.startswith(root)), None)
-    if root is None:
+    if not key.startswith(roots):
         return None
+    root = next(root for root in roots if key.startswith(root))
     parts = key[len(root) :].decode("utf-8", "surrogateescape").split("/")
     # The name of an API group has a dot, and no built-in resource has one.
     length = 2 if parts[0] == "services" or "." in parts[0] else 1

@@ -35,10 +35,11 @@ class Catalog:
         self.then, self.now = then, now
         self.current = lru_cache(_CACHED_VALUES)(self._current)
         """Returns a key as it is now; None if it does not exist."""
-        self.roots = set[bytes]()
-        """The detected values of the API server's ``--etcd-prefix``."""
+        self.roots: tuple[bytes, ...] = ()
+        """The detected values of the API server's ``--etcd-prefix``, the longest first."""
         self._custom_resources = cache(self._read_custom_resources)
         self._owners: dict[tuple[Owner, bytes, str], bytes | None] = {}
+        self._last_parsed: tuple[KeyValue | None, KubernetesKey | None] = None, None
 
     def _current(self, key: bytes) -> KeyValue | None:
         return None if self.now is None else self.now.get(key)
@@ -49,10 +50,18 @@ class Catalog:
 
     def parse(self, kv: KeyValue) -> KubernetesKey | None:
         """Return the parts of a key if it holds a Kubernetes object, under any ``--etcd-prefix``."""
-        if parts := self._parse_under_known_root(kv.key):
+        # Each stage of a selection asks about the same key again.
+        last, parts = self._last_parsed
+        if kv is not last:
+            parts = self._parse(kv)
+            self._last_parsed = kv, parts
+        return parts
+
+    def _parse(self, kv: KeyValue) -> KubernetesKey | None:
+        if parts := parse_key(kv.key, self.roots):
             return parts
         if looks_like_object(kv.value) and (parts := self._detect_root(kv)):
-            self.roots.add(parts.root)
+            self.roots = tuple(sorted({*self.roots, parts.root}, key=len, reverse=True))
             return parts
         return parse_key(kv.key)
 
@@ -62,10 +71,7 @@ class Catalog:
 
     def parse_name(self, key: bytes) -> KubernetesKey | None:
         """Return the parts of a key below a default root or a root that `parse` has detected."""
-        return self._parse_under_known_root(key) or parse_key(key)
-
-    def _parse_under_known_root(self, key: bytes) -> KubernetesKey | None:
-        return parse_key(key, tuple(sorted(self.roots, key=len, reverse=True)))
+        return parse_key(key, self.roots) or parse_key(key)
 
     def _detect_root(self, kv: KeyValue) -> KubernetesKey | None:
         """Return the interpretation of a key whose root also has namespaces."""

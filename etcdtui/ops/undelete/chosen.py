@@ -23,7 +23,7 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.kubernetes.keys import VOLUMES
 from etcdtui.ops.undelete.objects import claims_prefix, read_volume
 
-MAX_KEYS, MAX_COMPARES, MAX_BYTES = 100, 128, 1_000_000
+MAX_KEYS, MAX_COMPARES, MAX_BYTES = 128, 128, 1_000_000
 """Limits of one transaction. By default etcd accepts 128 operations and 1.5 MB."""
 LAST_RANK = 1 << 62
 _ABANDONED_AGE = 86_400.0
@@ -84,6 +84,8 @@ class ChosenKeys:
 
     def __init__(self, name: str, *, new: bool = False) -> None:
         self.path = _directory() / f"{name}.sqlite"
+        self._unwritten: list[tuple[object, ...]] = []
+        self._unwritten_bytes = 0
         if not re.fullmatch(r"[A-Za-z0-9-]{1,80}", name) or not (new or self.path.exists()):
             raise StoreError(f"{self.path}: the values are no longer there", "run `etcdtui undelete` again")
         with self._writing():
@@ -127,12 +129,19 @@ class ChosenKeys:
     def add(self, chosen: ChosenKey) -> None:
         """Add a key."""
         key, value, revision, (rank, unit, depth), requires, lease = chosen
-        row = (key, rank, value, revision, unit or key, depth, lease, _encode(requires))
+        self._unwritten.append((key, rank, value, revision, unit or key, depth, lease, _encode(requires)))
+        self._unwritten_bytes += len(key) + len(value)
+        if self._unwritten_bytes > MAX_BYTES:
+            self._flush()
+
+    def _flush(self) -> None:
         with self._writing():
-            self._db.execute("INSERT INTO keys VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?)", row)
+            self._db.executemany("INSERT INTO keys VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?)", self._unwritten)
+        self._unwritten, self._unwritten_bytes = [], 0
 
     def save(self) -> None:
         """Commit the added keys to disk."""
+        self._flush()
         with self._writing():
             self._db.execute("COMMIT")
 
@@ -152,23 +161,22 @@ class ChosenKeys:
         batch, compared, size = list[ChosenKey](), set[bytes](), 0
         with contextlib.closing(self._db.execute(query)) as rows:
             for key, value, revision, rank, unit, depth, requires, lease in rows:
-                chosen = ChosenKey(
-                    key, value, revision, Position(rank, unit, depth), _decode(requires), lease
-                )
-                compared |= {key, *(required.key for required in chosen.requires)}
+                required = _decode(requires)
+                compared.add(key)
+                for requirement in required:
+                    compared.add(requirement.key)
                 size += len(key) + len(value)
                 if batch and (len(batch) == MAX_KEYS or len(compared) > MAX_COMPARES or size > MAX_BYTES):
                     # A unit is split only if it is too large for a transaction of its own.
                     return [earlier for earlier in batch if earlier.position.unit != unit] or batch
-                batch.append(chosen)
+                batch.append(ChosenKey(key, value, revision, Position(rank, unit, depth), required, lease))
         return batch
 
     def remove(self, keys: Sequence[ChosenKey]) -> None:
         """Remove keys that were written or skipped."""
+        query = f"DELETE FROM keys WHERE key IN ({','.join('?' * len(keys))})"  # noqa: S608
         with self._writing():
-            self._db.execute("BEGIN")
-            self._db.executemany("DELETE FROM keys WHERE key = ?", [(chosen.key,) for chosen in keys])
-            self._db.execute("COMMIT")
+            self._db.execute(query, [chosen.key for chosen in keys])
 
     def skip(self, key: bytes, reason: str) -> None:
         """Record that a key was not written. The record survives an interruption."""
@@ -201,8 +209,9 @@ def _encode(requires: Sequence[Requirement]) -> str:
 
 
 def _decode(text: str) -> tuple[Requirement, ...]:
-    pairs = () if text == "[]" else json.loads(text)
-    return tuple(Requirement(key.encode("latin-1"), uid) for key, uid in pairs)
+    if text == "[]":
+        return ()
+    return tuple(Requirement(key.encode("latin-1"), uid) for key, uid in json.loads(text))
 
 
 def _directory() -> Path:

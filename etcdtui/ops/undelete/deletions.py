@@ -39,6 +39,9 @@ class Deletion(NamedTuple):
     """In Unix seconds."""
 
 
+_UNKNOWN = Deletion()
+
+
 class Group(NamedTuple):
     """The keys of one deletion."""
 
@@ -108,7 +111,7 @@ class Deletions:
         """Return the last deletion of a key."""
         if key not in self._known:
             # This entry ends the recursion if owners form a cycle.
-            self._known[key] = Deletion()
+            self._known[key] = _UNKNOWN
             self._known[key] = self._read(key)
         return self._known[key]
 

@@ -50,18 +50,22 @@ class UndeleteFilter:
         """Return whether the name of a key is selected."""
         if self.marked is not None:
             return key in self.marked
-        is_named = not self.only or any(matches(to_text(key), pattern) for pattern in self.only)
+        is_named = not self.only or _matches_any(key, self.only)
         return key.startswith(self.prefix) and is_named and not self.excludes(key)
 
     def excludes(self, key: bytes) -> bool:
         """Return whether a key is etcdtui's own, or is ruled out by ``--except``."""
         is_own = key.startswith(OWN_PREFIX) or key == self.lock_key != b""
-        return is_own or any(matches(to_text(key), pattern) for pattern in self.excluded)
+        return is_own or (bool(self.excluded) and _matches_any(key, self.excluded))
 
 
 def matches(key: str, pattern: str) -> bool:
     """Return whether a pattern with ``*`` and ``?`` matches a key, or whole segments of it."""
     return fnmatchcase(key, pattern) or fnmatchcase(f"/{key}/", f"*/{pattern.strip('/')}/*")
+
+
+def _matches_any(key: bytes, patterns: tuple[str, ...]) -> bool:
+    return any(matches(to_text(key), pattern) for pattern in patterns)
 
 
 class Scope:

@@ -167,20 +167,18 @@ class Selector:
         self._chosen.add(ChosenKey(kv.key, kv.value, revision, candidate.position, requires, kv.lease))
         for risk, detail in candidate.risks:
             self._add_risk(risk, kv.key, detail)
-        for key in self._companions(candidate):
+        for key in self._companions(kv, candidate.parts) if candidate.parts else ():
             is_missing = key not in result.restored and self._catalog.current(key) is None
             if is_missing and not self._options.excludes(key) and (companion := self._then.get(key)):
                 self._try_to_choose(companion, None, is_needed=True)
         # All values together may not fit into memory.
-        candidate.kv, candidate.now = kv._replace(value=b""), None
+        candidate.kv, candidate.now = KeyValue(kv.key, b"", *kv[2:]), None
 
-    def _companions(self, candidate: _Candidate) -> Iterator[bytes]:
+    def _companions(self, kv: KeyValue, parts: KubernetesKey) -> Iterator[bytes]:
         """Yield the keys that come back with an object although they are written after it."""
-        kv, parts = candidate.kv, candidate.parts
-        if parts is not None and parts.resource == NAMESPACES:
+        if parts.resource == NAMESPACES:
             yield from (parts.key_of(kind, parts.name, name) for kind, name in _CREATED_WITH_NAMESPACE)
-        is_claim = parts is not None and parts.resource == CLAIMS
-        if parts and is_claim and (name := objects.field(body_of(kv.value), "spec", "volumeName")):
+        if parts.resource == CLAIMS and (name := objects.field(body_of(kv.value), "spec", "volumeName")):
             key = parts.key_of(VOLUMES, str(name))
             self._claims.append((kv.key, uid_of(kv.value), key))
             yield key
@@ -224,7 +222,7 @@ class Selector:
                 raise _BlockedError(EXPIRED)
             candidate.kv = candidate.kv._replace(lease=0)
             candidate.risks.append((risks.NO_LEASE, ""))
-        if Difference(kv.key, kv, now).is_recreated:
+        if now is not None and Difference(kv.key, kv, now).is_recreated:
             self._check_replacement(candidate)
         if parts is not None:
             self._resolve_object(candidate, parts)

@@ -22,6 +22,7 @@ CONFLICT = "written by another client meanwhile, and left alone"
 UNMET = "left out, because a claim, owner or namespace that they need is missing or was recreated"
 LEASE_EXPIRED = "left out, because their lease has expired since the review"
 ADDRESS_TAKEN = "left out, because another Service has taken their ClusterIP or node port"
+_SERVICES = f"/{SERVICES}/".encode()
 _CREATE, _MOD = 1, 2
 """``Compare.CREATE`` and ``Compare.MOD`` of etcd's API."""
 
@@ -52,7 +53,7 @@ class Writer:
 
     def _is_address_taken(self, chosen: ChosenKey) -> bool:
         """Return whether a key is a Service whose ClusterIP or node port another Service has."""
-        root, resource, _ = chosen.key.partition(f"/{SERVICES}/".encode())
+        root, resource, _ = chosen.key.partition(_SERVICES)
         if not resource or not (addresses := service_addresses(chosen.value)):
             return False
         if root not in self._addresses:
@@ -104,7 +105,8 @@ class Writer:
             {"key": kv.key, "target": _CREATE, "create_revision": kv.create_revision} for kv in required
         ]
         puts = [
-            {"request_put": {"key": key, "value": value, "lease": lease}} for key, value, *_, lease in batch
+            {"request_put": {"key": key, "value": value, "lease": lease}}
+            for key, value, _, _, _, lease in batch
         ]
         try:
             return bool(self._api.change("Txn", CALL_TIMEOUT, compare=compare, success=puts).succeeded)

@@ -34,6 +34,12 @@ _FIRST_EVENT_TIMEOUT, _NEXT_EVENT_TIMEOUT = 2.0, 10.0
 """Seconds that a watch of a prefix may be idle. etcd sends nothing if the prefix has no more changes."""
 _WATCH_BATCH = 1000
 """Revisions in a watch response when etcd has more history to send (``watchBatchMaxRevs``, 3.4 to 3.7)."""
+_MAX_UNFRAGMENTED_DB_BYTES = 128 << 20
+"""etcd needs quadratic time to split a watch response, a second for 20,000 small events. An unsplit response
+costs memory instead, so only a small database is asked for one.
+"""
+_MAX_CACHED_BYTES = 16 << 20
+"""Deleted values beyond this size are stored in a temporary file."""
 _MAX_RECORD_GAP = 60.0
 """Seconds without a record after which the revision at a time counts as unknown."""
 _SEARCHED_SECONDS = 7 * 86_400
@@ -116,10 +122,21 @@ class ClusterMoment:
                 first = middle + 1
         return first
 
-    def watch(self, prefix: bytes, revision: int) -> Watch:
+    def count(self, prefix: bytes, revision: int = 0) -> int:
+        """Return the number of keys below a prefix."""
+        return self._reader.read(*prefix_range(prefix), revision=revision, count_only=True).count
+
+    @property
+    def is_small(self) -> bool:
+        """Return whether the database is known to be small enough for a watch without fragments."""
+        sizes = [status.db_size_in_use or status.db_size for status in self._session.snapshot().answers]
+        return bool(sizes) and max(sizes) <= _MAX_UNFRAGMENTED_DB_BYTES
+
+    def watch(self, prefix: bytes, revision: int, *, fragment: bool) -> Watch:
         """Watch a prefix from a revision on, with the previous values. The caller closes the watch."""
-        reader = self._session.reader(self._endpoint())
-        return reader.watch(*prefix_range(prefix), _HISTORY_TIMEOUT, revision=revision, previous=True)
+        return self._session.reader(self._endpoint()).watch(
+            *prefix_range(prefix), _HISTORY_TIMEOUT, revision=revision, previous=True, fragment=fragment
+        )
 
     def _endpoint(self) -> str:
         for row in self._session.snapshot().rows:
@@ -147,7 +164,9 @@ class ClusterHistory:
         self._deleted: dict[bytes, int] = {}
         """The revision of each key's last deletion."""
         self._recreated = set[bytes]()
-        # A temporary database, which moves to disk when it grows.
+        self._cached: dict[bytes, KeyValue] = {}
+        self._cached_bytes = 0
+        # A temporary database for the values that are not cached. It moves to disk when it grows.
         self._values = sqlite3.connect("", check_same_thread=False, isolation_level=None)
         self._values.execute("CREATE TABLE last (key BLOB PRIMARY KEY, a BLOB, b INT, c INT, d INT, e INT)")
         # One transaction that is never committed is faster than one for each key.
@@ -174,6 +193,8 @@ class ClusterHistory:
         if not (deleted_at := self.deleted_at(key)):
             return None
         with self._lock:
+            if cached := self._cached.get(key):
+                return cached
             row = self._values.execute("SELECT * FROM last WHERE key = ?", (key,)).fetchone()
         return KeyValue(*row) if row else self._cluster.get(key, deleted_at - 1)
 
@@ -196,22 +217,37 @@ class ClusterHistory:
                     raise
 
     def _read_history(self, prefix: bytes) -> None:
-        if self.first < self._cluster.revision and not self._replay(prefix):
+        if self.first < self._cluster.revision and not self._replay_prefix(prefix):
             # An idle watch proves nothing. A watch of all keys always ends with the current revision.
-            if not prefix or not self._replay(b""):
+            if not prefix or not self._replay(b"", _HISTORY_TIMEOUT, fragment=True):
                 raise DeadlineExceeded(
                     f"etcd sent no history for {_HISTORY_TIMEOUT:g} s", "use --from SNAPSHOT"
                 )
             prefix = b""
         self._loaded += (prefix,)
 
-    def _replay(self, prefix: bytes) -> bool:
+    def _replay_prefix(self, prefix: bytes) -> bool:
+        cluster = self._cluster
+        # If the number of keys has changed, etcd will send events, however long it takes to find them.
+        has_changed = not prefix or cluster.count(prefix, self.first) != cluster.count(prefix)
+        timeout = _HISTORY_TIMEOUT if has_changed else _FIRST_EVENT_TIMEOUT
+        # On a slow link, an unsplit response could be mistaken for no response.
+        if prefix and cluster.is_small and (has_changed or not self._is_optional):
+            try:
+                return self._replay(prefix, timeout, fragment=False)
+            except EtcdError as error:
+                if "message larger than max" not in error.details:
+                    raise
+                timeout = _HISTORY_TIMEOUT
+        return self._replay(prefix, timeout, fragment=True)
+
+    def _replay(self, prefix: bytes, first_timeout: float, *, fragment: bool) -> bool:
         """Read the changes below a prefix. Return False if the watch went idle before it had caught up."""
         revisions, has_events = set[int](), False
-        with closing(self._cluster.watch(prefix, self.first + 1)) as watch:
+        with closing(self._cluster.watch(prefix, self.first + 1, fragment=fragment)) as watch:
             responses = iter(watch)
             while True:
-                timeout = _NEXT_EVENT_TIMEOUT if has_events else _FIRST_EVENT_TIMEOUT
+                timeout = _NEXT_EVENT_TIMEOUT if has_events else first_timeout
                 timer = threading.Timer(timeout if prefix else _HISTORY_TIMEOUT, watch.close)
                 timer.daemon = True
                 timer.start()
@@ -236,8 +272,14 @@ class ClusterHistory:
         if event.deleted:
             self._deleted[key] = event.key.mod_revision
             self._recreated.discard(key)
-            if event.previous is not None:
-                self._values.execute("REPLACE INTO last VALUES (?, ?, ?, ?, ?, ?)", event.previous)
+            if (previous := event.previous) is None:
+                return
+            self._cached_bytes += len(previous.value)
+            if self._cached_bytes <= _MAX_CACHED_BYTES:
+                self._cached[key] = previous
+            else:
+                self._cached.pop(key, None)
+                self._values.execute("REPLACE INTO last VALUES (?, ?, ?, ?, ?, ?)", previous)
         elif key in self._deleted:
             self._recreated.add(key)
 

@@ -78,7 +78,7 @@ def test_released_volume_is_left_out(api):
 def test_plan_of_the_first_file_format_writes_the_claim_first(api, is_claim_recreated, monkeypatch):
     file = paths.state_dir() / "undelete" / "old.sqlite"
     file.parent.mkdir(parents=True, exist_ok=True)
-    rows = [(VOLUME, 0, volume()), *((b"/a/%d" % n, 0, b"") for n in range(100)), (CLAIM, 1, claim())]
+    rows = [(VOLUME, 0, volume()), *((b"/a/%d" % n, 0, b"") for n in range(128)), (CLAIM, 1, claim())]
     database = sqlite3.connect(file)
     database.execute("CREATE TABLE keys (key BLOB PRIMARY KEY, rank, value, revision, needed)")
     database.executemany("INSERT INTO keys VALUES (?, ?, ?, 0, 0)", rows)
