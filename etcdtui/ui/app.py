@@ -22,10 +22,9 @@ from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
-from etcdtui.ui.headline import footer_line
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
-from etcdtui.ui.screens.main import MainScreen
+from etcdtui.ui.screens.main import MainScreen, footer_line
 from etcdtui.ui.spans import Line, Span, width_of
 from etcdtui.ui.threads import EventHappened, SnapshotReady, report_crashes, run
 

@@ -1,8 +1,8 @@
-"""Summarizes the worst problem in the header, and lists keys in the footer, with the fixing key first."""
+"""Summarizes a cluster's worst problem for the header, with the action that fixes it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -10,12 +10,10 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status, too_few_run
 from etcdtui.model.text import sanitize
-from etcdtui.ui.keymap import KEYS, format_key
-from etcdtui.ui.spans import Line, Span, width_of
+from etcdtui.ui.spans import Line, Span
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Finding
-    from etcdtui.ops.engine.action import Action
 
 CHECKS_IMPLIED_BY_DOWN_MEMBERS = frozenset({"quorum", "members", "leader agreement"})
 """Checks whose findings are skipped while members are down, because the headline already covers them."""
@@ -23,15 +21,6 @@ INTERRUPTED = "unfinished"
 """The ID of the key binding for interrupted operations, used as a remedy instead of an action ID."""
 MAX_NAMES = 3
 """Up to this many members are listed by name. Above that, only the count is shown."""
-PINNED_KEYS = ("help", "palette", "quit")
-"""IDs of the keys that are always shown, at the right end."""
-HIDDEN_ACTIONS = frozenset({
-    "kill-node", "stop-all", "destroy", "remove-member", "replace-member", "downgrade", "update-peer-urls",
-    "disarm-alarm", "auth-disable",
-})  # fmt: skip
-"""IDs of rare or dangerous actions that the footer omits. Their keys still work and are in the help."""
-FOOTER_LABELS = {"help": "help", "palette": "commands", "quit": "quit", "health": "health", "wide": "columns",
-         "details": "details", "pause": "pause"}  # fmt: skip
 
 
 class Headline(NamedTuple):
@@ -151,35 +140,3 @@ def tour(snapshot: ClusterState, selected: EndpointRow | None, key_of: Callable[
     if selected is not None and selected.key == leader.key:
         return (kill, Span(" kills the leader, "), start, Span(" starts it again"))
     return (Span("select the leader: "), kill, Span(" kills it, "), start, Span(" starts it again"))
-
-
-def footer_line(
-    keys: Mapping[str, str],
-    actions: Sequence[Action],
-    bound: Mapping[str, str],
-    width: int,
-    worst: Headline | None = None,
-) -> Line:
-    """Return the footer: the key that fixes the worst problem, as many others as fit, then help and quit."""
-
-    def entry(key: str, text: str, action: str) -> Line:
-        # The binding has no key if the user assigned its only key to something else.
-        label = format_key(key)
-        return (Span(f" {label}", "key", action), Span(f" {text} ", "", action)) if label else ()
-
-    own = {k.id: entry(keys[k.id], FOOTER_LABELS[k.id], k.action) for k in KEYS if k.footer}
-    right: Line = tuple(span for name in PINNED_KEYS for span in own.pop(name))
-    middle: dict[str, Line] = {}
-    for action in actions:
-        is_remedy = worst is not None and action.id == worst.remedy
-        if bound.get(action.id) and (is_remedy or action.id not in HIDDEN_ACTIONS):
-            row = worst.row if worst is not None and is_remedy else ""
-            call = f"app.perform('{action.id}','{row}')" if row else f"app.perform('{action.id}')"
-            middle[action.id] = entry(bound[action.id], sanitize(action.title).lower(), call)
-    first = [middle.pop(worst.remedy)] if worst is not None and worst.remedy in middle else []
-    left: list[Span] = []
-    for part in [*first, own.pop("health"), *middle.values(), *own.values()]:
-        if width_of(left) + width_of(part) + width_of(right) <= width:
-            left += part
-    gap = width - width_of(left) - width_of(right)
-    return (*left, Span(" " * max(0, gap)), *right)

@@ -8,9 +8,10 @@ import pytest
 
 from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ui.headline import footer_line, headline
+from etcdtui.ui.headline import headline
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.render import header_lines
+from etcdtui.ui.screens.main import footer_line
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import IDS, SCENES, Ep, ScriptedSession, healthy, leader_killed, snapshot
 

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls, SshProfile
@@ -30,14 +30,10 @@ from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.ssh.connection.tunnel import AutoTlsConnection, Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.host import Host
 
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
@@ -275,7 +271,7 @@ class TunneledEndpoint:
         url, self._dialed_host = self.target.url, host
         self._dialed_before_probe = is_tls(url) and not host.probed
         if self._provider.uses_etcdctl(host):
-            served, login = served_at(host, url), self._provider.login()
+            served, login = host.served_at(url), self._provider.login()
             if self._provider.uses_auto_tls(host, url):
                 return etcdctl_endpoint(served, host, HostTls(), login, SKIP_VERIFY_FLAGS), None
             return etcdctl_endpoint(served, host, self._provider.host_tls(host), login), None
@@ -285,7 +281,7 @@ class TunneledEndpoint:
         try:
             # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
             plain = auto_tls or url.startswith("http:")
-            served = served_at(host, url)
+            served = host.served_at(url)
             endpoint = target(
                 served, None if plain else self._provider.client_tls(host), self._provider.login()
             )
@@ -314,7 +310,7 @@ class TunneledEndpoint:
         pid, began = host.latest.pid, time.monotonic()
         if self._refusal is not None and self._refusal[1] == pid and began < self._refusal[2]:
             raise Unreachable(self._refusal[0])
-        parts = urlsplit(served_at(host, self.target.url))
+        parts = urlsplit(host.served_at(self.target.url))
         name, port = parts.hostname or "", parts.port or 2379
         try:
             channel = host.connection.channel(name, port, 2.5)
@@ -427,21 +423,3 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     )
     # etcd asks for a client certificate whenever it has a trusted CA.
     return HostTls(ca, cert, key) if trusted_ca and cert and key else HostTls(ca)
-
-
-def own_urls(host: Host) -> dict[str, str]:
-    """Map the URLs that etcdtui uses for a host's etcd to the URLs that etcd advertises.
-
-    By default, etcd and k0s advertise the same loopback URL everywhere. etcdtui replaces a loopback address
-    with the host's address, so that each host has a distinct URL.
-    """
-    address, given = host.connection.hop.host, host.etcd.client_urls
-    if is_loopback(f"//{address}") or not all(map(is_loopback, given)):
-        return {url: url for url in given}
-    name = f"[{address}]" if ":" in address else address
-    return {urlsplit(url)._replace(netloc=f"{name}:{urlsplit(url).port}").geturl(): url for url in given}
-
-
-def served_at(host: Host, url: str) -> str:
-    """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
-    return own_urls(host).get(url, url)

@@ -28,7 +28,6 @@ from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import Hop, parse_host
-from etcdtui.providers.ssh.endpoint import own_urls, served_at
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import TlsPaths
@@ -378,7 +377,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the client URLs of a host's etcd, with loopback addresses replaced so that
         they are unique.
         """
-        return tuple(own_urls(host)) or self._member_urls.get(host.name) or (self._default_url(host),)
+        return tuple(host.own_urls()) or self._member_urls.get(host.name) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
@@ -386,7 +385,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
         hosts = self.hosts()
         named = [host for host in hosts.values() if _is_at(host, url)]
-        serving = [host for host in hosts.values() if url in (*own_urls(host), *host.etcd.client_urls)]
+        serving = [host for host in hosts.values() if url in (*host.own_urls(), *host.etcd.client_urls)]
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
             if not host.probed and url in self._member_urls.get(host.name, ()):
@@ -553,7 +552,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the node with the client URL that its host advertises, which may differ from our local
         alias.
         """
-        return replace(node, client_url=served_at(host, node.client_url))
+        return replace(node, client_url=host.served_at(node.client_url))
 
     def describe_require_data(self, node: str) -> str:
         return f"set initial-cluster of {node} to list only itself"

@@ -7,10 +7,12 @@ import threading
 import time
 from functools import cached_property
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError
 from etcdtui.etcd.access import ClientTls
+from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
@@ -127,6 +129,22 @@ class EtcdHost(Host):
         if thread is not None:
             thread.join(max(0.0, timeout))
         return thread is None or not thread.is_alive()
+
+    def own_urls(self) -> dict[str, str]:
+        """Map the URLs that etcdtui uses for this host's etcd to the URLs that etcd advertises.
+
+        By default, etcd and k0s advertise the same loopback URL everywhere. etcdtui replaces a loopback
+        address with the host's address, so that each host has a distinct URL.
+        """
+        address, given = self.connection.hop.host, self.etcd.client_urls
+        if is_loopback(f"//{address}") or not all(map(is_loopback, given)):
+            return {url: url for url in given}
+        name = f"[{address}]" if ":" in address else address
+        return {urlsplit(url)._replace(netloc=f"{name}:{urlsplit(url).port}").geturl(): url for url in given}
+
+    def served_at(self, url: str) -> str:
+        """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
+        return self.own_urls().get(url, url)
 
     # -- TLS files -----------------------------------------------------------------------------------
 

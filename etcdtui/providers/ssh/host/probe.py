@@ -189,7 +189,7 @@ class ProbeResult:
     space: tuple[tuple[int, int], ...] = ()
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
     strangers: list[Process] = field(default_factory=list)
-    """Processes named etcd that are not the host's member; see `exclude_strangers`."""
+    """Processes named etcd that are not the host's member."""
     host: str = ""
     candidates: dict[str, bool] = field(default_factory=dict)
     """Units whose ExecStart runs etcd, and whether they start at boot."""
