@@ -32,7 +32,7 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
-from etcdtui.providers.ssh.connection.tunnel import AutoTlsConnection, Tunnel
+from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 
 CONNECT_WAIT = 1.0
@@ -277,21 +277,21 @@ class TunneledEndpoint:
             return etcdctl_endpoint(served, host, self._provider.host_tls(host), login), None
         from etcdtui.etcd.rpc import dial
 
-        auto_tls = is_tls(url) and self._provider.uses_auto_tls(host, url)
         try:
-            # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
-            plain = auto_tls or url.startswith("http:")
-            served = host.served_at(url)
-            endpoint = target(
-                served, None if plain else self._provider.client_tls(host), self._provider.login()
-            )
+            endpoint = target(host.served_at(url), self._client_tls(host, url), self._provider.login())
         except UsageError as error:
             raise ProviderError(error.message) from None
-        if auto_tls:
-            # gRPC sends plaintext to the tunnel, which adds TLS.
-            endpoint = replace(endpoint, tls=None)
-        tunnel = Tunnel(self._provider.socket_path(), lambda: self._connect(auto_tls))
+        tunnel = Tunnel(self._provider.socket_path(), self._connect)
         return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
+
+    def _client_tls(self, host: EtcdHost, url: str) -> ClientTls | None:
+        if url.startswith("http:"):
+            # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
+            return None
+        if is_tls(url) and self._provider.uses_auto_tls(host, url):
+            # The certificate is self-signed. The tunnel ends on etcd's host, which SSH has authenticated.
+            return ClientTls(verify=False)
+        return self._provider.client_tls(host)
 
     def _reconnect(self) -> None:
         """Close the connection. The next request opens a new one, unless this endpoint is closed."""
@@ -303,7 +303,7 @@ class TunneledEndpoint:
         if inner is not None:
             inner.close()
 
-    def _connect(self, auto_tls: bool) -> Any:
+    def _connect(self) -> Any:
         from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 
         host = self._host
@@ -327,7 +327,7 @@ class TunneledEndpoint:
                 raise Unreachable(why) from None
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None
         self._refusal = None
-        return AutoTlsConnection(channel, f"{name}:{port} of {host.name}") if auto_tls else channel
+        return channel
 
 
 # -- etcdctl -----------------------------------------------------------------------------------

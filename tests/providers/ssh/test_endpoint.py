@@ -238,6 +238,8 @@ def test_auto_tls_certificate_works_through_the_tunnel(server: Sshd, tmp_path: P
             found = api.get(b"k", WAIT)
             assert found is not None and found.value == bytes(range(256)) * 4000
             assert len(b"".join(api.snapshot(20))) > 1_000_000
+            assert b"etcd_server_has_leader" in api.metrics(WAIT).metrics
+            assert api.certificate(WAIT)
             assert ssh.notes == ()
             # The route to another host could be intercepted, so the certificate is rejected and no password
             # sent.

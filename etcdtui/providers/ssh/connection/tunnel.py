@@ -1,10 +1,4 @@
-"""Port forwarding, ProxyCommand support, and TLS for members that use --auto-tls.
-
-An --auto-tls certificate is self-signed, names etcd's listen address, and has a P-521 key. The gRPC library
-cannot be used with it: it offers no P-521 signature algorithm, so etcd aborts the handshake, and it always
-verifies the hostname and issuer. We use OpenSSL instead, which supports P-521. The certificate is not
-verified, because the tunnel terminates on the etcd host, which SSH has already authenticated.
-"""
+"""Port forwarding and ProxyCommand support."""
 
 from __future__ import annotations
 
@@ -12,7 +6,6 @@ import contextlib
 import os
 import signal
 import socket
-import ssl
 import subprocess
 import tempfile
 import threading
@@ -20,7 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import EtcdtuiError, TlsFailed
+from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.sockets import Listener
 from etcdtui.model.text import sanitize
 
@@ -183,86 +176,3 @@ class ProxyCommandSocket:
         last = next((line for line in reversed(lines) if line.strip()), "")
         how = f"exit code {code}" if code >= 0 else f"signal {-code}"
         return f"its ProxyCommand exited ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")
-
-
-HANDSHAKE_TIMEOUT = 5.0
-"""Timeout in seconds for the TLS handshake."""
-
-
-class AutoTlsConnection:
-    """TLS on top of another connection. Supports one reader thread and one writer thread.
-
-    Args:
-        inner: a channel or socket.
-        where: name of the remote side, used in messages.
-
-    Raises TlsFailed if the handshake fails or times out.
-    """
-
-    def __init__(self, inner: Any, where: str) -> None:
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname = False
-        context.verify_mode = ssl.CERT_NONE
-        context.set_alpn_protocols(["h2"])
-        self._inner = inner
-        self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
-        self._tls = context.wrap_bio(self._incoming, self._outgoing)
-        self._state = threading.Lock()
-        self._sending = threading.Lock()
-        inner.settimeout(HANDSHAKE_TIMEOUT)
-        try:
-            self._handshake()
-        except (OSError, EOFError) as error:
-            inner.close()
-            why = getattr(error, "reason", None) or str(error) or "no answer in time"
-            raise TlsFailed(f"TLS failed: {where}: {why}") from None
-
-    def settimeout(self, seconds: float | None) -> None:
-        self._inner.settimeout(seconds)
-
-    def recv(self, size: int) -> bytes:
-        """Return the next decrypted bytes, or no bytes at EOF. Raises OSError."""
-        while True:
-            try:
-                with self._state:
-                    return self._tls.read(size)
-            except ssl.SSLWantReadError:
-                pass
-            except (ssl.SSLZeroReturnError, ssl.SSLEOFError):
-                return b""
-            # The peer may have requested a key update, which needs a reply.
-            self._flush()
-            if not (data := self._inner.recv(_CHUNK)):
-                return b""
-            with self._state:
-                self._incoming.write(data)
-
-    def sendall(self, data: bytes) -> None:
-        """Send all bytes. Raises OSError."""
-        with self._sending:
-            with self._state:
-                self._tls.write(data)
-                out = self._outgoing.read()
-            self._inner.sendall(out)
-
-    def close(self) -> None:
-        self._inner.close()
-
-    def _handshake(self) -> None:
-        while True:
-            try:
-                self._tls.do_handshake()
-                break
-            except ssl.SSLWantReadError:
-                self._flush()
-                if not (data := self._inner.recv(_CHUNK)):
-                    raise EOFError("it closed the connection") from None
-                self._incoming.write(data)
-        self._flush()
-
-    def _flush(self) -> None:
-        with self._sending:
-            with self._state:
-                out = self._outgoing.read()
-            if out:
-                self._inner.sendall(out)
