@@ -12,7 +12,7 @@ from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from etcdtui.errors import EtcdError, UsageError
+from etcdtui.errors import EtcdError, EtcdtuiError, UsageError
 from etcdtui.model.text import plural, sanitize, si_bytes
 
 if TYPE_CHECKING:
@@ -104,15 +104,17 @@ def _arguments(command: Any) -> None:
 
 def undelete(args: argparse.Namespace) -> int:
     """Restore deleted keys, or write them to files."""
+    return _to_files(args) if args.to_files else _to_cluster(args)
+
+
+def _to_cluster(args: argparse.Namespace) -> int:
     from etcdtui.cli.actions import decide
     from etcdtui.ops.undelete.plan import discard, prepare
     from etcdtui.runtime.keys.revisions import ClusterMoment
 
-    if args.to_files:
-        return _to_files(args)
     options = _filter(args)
     with contextlib.ExitStack() as stack:
-        file = _open_file(stack, args.source, args.identity)
+        file = _open_file(stack, args.source, args)
         session = _cluster(args, stack, read_only=False)
         now, changes = ClusterMoment(session), session.changes
         source = _source(args, file, lambda: session, now)
@@ -171,7 +173,7 @@ def _to_files(args: argparse.Namespace) -> int:
         raise UsageError("--to-files changes no cluster", "leave out --yes, --dry-run and --changed")
     options, directory, selection = _filter(args), Path(args.to_files).expanduser(), Selection()
     with contextlib.ExitStack() as stack:
-        file = _open_file(stack, args.source, args.identity)
+        file = _open_file(stack, args.source, args)
         session = _cluster(args, stack) if file is None else None
         now = ClusterMoment(session) if session else None
         source = _source(args, file, (lambda: session) if session else None, now)
@@ -237,8 +239,8 @@ def diff(args: argparse.Namespace) -> int:
         args.source, args.prefix = args.prefix, ""
     options, left_out = _filter(args), Counter[str]()
     with contextlib.ExitStack() as stack:
-        file = _open_file(stack, args.source, args.identity)
-        now: Moment | None = _open_file(stack, args.to, args.identity) if _is_file(args.to) else None
+        file = _open_file(stack, args.source, args)
+        now: Moment | None = _open_file(stack, args.to, args) if _is_file(args.to) else None
         cluster = cache(partial(_cluster, args, stack)) if file is None or now is None else None
         if now is None and cluster is not None:
             now = (
@@ -338,31 +340,44 @@ def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
 
 
 @contextlib.contextmanager
-def opened_file(path: str, identity: str | None = None) -> Iterator[SnapshotFile]:
+def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> Iterator[SnapshotFile]:
     """Yield the keys in a snapshot, local or in object storage, or in a data directory.
 
     Args:
         identity: file with the secret key of an encrypted snapshot.
+        prefix: the keys that will mainly be read.
     """
-    from etcdtui.ops.backups.files import readable as local
-    from etcdtui.ops.recovery.salvage_file import readable_keys
+    from etcdtui.ops.backups.files import readable, verified_keys
 
-    with local(path, Path(identity).expanduser() if identity else None) as file, readable_keys(file) as keys:
+    with contextlib.ExitStack() as stack:
+        file, keys = (
+            stack.enter_context(readable(path, Path(identity).expanduser() if identity else None)),
+            None,
+        )
+        if file.is_file():
+            # `readable_keys` reports or salvages a damaged file.
+            with contextlib.suppress(EtcdtuiError):
+                keys = stack.enter_context(contextlib.closing(verified_keys(file, prefix)))
+        if keys is None:
+            from etcdtui.ops.recovery.salvage_file import readable_keys
+
+            keys = stack.enter_context(readable_keys(file))
         for warning in keys.warnings:
             print(f"warning: {sanitize(warning)}", file=sys.stderr)
         yield keys
 
 
 def _open_file(
-    stack: contextlib.ExitStack, path: str | None, identity: str | None
+    stack: contextlib.ExitStack, path: str | None, args: argparse.Namespace
 ) -> SnapshotFile | DeletedKeysFile | None:
     from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+    from etcdtui.ops.keys import to_bytes
 
     if path is None:
         return None
     if is_deleted_keys_file(Path(path).expanduser()):
         return stack.enter_context(contextlib.closing(DeletedKeysFile(Path(path).expanduser())))
-    return stack.enter_context(opened_file(path, identity))
+    return stack.enter_context(opened_file(path, args.identity, to_bytes(args.prefix)))
 
 
 def _is_file(word: str | None) -> bool:

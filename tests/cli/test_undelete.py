@@ -373,6 +373,14 @@ def _spy_on_watches(monkeypatch: pytest.MonkeyPatch) -> list[tuple[bytes, bool]]
     return watches
 
 
+def test_wrong_checksum_is_reported_although_every_page_is_readable(
+    store: Store, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    store.snapshot.write_bytes(store.snapshot.read_bytes().replace(b"value 299", b"value 29X"))
+    assert run("undelete", "/other", "--from", str(store.snapshot), "--to-files", str(tmp_path / "out")) == 0
+    assert "damaged: wrong checksum" in capsys.readouterr().err
+
+
 def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
     long = "/wide/" + "k" * 5000
     before = store.api.put(b"/other", b"", 5)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import random
+from contextlib import closing
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -32,6 +34,20 @@ def write_some(api: EtcdWriter, chance: random.Random, count: int) -> None:
             api.put(key, value, 5, lease=chance.choice((0, 0, lease)))
 
 
+def check_other_prefixes(path: Path, wanted: bytes, api: EtcdWriter, chance: random.Random) -> None:
+    """Open a file for one prefix, and read other keys in a random order, also during an iteration."""
+    expected = list(api.read_range(b"\0", b"\0", 20).keys)
+    with closing(SnapshotFile(path, wanted)) as file:
+        own = file.keys(wanted)
+        first = list(islice(own, 1))
+        prefixes = [b"/%c/%d" % (name, number) for name in b"ab" for number in range(12)]
+        for prefix in chance.sample(prefixes, chance.choice((3, len(prefixes)))):
+            assert list(file.keys(prefix)) == [kv for kv in expected if kv.key.startswith(prefix)]
+        assert [*first, *own] == [kv for kv in expected if kv.key.startswith(wanted)]
+        assert all(file.get(kv.key) == kv for kv in expected)
+        assert list(file.page(b"\0", b"\0", -1).keys) == expected
+
+
 def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
     chance = random.Random(7)
     with running(tmp_path / "cluster", 1) as cluster:
@@ -54,6 +70,8 @@ def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
                     assert list(found.keys(prefix)) == list(keys), (revision, prefix)
                     assert all(found.get(kv.key) == kv for kv in keys)
             found.close()
+            for wanted in PREFIXES:
+                check_other_prefixes(file, wanted, api, chance)
         directory = cluster.procs[0].data_dir
         with pytest.raises(UsageError, match="a running etcd uses it"):
             SnapshotFile(directory)
@@ -67,7 +85,8 @@ def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
         stopped.close()
     damaged = tmp_path / "damaged.db"
     damaged.write_bytes(file.read_bytes()[:60_000])
-    with pytest.raises(NodeError, match="damaged"):
-        SnapshotFile(damaged)
+    for prefix in (b"", b"/none/"):
+        with pytest.raises(NodeError, match="damaged"):
+            SnapshotFile(damaged, prefix)
     with pytest.raises(UsageError, match="cannot be read: No such file"):
         SnapshotFile(tmp_path / "none.db")

@@ -1,7 +1,10 @@
 """Reads the keys in a snapshot, or in the database of a stopped member, as they were at any revision in it.
 
-No etcd is started. The database is ordered by revision, so an index by key is built first. The index is a
-temporary SQLite file, so that memory does not grow with the snapshot.
+No etcd is started. The database is ordered by revision, so every page is read once, and an index by key is
+built. The index is a temporary SQLite file, so that memory does not grow with the snapshot.
+
+If only one prefix is wanted, only its keys are indexed. The names of the others are stored in unsorted
+blocks, which is much faster. They are indexed when they are asked for, such as the namespace of an object.
 """
 
 from __future__ import annotations
@@ -11,7 +14,9 @@ import os
 import sqlite3
 import struct
 import threading
-from collections.abc import Iterator
+from array import array
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
 from pathlib import Path
 from typing import BinaryIO
 
@@ -28,12 +33,26 @@ _SCHEMA = """
 PRAGMA journal_mode = OFF;
 PRAGMA cache_size = -4000;
 CREATE TABLE revisions (key BLOB, revision INTEGER, place INTEGER, length INTEGER);
+CREATE TABLE blocks (names BLOB, pages BLOB);
 """
+_PAGES_PER_BLOCK = 32
+_MAX_INDEXED_PREFIXES = 16
+"""Each further prefix costs a search of all blocks, so after this many all keys are indexed."""
+_INSERT = "INSERT INTO revisions VALUES (?, ?, ?, ?)"
+_PAGE_HEADER, _LEAF_ELEMENT, _BRANCH_ELEMENT = map(struct.Struct, ("<QHHI", "<IIII", "<IIQ"))
 _LATEST = "SELECT max(rowid), place, length FROM revisions WHERE key = ? AND revision <= ? AND length >= ?"
 _RANGE = """
 SELECT key, max(rowid), place, length FROM revisions
 WHERE key >= ? AND key {end} AND revision <= ? AND length >= ? GROUP BY key HAVING length > 0 ORDER BY key
 """
+
+
+_Row = tuple[bytes, int, int, int]
+"""The key, revision, file offset and length of a change. A deletion has length 0."""
+
+
+def _row(key: bytes, revision: bytes, place: int, length: int) -> _Row:
+    return key, int.from_bytes(revision[:8]), place, 0 if len(revision) == _DELETION else length
 
 
 def _range(end: bytes) -> tuple[str, bytes]:
@@ -46,6 +65,7 @@ class SnapshotFile:
 
     Args:
         path: a snapshot, or the data directory of a member that is stopped.
+        prefix: the keys that will mainly be read. It affects only the speed.
 
     Attributes:
         at: the revision to read at; the latest by default.
@@ -60,7 +80,8 @@ class SnapshotFile:
     warnings: tuple[str, ...] = ()
     """What is missing, if this is the salvaged copy of a damaged file."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, prefix: bytes = b"") -> None:
+        self._indexed: tuple[bytes, ...] = (prefix,)
         self.path = path / "member/snap/db" if path.is_dir() else path
         try:
             self._stream = self.path.open("rb")
@@ -95,35 +116,70 @@ class SnapshotFile:
         compacted = (value[:8] for key, value, _ in meta.items() if key.endswith(b"CompactRev"))
         self.compacted = max((int.from_bytes(revision) for revision in compacted), default=0)
         """The compacted revision. Earlier revisions are incomplete."""
+        self._last = b""
+        """The highest revision key that `_scan` has seen."""
         self._index.executescript(_SCHEMA)
         self._index.execute("BEGIN")
-        self._index.executemany("INSERT INTO revisions VALUES (?, ?, ?, ?)", self._revisions())
+        leaves = _leaves(keys, [keys.root])
+        while self._scan(islice(leaves, _PAGES_PER_BLOCK)):
+            pass
         self._index.execute("CREATE INDEX by_key ON revisions (key, revision, place, length)")
         self._index.execute("COMMIT")
-        (last,) = self._index.execute("SELECT max(revision) FROM revisions").fetchone()
-        self.revision = max(last or 1, self.compacted)
+        self.revision = max(int.from_bytes(self._last[:8]), 1, self.compacted)
         """The latest revision."""
         self.at = self.revision
         self.with_deleted = False
 
-    def _revisions(self) -> Iterator[tuple[bytes, int, int, int]]:
-        """Yield the key, revision, file offset and length of every change. A deletion has length 0."""
-        last = b""
-        for start, page in _leaves(self._tree):
-            (count,) = struct.unpack_from("<H", page, 10)
-            for number, element in enumerate(struct.iter_unpack("<IIII", page[16 : 16 + 16 * count])):
-                _, begin, size, length = element
-                at = 16 + 16 * number + begin
-                revision, record = page[at : at + size], at + size
-                if revision <= last or record + length > len(page):
+    def _scan(self, leaves: Iterable[tuple[int, bytes]]) -> bool:
+        """Check a block of pages, and index the wanted keys in it. Return False if there was no page."""
+        prefix, last, pages = self._indexed[0], self._last, array("Q")
+        rows, others = list[_Row](), list[bytes]()
+        for start, page in leaves:
+            pages.append(start // self._tree.page_size)
+            for key, revision, record, length in _changes(page):
+                if revision <= last:
                     raise ValueError("the revisions in the database are out of order")
                 last = revision
-                main, length_of_change = int.from_bytes(revision[:8]), 0 if size == _DELETION else length
-                yield _key_in(page, record, length), main, start + record, length_of_change
+                if key.startswith(prefix):
+                    rows.append(_row(key, revision, start + record, length))
+                else:
+                    others.append(key)
+        self._last = last
+        self._index.executemany(_INSERT, rows)
+        if others:
+            self._index.execute("INSERT INTO blocks VALUES (?, ?)", (b"".join(others), pages.tobytes()))
+        return bool(pages)
+
+    def _require_index(self, prefix: bytes) -> None:
+        """Add the keys of a prefix to the index, unless it has them. Raises NodeError."""
+        with self._lock:
+            if prefix.startswith(indexed := self._indexed):
+                return
+            prefix = prefix if len(indexed) < _MAX_INDEXED_PREFIXES else b""
+            query = "SELECT pages FROM blocks WHERE instr(names, ?1) OR NOT length(?1) ORDER BY rowid"
+            rows = (
+                _row(key, revision, start + record, length)
+                for (pages,) in self._index.execute(query, (prefix,))
+                for start, page in _leaves(self._tree, array("Q", pages))
+                for key, revision, record, length in _changes(page)
+                if key.startswith(prefix) and not key.startswith(indexed)
+            )
+            try:
+                self._index.execute("BEGIN")
+                self._index.executemany(_INSERT, rows)
+                self._index.execute("COMMIT")
+            except (OSError, sqlite3.Error, *DAMAGED) as error:
+                raise NodeError(f"{self.path}: cannot be read: {error}", "TMPDIR needs space") from None
+            self._indexed += (prefix,)
+
+    def _require_key(self, key: bytes) -> None:
+        if not key.startswith(self._indexed):
+            self._require_index(key[: key.rfind(b"/") + 1])
 
     # -- reading ---------------------------------------------------------------------------
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
+        self._require_index(prefix)
         start, end = prefix_range(prefix)
         query, end = _range(end)
         for _, _, place, length in self._index.execute(query, (start, end, self.at, self.with_deleted)):
@@ -136,6 +192,10 @@ class SnapshotFile:
             end: empty for `start` alone, ``\\0`` for no upper limit.
             limit: 0 to count them only.
         """
+        if end:
+            self._require_index(b"")
+        else:
+            self._require_key(start)
         query, end = _range(end or start + b"\0")
         values = (start, end, revision or self.at, 0)
         with self._lock:
@@ -145,6 +205,7 @@ class SnapshotFile:
         return KeyPage(keys, count, count > len(keys), self.revision)
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
+        self._require_key(key)
         values = (key, revision or self.at, self.with_deleted)
         _, place, length = self._index.execute(_LATEST, values).fetchone()
         return self._record(place, length) if length else None
@@ -162,45 +223,62 @@ class _Uncached(File):
 
     def __init__(self, stream: BinaryIO) -> None:
         super().__init__(lambda _parts: (), stream.name, os.fstat(stream.fileno()).st_size)
-        self._stream = stream
+        self._descriptor = stream.fileno()
 
     def read(self, at: int, length: int) -> bytes:
         """Return a byte range. Raises ValueError if the file is shorter."""
-        data = os.pread(self._stream.fileno(), length, at)
+        data = os.pread(self._descriptor, length, at)
         if len(data) < length:
             raise ValueError("the file is truncated")
         return data
 
 
-def _key_in(page: bytes, at: int, length: int) -> bytes:
-    """Return the key of a record. It is the first field, and usually shorter than 128 bytes."""
-    if page[at] == _KEY and (size := page[at + 1]) < 128:
-        return page[at + 2 : at + 2 + size]
-    _, _, key = next(wire.fields(page[at : at + length]))
-    return bytes(key)
+def _changes(page: bytes) -> list[tuple[bytes, bytes, int, int]]:
+    """Return the key, the revision key, and the offset and length of the record for each change in a leaf."""
+    changes, element, page_length = [], 16, len(page)
+    for _, begin, size, length in _LEAF_ELEMENT.iter_unpack(page[16 : 16 + 16 * (page[10] | page[11] << 8)]):
+        record = element + begin + size
+        if record + length > page_length:
+            raise ValueError("a record of the database is longer than its page")
+        # The key is the first field, and usually shorter than 128 bytes.
+        if page[record] == _KEY and (key_size := page[record + 1]) < 128:
+            key = page[record + 2 : record + 2 + key_size]
+        else:
+            key = _long_key(page[record : record + length])
+        changes.append((key, page[record - size : record], record, length))
+        element += 16
+    return changes
 
 
-def _leaves(tree: Tree) -> Iterator[tuple[int, bytes]]:
-    """Yield the offset and content of each leaf page. An inline bucket yields one page with offset 0."""
+def _long_key(record: bytes) -> bytes:
+    for number, _, key in wire.fields(record):
+        if number == 1 and isinstance(key, bytes):
+            return key
+    raise ValueError("a record of the database has no key")
+
+
+def _leaves(tree: Tree, roots: Sequence[int]) -> Iterator[tuple[int, bytes]]:
+    """Yield the offset and content of each leaf below some pages. An inline bucket has one, at offset 0."""
     if tree.inline:
         yield 0, tree.inline
         return
-    read, size = tree.file.read, tree.page_size
-    stack, seen, last_size = [tree.root], 0, size
+    read, size, file_size = tree.file.read, tree.page_size, tree.file.size
+    stack, seen, last_size = list(reversed(roots)), 0, size
     while stack:
         at = stack.pop() * size
         # A page is usually as large as the previous one, so one read is usually enough.
-        page = read(at, min(last_size, tree.file.size - at))
-        page_id, flags, count, overflow = struct.unpack_from("<QHHI", page)
-        if page_id * size != at or at + size * (overflow + 1) > tree.file.size:
+        page = read(at, last_size if at + last_size <= file_size else size)
+        page_id, flags, count, overflow = _PAGE_HEADER.unpack_from(page)
+        last_size = size * (overflow + 1)
+        if page_id * size != at or at + last_size > file_size:
             raise ValueError(f"page {at // size} of the database is missing or truncated")
-        if len(page) < (last_size := size * (overflow + 1)):
+        if len(page) < last_size:
             page = read(at, last_size)
         seen += 1
         if flags & LEAF:
             yield at, page
-        elif flags & BRANCH and seen * size <= tree.file.size:
-            children = struct.iter_unpack("<IIQ", page[16 : 16 + 16 * count])
+        elif flags & BRANCH and seen * size <= file_size:
+            children = _BRANCH_ELEMENT.iter_unpack(page[16 : 16 + 16 * count])
             stack += reversed([number for _, _, number in children])
         else:
             raise ValueError("a page of the database has an unknown type")

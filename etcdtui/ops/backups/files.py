@@ -11,11 +11,14 @@ import contextlib
 import fcntl
 import json
 import os
+import threading
 from collections.abc import Iterator
+from concurrent.futures import Future
 from dataclasses import asdict, replace
 from pathlib import Path
 
 from etcdtui import paths
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
 from etcdtui.ops.backups.snapshots import SnapshotError
@@ -83,6 +86,26 @@ def readable(location: str, identity: Path | None = None) -> Iterator[Path]:
         yield path
     finally:
         _release(path, paths.plans_dir())
+
+
+def verified_keys(path: Path, prefix: bytes) -> SnapshotFile:
+    """Open a snapshot to read a prefix, and meanwhile verify its checksum. Raises the EtcdtuiError family."""
+    verified = Future[None]()
+
+    def verify() -> None:
+        try:
+            snapshots.check(path)
+            verified.set_result(None)
+        except BaseException as error:  # noqa: BLE001  # raised in the caller's thread
+            verified.set_exception(error)
+
+    # A daemon thread does not delay the exit after Ctrl-C.
+    threading.Thread(target=verify, name="etcdtui-checksum", daemon=True).start()
+    with contextlib.ExitStack() as stack:
+        keys = stack.enter_context(contextlib.closing(SnapshotFile(path, prefix)))
+        verified.result()
+        stack.pop_all()
+    return keys
 
 
 def _is_encrypted(path: Path) -> bool:
