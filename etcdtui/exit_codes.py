@@ -15,7 +15,6 @@ FAILED = 1
 INVALID = 2
 """Invalid usage or configuration, or the action was not confirmed. Nothing was changed."""
 REFUSED = 3
-"""A guard refused the change."""
 UNKNOWN = 4
 """A change was sent but no response arrived, so its outcome is unknown."""
 NO_QUORUM = 5

@@ -111,9 +111,7 @@ def demo_dir() -> Path:
 
 
 def shipped(name: str) -> Path:
-    """Return the path of a bundled data file: inside the package if installed, or next to it
-    in a checkout.
-    """
+    """Return the path of a bundled data file: in the installed package, or next to it in a checkout."""
     packed = _PACKAGE / name
     return packed if packed.exists() else _PACKAGE.parent / name
 
@@ -168,9 +166,7 @@ def replace_file(path: Path, text: str, *, mode: int = 0o600, durable: bool = Tr
 
 
 def save_crash(error: BaseException) -> str:
-    """Save an internal error's traceback, without local variables, and return a message that
-    names the file.
-    """
+    """Save an internal error's traceback without local variables; return a message that names the file."""
     import traceback
 
     summary = f"internal error: {type(error).__name__}"

@@ -106,9 +106,7 @@ def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]
 
 
 def wants_wizard(args: argparse.Namespace) -> bool:
-    """Return whether to open the wizard: `bootstrap` was run without a cluster, --yes,
-    --dry-run or --save.
-    """
+    """Return whether `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
     named = args.profile or args.local or args.endpoints
     return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
 
@@ -177,7 +175,6 @@ class CliWizardBackend:
         return str(self._path)
 
     def taken(self, name: str) -> bool:
-        """Return whether a profile with this name already exists."""
         return name == DEMO or name in self._config.profiles
 
     def preflight(self, draft: Draft) -> tuple[PreflightResult, ...]:
@@ -311,9 +308,7 @@ def _address(endpoint: str) -> str:
 
 
 def _kubeconfig() -> str:
-    """Return the path in ``KUBECONFIG`` if there is exactly one, so that the profile also works in other
-    shells.
-    """
+    """Return the only path in ``KUBECONFIG``, if any, so that the profile also works in other shells."""
     named = [part for part in os.environ.get("KUBECONFIG", "").split(os.pathsep) if part]
     return str(Path(named[0]).expanduser().absolute()) if len(named) == 1 else ""
 

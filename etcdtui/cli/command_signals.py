@@ -105,9 +105,7 @@ def deadline(seconds: float | None) -> Iterator[None]:
 
 
 class OrderlyStop:
-    """Cancels a plan gracefully on the first signal (see `Progress.end`), and raises Stopped
-    on the second.
-    """
+    """Cancels a plan gracefully on the first signal (see `Progress.end`); the second raises Stopped."""
 
     def __init__(self, plan: Plan) -> None:
         self.cancel = threading.Event()
@@ -140,7 +138,6 @@ class OrderlyStop:
         self.cancel.set()
 
     def follow(self, progress: Progress) -> None:
-        """Record the progress of the plan."""
         self._begun = progress.step_index + (progress.phase != "guard")
         self._end = progress.end
 

@@ -83,9 +83,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _open_closed_streams() -> None:
-    """Reopen closed standard streams (``<&-``) on /dev/null, so that sockets cannot
-    take their descriptors.
-    """
+    """Reopen closed standard streams (``<&-``) on /dev/null, so that no socket gets their descriptors."""
     for name, mode in (("stdin", "r"), ("stdout", "w"), ("stderr", "w")):
         if getattr(sys, name) is None:
             setattr(sys, name, open(os.devnull, mode, encoding="utf-8"))  # noqa: SIM115, PTH123

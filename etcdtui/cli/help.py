@@ -31,7 +31,6 @@ ACTION_SUBJECTS = {
     "recovery": "backup and recovery",
     "bootstrap": "new clusters",
 }
-"""The section for each `Action.group`."""
 
 _EXAMPLES = """
 launch prod --read-only

@@ -398,5 +398,4 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("completion", "man"), _manual),
     *(((name,), partial(etcdctl_arguments.add, name=name, build=build_parser)) for name in LINES),
 )
-"""The command names in help order, each with the function that adds them. Action names are in the registry.
-"""
+"""The command names in help order, each with the function that adds them. Actions are in the registry."""

@@ -22,7 +22,6 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import PENDING_WAIT, Session
 
 GRPC_PACKAGE = "etcdtui.etcd.rpc"
-"""The package that imports gRPC."""
 _POLL_INTERVAL = 0.02
 
 

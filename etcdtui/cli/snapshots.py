@@ -77,7 +77,6 @@ class _Saved(NamedTuple):
 
     snapshot: ClusterState
     version: str
-    """The member's etcd version."""
     text: str
     deleted: str
     """The message about deleted older snapshots; empty if there are none."""

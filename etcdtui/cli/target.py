@@ -342,7 +342,6 @@ class TerminalPrompter:
         self._lock = threading.Lock()
 
     def ask_secret(self, prompt: str) -> str | None:
-        """Prompt without echo; return None on end of file."""
         import getpass
 
         with self._lock:

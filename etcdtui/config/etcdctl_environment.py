@@ -38,7 +38,6 @@ class EtcdctlEnvironment:
     command_timeout: float | None = None
     """Command timeout in seconds."""
     skip_verify: bool = False
-    """Whether to skip verification of the server's certificate."""
 
 
 def etcdctl_environment(environ: Mapping[str, str]) -> EtcdctlEnvironment:

@@ -39,8 +39,6 @@ UNBOUND = "unbound"
 
 
 class UiSettings(NamedTuple):
-    """Settings of the console."""
-
     theme: str = ""
     """Theme name, or empty for the default. The UI layer checks that the theme exists."""
     refresh: float = 1.0
@@ -59,8 +57,6 @@ class UiSettings(NamedTuple):
 
 
 class TlsPaths(NamedTuple):
-    """Paths of PEM files for TLS."""
-
     ca: Path | None = None
     """CA bundle. None uses the system's certificate authorities."""
     cert: Path | None = None
@@ -180,8 +176,6 @@ class Profiles(dict[str, Profile]):
 
 
 class Config(NamedTuple):
-    """A complete configuration."""
-
     ui: UiSettings = UiSettings()
     profiles: Mapping[str, Profile] = MappingProxyType({})
     default: str = ""
@@ -191,7 +185,6 @@ class Config(NamedTuple):
     warnings: tuple[str, ...] = ()
     """One warning for each setting that works but should be changed."""
     errors: Mapping[str, ConfigError] = MappingProxyType({})
-    """Errors of invalid profiles, by profile name."""
 
 
 _SPAN = re.compile(r"(\d+(?:\.\d+)?|\.\d+)\s*(ms|s|m|)")

@@ -15,8 +15,6 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class HostTls:
-    """Paths of TLS files on the hosts."""
-
     ca: str = ""
     cert: str = ""
     key: str = ""
@@ -92,7 +90,6 @@ class SshProfile(Profile):
     etcd_password_file: Path | None = None
     etcd_password_command: tuple[str, ...] = ()
     bootstrap: HostsBootstrap | None = None
-    """The plan for bootstrapping the cluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,4 +114,3 @@ class KubeProfile(ClientProfile):
     helper_image: str = ""
     """An image with a shell, for working on the volumes of stopped pods; empty to use etcd's image."""
     bootstrap: KubeBootstrap | None = None
-    """The plan for bootstrapping the cluster."""

@@ -23,7 +23,6 @@ class ClientTls:
     server_name: str = ""
     """The name to verify in the server's certificate instead of the host name."""
     verify: bool = True
-    """Whether to verify the server's certificate."""
     ca_file: str = field(default="", compare=False)
     """The source of `ca`, for messages: a path or a Secret. `cert_file` is the source of `cert`."""
     cert_file: str = field(default="", compare=False)
@@ -62,8 +61,7 @@ class Login:
         self.credentials = credentials
         """None without authentication."""
         self.tls_only = tls_only
-        """Whether the cluster uses TLS. If so, no password is sent to a member that advertises ``http://``.
-        """
+        """Whether the cluster uses TLS. If so, a member that advertises ``http://`` gets no password."""
 
     def for_endpoint(self, url: str) -> Credentials | None:
         """Return the credentials for an endpoint; None if unset or if they would be sent unencrypted."""

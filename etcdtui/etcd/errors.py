@@ -30,8 +30,6 @@ from etcdtui.model.untrusted import read_json
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """The explanation of one etcd error message."""
-
     text: str
     """The substring that identifies the error."""
     meaning: str

@@ -39,15 +39,12 @@ class KeyPage:
     """The store's current revision, even if an older revision was requested."""
 
     def containing(self, text: bytes) -> list[KeyValue]:
-        """Return the keys whose name contains a text."""
         if isinstance(self.keys, Searchable):
             return self.keys.containing(text)
         return [kv for kv in self.keys if text in kv.key]
 
 
 class KeyEvent(NamedTuple):
-    """One change of a key."""
-
     deleted: bool
     key: KeyValue
     """For a deletion, only the key and the revision of the deletion are set."""
@@ -59,7 +56,6 @@ class KeyEvents(NamedTuple):
     """One watch response."""
 
     revision: int
-    """The store's current revision."""
     events: tuple[KeyEvent, ...]
     """Empty in the first response, which confirms that the watch was created."""
     more: bool = False
@@ -98,8 +94,6 @@ class HashKv:
 
 
 class MetricsResponse(NamedTuple):
-    """The response of an endpoint's ``/metrics`` URL."""
-
     metrics: bytes
     """The metrics in Prometheus text format."""
     certificate: bytes = b""

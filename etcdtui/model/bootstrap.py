@@ -47,7 +47,6 @@ class Tls(StrEnum):
     GENERATED = "generated"
     """etcdtui generates a CA and a certificate for every member."""
     PROVIDED = "provided"
-    """The operator provides the certificates."""
     AUTO = "auto"
     """etcd generates self-signed certificates and does not verify its peers. Only for testing."""
 
@@ -64,7 +63,6 @@ class Source(StrEnum):
     """The source of the etcd binaries on a host."""
 
     INSTALLED = "installed"
-    """etcd is already installed."""
     TARBALL = "tarball"
     """A tarball on the machine that runs etcdtui."""
     URL = "url"

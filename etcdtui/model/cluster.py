@@ -372,8 +372,6 @@ class RevisionGap(NamedTuple):
 
 
 class BackupState(NamedTuple):
-    """The state of a cluster's scheduled snapshots."""
-
     every: float
     """Seconds between two snapshots."""
     saved_at: float | None
@@ -424,7 +422,6 @@ class ClusterState:
     backups: BackupState | None = None
     """None if no snapshots are scheduled or their state is unknown."""
     metrics_errors: Mapping[str, str] = field(default_factory=dict)
-    """The errors from scraping the metrics, by endpoint."""
     quorum_confirmed: bool = False
     """Whether a linearizable read succeeded. It is only tried if too few voters respond."""
     revision_gaps: tuple[RevisionGap, ...] = ()

@@ -11,8 +11,6 @@ from etcdtui.model.text import duration, sanitize
 
 
 class Severity(StrEnum):
-    """The severity of a finding or an event."""
-
     OK = "ok"
     WARNING = "warning"
     CRITICAL = "critical"

@@ -15,8 +15,6 @@ _CAPNS = {"C": "fatal", "E": "error", "W": "warn", "N": "info", "I": "info", "D"
 
 
 class LogLine(NamedTuple):
-    """A parsed log line."""
-
     time: str
     level: str
     """``debug``, ``info``, ``warn``, ``error``, ``fatal``, ``panic``; empty when not known."""

@@ -50,8 +50,7 @@ class Measures:
     in_use: float | None = None
     quota: float | None = None
     growth: float | None = None
-    """Growth of `in_use` in bytes per second over 15 minutes; None until half of that time has been observed.
-    """
+    """Growth of `in_use` in bytes per second over 15 minutes; None until half of that time has passed."""
     memory: float | None = None
     """Resident memory in bytes."""
     own_memory: float | None = None

@@ -67,8 +67,7 @@ class Setting:
     where: str
     """The unit, file or Kubernetes object that defines the setting."""
     is_flag: bool = False
-    """Whether it is a command-line flag. etcd exits on an unknown flag, but ignores other unknown settings.
-    """
+    """Whether it is a command-line flag. An unknown flag makes etcd exit; other settings are ignored."""
 
 
 def of_command(args: Iterable[str], where: str) -> tuple[Setting, ...]:

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 MAX_PROTOBUF_FIELDS = 20_000
-"""Maximum number of fields in a message, including nested ones. The largest real objects have a few thousand.
-"""
+"""Maximum number of fields in a message, nested ones included. Large real objects have a few thousand."""
 MAX_PROTOBUF_DEPTH = 24
 """Maximum nesting depth of messages."""
 VARINT, FIXED64, BYTES, FIXED32 = 0, 1, 2, 5

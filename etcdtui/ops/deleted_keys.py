@@ -191,7 +191,6 @@ class DeletedKeysFile:
         return Origin(sanitize(cluster_id), int(revision), float(when), sanitize(command))
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
-        """Yield the keys with a prefix, in order."""
         with self._reading():
             for row in self._database.execute("SELECT * FROM keys WHERE key >= ? ORDER BY key", (prefix,)):
                 if not row[0].startswith(prefix):

@@ -77,8 +77,6 @@ class Reconnectable(Protocol):
 
 @runtime_checkable
 class HasNodes(Protocol):
-    """A provider that lists its nodes."""
-
     def nodes(self) -> tuple[Node, ...]:
         """Return the current nodes. Called from a worker thread; may block for a few seconds."""
 
@@ -187,8 +185,6 @@ class HasFindings(Protocol):
 
 @runtime_checkable
 class PermissionChecked(Protocol):
-    """A provider that can check its permissions in advance."""
-
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each permission. Blocks for a few seconds.
 
@@ -233,8 +229,6 @@ class Killable(Protocol):
 
 @runtime_checkable
 class HasLogs(Protocol):
-    """A provider that can read the log of a node."""
-
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
         """Return the last lines of the node's log, oldest first. The text is untrusted."""
 

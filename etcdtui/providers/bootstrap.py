@@ -25,7 +25,6 @@ class BootstrapStep:
     call: str
     """The exact commands, files or API calls, in one line."""
     read_only: bool = False
-    """Whether the step only reads."""
     starts: bool = False
     """Whether the step starts the members. The cluster must then become healthy."""
     ends: bool = False
@@ -38,8 +37,6 @@ class BootstrapStep:
 
 @dataclass(frozen=True, slots=True)
 class PreflightResult:
-    """The preflight result for one host."""
-
     place: str
     """The host name. Empty for results that cover all hosts, and for Kubernetes."""
     wrong: tuple[str, ...] = ()

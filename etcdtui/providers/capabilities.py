@@ -220,8 +220,6 @@ class Upgradable(Protocol):
 
 @runtime_checkable
 class ReleaseInstaller(Protocol):
-    """A provider that can install a release of etcd on its nodes."""
-
     def describe_install(self, version: str, source: str, sha256: str) -> str:
         """Describe `install_release`. Raises ProviderError for a URL without a checksum."""
 

@@ -42,8 +42,7 @@ class StoredData:
     revision: int = 0
     """The last revision in the database."""
     replayed: int = 0
-    """The number of log entries not yet applied, for example after a SIGKILL. They may hold newer revisions.
-    """
+    """The number of unapplied log entries, for example after a SIGKILL. They may hold newer revisions."""
     size: int = 0
     """The database size in bytes."""
     modified: int = 0
@@ -187,8 +186,6 @@ def inspect_survivor(node: str, files: DataFiles) -> StoredData:
 
 
 class LocalFiles:
-    """The files of a local data directory."""
-
     def __init__(self, data_dir: Path) -> None:
         self.path = str(data_dir)
         self._member = data_dir / "member"

@@ -44,8 +44,6 @@ class NodeConfig:
 
 @runtime_checkable
 class HasNodeConfig(Protocol):
-    """A provider that can read the configuration of its nodes."""
-
     def node_config(self, node: str) -> NodeConfig:
         """Read the configuration for the node's next start. Changes nothing and never prompts.
 

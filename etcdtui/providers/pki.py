@@ -39,8 +39,6 @@ class Pair:
 
 @dataclass(frozen=True, slots=True)
 class Names:
-    """The names and usages of a certificate."""
-
     common: str
     hosts: tuple[str, ...] = ()
     """The DNS names and IP addresses that the certificate is valid for."""

@@ -29,7 +29,6 @@ class RecoveryTools:
     """The binaries and disk space that a node has for the recovery."""
 
     etcd: str
-    """The path of the etcd binary."""
     version: str
     tool: str = ""
     """The binary that restores snapshots; empty if there is none."""

@@ -45,9 +45,7 @@ class NoCluster:
 
 
 class _Prompter:
-    """Prompts only after the operator has opened the cluster, so that a hundred clusters do not prompt at
-    once.
-    """
+    """Prompts only after the operator opens the cluster, so that many clusters do not prompt at once."""
 
     def __init__(self, operator: Prompter) -> None:
         self.operator = operator

@@ -33,9 +33,7 @@ from etcdtui.runtime.worker import Worker
 T = TypeVar("T")
 
 HISTORY_RETENTION_PERIOD = 86_400.0
-"""Retention period in seconds. Older records are deleted only after this much newer history has been
-recorded.
-"""
+"""Retention in seconds. Older records are deleted only after this much newer history has been recorded."""
 UNCHANGED_RECORD_INTERVAL = 10.0
 """Interval in seconds between stored snapshots while nothing changes."""
 METRICS_SLOT_SECONDS = 5
@@ -46,9 +44,7 @@ _PRUNE_INTERVAL = 600.0
 """Interval in seconds between deletions of expired records."""
 
 FORMAT = 1
-"""File format version, stored as SQLite's ``user_version``. Files from early releases have 0 and are
-compatible.
-"""
+"""File format, stored as SQLite's ``user_version``. Files from early releases have 0 and are compatible."""
 _COLUMNS = ", ".join(chart.key for chart in CHARTS)
 _SCHEMA = f"""
 PRAGMA journal_mode = WAL;

@@ -140,7 +140,6 @@ class Poller:
         """If set, the poller also scrapes the metrics."""
         self.facts: ClusterFacts | None = None
         self.backups: BackupState | None = None
-        """The state of the cluster's backups."""
 
     # -- start and stop --------------------------------------------------------------------
 

@@ -21,8 +21,7 @@ from etcdtui.model.views.charts import CHARTS, Values
 _TIMEOUT = 10.0
 _MAX_RESPONSE_BYTES = 4 << 20
 _MIN_RATE_WINDOW = 300
-"""Minimum window for ``rate()`` in seconds. It covers at least four samples at a one-minute scrape interval.
-"""
+"""Minimum window for ``rate()`` in seconds. It covers four samples at a one-minute scrape interval."""
 
 
 def _queries(labels: str, member: int | None, window: int) -> dict[str, str]:

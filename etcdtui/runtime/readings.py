@@ -26,8 +26,6 @@ PROXY_HIDES_MEMBERS = "the endpoint is an etcd gRPC proxy, which hides the membe
 
 @dataclass(frozen=True)
 class CrossCheckResults:
-    """The results of `etcdtui.runtime.cross_checks`."""
-
     quorum_confirmed: bool = False
     quorum_read_at: float = float("-inf")
     """Start time of the last linearizable read, in monotonic seconds."""

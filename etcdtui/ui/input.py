@@ -178,7 +178,6 @@ class InputApp(App[ReturnType]):
     # -- guarded panels --------------------------------------------------------------------
 
     def guard(self, panel: Panel[object]) -> None:
-        """Let a newly drawn panel accept input once the user can see it."""
         self._hidden = panel
         # Query row 2, because a reply for row 1 looks like the escape sequence of a function key.
         self._column = self._column % 8 + 2

@@ -23,8 +23,6 @@ if TYPE_CHECKING:
 
 
 class SecretPanel(Panel[str]):
-    """Prompts for a password or passphrase."""
-
     GUARDED = True
     ESCAPABLE = False
 

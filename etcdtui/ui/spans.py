@@ -43,9 +43,7 @@ def cut(text: str, width: int) -> str:
 
 
 def cut_words(text: str, width: int) -> str:
-    """Truncate text to `width` cells at a word boundary, unless that would waste over a third
-    of the width.
-    """
+    """Truncate text to `width` cells at a word boundary, unless that wastes over a third of the width."""
     shorter = cut(text, width)
     words, space, _ = shorter.rpartition(" ")
     return f"{words}…" if shorter != text and space and cell_len(words) > width * 2 // 3 else shorter

@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 DEFAULT = "dark"
 """The theme that is used if none is configured."""
 LIGHT = "light"
-"""The theme for a light background."""
 ANSI = "ansi"
 """The theme for 16-color terminals."""
 PLAIN = "plain"
@@ -36,8 +35,6 @@ _ANSI = {"black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"}
 
 
 class ThemeSpec(NamedTuple):
-    """A validated theme file."""
-
     name: str
     file: Path
     dark: bool

@@ -64,8 +64,6 @@ class Grid(ScrollView, can_focus=True):
         """The row under the cursor was clicked."""
 
     class TitleClicked(Message):
-        """The title of a column was clicked."""
-
         def __init__(self, grid: Grid, key: str) -> None:
             super().__init__()
             self.grid = grid
@@ -288,7 +286,6 @@ GLYPH = {
     Severity.WARNING: Span("▲ ", "warn"),
     Severity.CRITICAL: Span("✖ ", "bad"),
 }
-"""The symbol and color of each severity."""
 MAX_EVENTS = 1000
 MAX_EVENT_DELAY = 30
 """Seconds by which an event (from Kubernetes, for example) may arrive late. More means a clock change."""

@@ -24,7 +24,6 @@ from etcdtui.providers.base import Connectable, Provider
 from etcdtui.providers.factory import open_provider
 
 DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
-"""etcdctl's default endpoint."""
 CONNECT_TIMEOUT = 20.0
 """Timeout in seconds for connecting to all hosts of a profile."""
 T = TypeVar("T")

@@ -15,7 +15,6 @@ if TYPE_CHECKING:
     from etcdtui.cli.arguments import Parser
 
 Build = Callable[[str], "Parser"]
-"""Returns the parser for a given command."""
 _REFUSED: Mapping[str, str] = {
     "check": "`etcdtui diagnose` finds slow disks and links",
     "completion": "`etcdtui completion SHELL` prints the script for etcdtui",

@@ -78,13 +78,11 @@ class Endpoint:
         self._watches: Watches | None = None
 
     def ask(self, call: str, timeout: float, /, **fields: Any) -> Any:
-        """Send a read-only request, such as ``Range``, and return the protobuf response."""
         if call not in READS or (call == "Alarm" and fields):
             raise Refused(f"{call} is not a read-only call")
         return self._grpc.call(call, READS[call], fields, timeout)
 
     def change(self, call: str, timeout: float, /, **fields: Any) -> Any:
-        """Send a mutating request, such as ``Put``, and return the protobuf response."""
         return self._grpc.call(call, CHANGES[call], fields, timeout)
 
     def follow(self, ended: Callable[[], object], **fields: Any) -> Iterator[Any]:
@@ -205,7 +203,6 @@ class Endpoint:
             raise Refused(f"{self.target.url} gives no metrics: {reason}") from None
 
     def certificate(self, timeout: float) -> bytes:
-        """Return the DER certificate that the endpoint presents, without verifying it."""
         if self.target.tls is None:
             return b""
         try:

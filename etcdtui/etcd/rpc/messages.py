@@ -46,7 +46,6 @@ class KeyValues(Sequence[KeyValue]):
         return map(key_value, self._messages)
 
     def containing(self, text: bytes) -> list[KeyValue]:
-        """Return the entries whose key contains `text`. Implements `etcdtui.etcd.values.Searchable`."""
         return [key_value(kv) for kv in self._messages if text in kv.key]
 
     def __eq__(self, other: object) -> bool:

@@ -74,7 +74,6 @@ class StreamedWatch:
         self._ended.wait()
 
     def __iter__(self) -> Iterator[KeyEvents]:
-        """Yield batches of events until the watch is closed."""
         try:
             for answer in self._call:
                 if answer.canceled:

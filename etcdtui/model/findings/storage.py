@@ -14,8 +14,7 @@ from etcdtui.model.text import duration, sanitize, si_bytes
 QUOTA_WARNING, QUOTA_CRITICAL = 80, 95
 """Thresholds in percent of the quota. 95 is the threshold of etcd's own alert."""
 IN_USE_PERCENT, IN_USE_BYTES = 50, 100 * 1024 * 1024
-"""etcd's own alert for defragmentation fires if less than this share, but more than these bytes, is in use.
-"""
+"""etcd's own defragmentation alert fires if less than this share, but more than these bytes, is in use."""
 
 SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 """Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""

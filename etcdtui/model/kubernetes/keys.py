@@ -39,8 +39,6 @@ _BUILT_IN_GROUPS = frozenset(
 
 
 class KubernetesKey(NamedTuple):
-    """The parts of an object's key."""
-
     root: bytes
     resource: str
     """As in the key, such as ``deployments``, ``services/specs`` or ``example.com/widgets``."""

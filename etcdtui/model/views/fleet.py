@@ -147,7 +147,6 @@ COLUMNS = (
     ColumnLayout("quota", "of quota", 5, rank=1.4, right=True),
     ColumnLayout("errors", "finding", 30),
 )
-"""The columns of the cluster list."""
 
 
 def sheet(summaries: Iterable[Summary], numbers: dict[str, int]) -> Sheet:

@@ -22,8 +22,6 @@ class Entry(NamedTuple):
 
 
 class Size(NamedTuple):
-    """The total size of keys and values."""
-
     bytes: int
     exact: bool = True
     """False if the size is estimated from a sample of the keys."""
@@ -92,8 +90,6 @@ class UsageTree:
 
 
 class Writes(NamedTuple):
-    """The writes under a prefix."""
-
     prefix: bytes
     puts: int
     deletes: int

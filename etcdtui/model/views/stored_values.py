@@ -18,15 +18,12 @@ MAX_DIFF_LINES = 20_000
 
 
 class StoredValue(NamedTuple):
-    """A value formatted for display."""
-
     form: str
     """The name of the detected format, for example ``JSON``."""
     lines: list[str]
     """Untrusted text."""
     object: KubernetesObject | None = None
     is_dump: bool = False
-    """Whether the lines are a hex dump."""
 
 
 def describe(value: bytes) -> StoredValue:

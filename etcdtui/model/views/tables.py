@@ -28,7 +28,6 @@ class ColumnLayout:
     rank: float = field(default=0, kw_only=True)
     """0 is always shown; higher ranks are hidden first when the terminal is narrow."""
     right: bool = field(default=False, kw_only=True)
-    """Whether values are aligned to the right."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -339,8 +338,6 @@ class Sheet(NamedTuple):
 
 
 class CellChange(NamedTuple):
-    """One cell that changed."""
-
     key: str
     column: str
     cell: Cell

@@ -91,8 +91,6 @@ def file_for(
 
 
 class SaveResult(NamedTuple):
-    """A snapshot that was just saved."""
-
     store: SnapshotStore
     name: str
     status: SnapshotStatus

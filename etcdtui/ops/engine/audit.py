@@ -25,8 +25,6 @@ LOCK_TIMEOUT = 3.0
 
 
 class Phase(StrEnum):
-    """The type of an audit record."""
-
     PLAN = "plan"
     LOCK = "lock"
     """Records whether the plan holds the change lock, and the reason if it does not."""
@@ -82,7 +80,6 @@ class Record:
     phase: Phase
     profile: str
     provider: str
-    """Kind of the provider."""
     cluster: str
     cluster_id: int | None
     plan: str

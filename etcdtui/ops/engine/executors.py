@@ -28,7 +28,6 @@ from etcdtui.providers.base import Killable, Provider, StartStop
 from etcdtui.providers.orchestrated import orchestrated
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
-"""See `Context.scan`."""
 
 
 class Context(Protocol):

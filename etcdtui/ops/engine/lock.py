@@ -334,8 +334,6 @@ def held(
 
 
 class HeldLock:
-    """The change lock as held by one plan."""
-
     def __init__(
         self, lock: ChangeLock | None, plan: Plan, context: Context, note: Callable[[str], None]
     ) -> None:

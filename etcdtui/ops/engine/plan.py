@@ -110,7 +110,6 @@ class Plan:
     origin: str = ""
     """ID of the plan that this plan resumes or undoes; empty if there is none."""
     undoes: bool = False
-    """Whether this plan undoes the steps of `origin`."""
     undone_before: int = 0
     """If one of the first N steps fails, they are undone immediately, so that no node stays stopped."""
     members: tuple[int, ...] | None = None
@@ -179,8 +178,6 @@ def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) ->
 
 
 class Outcome(StrEnum):
-    """The outcome of a plan."""
-
     DONE = "done"
     FAILED = "failed"
     UNKNOWN = "unknown"
@@ -193,8 +190,6 @@ class Outcome(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """The result of a plan."""
-
     plan: Plan
     outcome: Outcome
     message: str

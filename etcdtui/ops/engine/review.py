@@ -10,7 +10,6 @@ from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Plan
 
 _WARNING = "warning: "
-"""The prefix of a consequence that is a warning."""
 
 
 class Remark(NamedTuple):

@@ -84,14 +84,10 @@ CHECK_INTERVAL = 0.1
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
-"""Like `GUARD_WAIT`, for steps after the first. It is longer because a slow plan is better than a half-done
-one.
-"""
+"""Like `GUARD_WAIT`, for later steps. It is longer because a slow plan is better than a half-done one."""
 
 
 class StepPhase(StrEnum):
-    """The phase of a running step."""
-
     GUARD = "guard"
     RUN = "run"
     VERIFY = "verify"
@@ -174,7 +170,6 @@ class _Run:
     executors: Mapping[str, Executor]
     lock: HeldLock | None = None
     index: int = 0
-    """Index of the current step."""
 
     def __post_init__(self) -> None:
         self.snapshot = self.context.snapshot()

@@ -51,9 +51,7 @@ class Owner:
 
     @property
     def is_here(self) -> bool:
-        """Return whether the process ran in the current boot and PID namespace, so that
-        `alive` is reliable.
-        """
+        """Whether the process ran in the current boot and PID namespace, so that `alive` is reliable."""
         return bool(self.place) and self.place == _place() and self.host == socket.gethostname()
 
     @property
@@ -112,17 +110,13 @@ def _start_time(pid: int) -> str | None:
 
 
 FORMAT = 2
-"""Plan file format version. Increment it when fields change, so that older versions report "newer", not
-"damaged".
-"""
+"""Plan file format. Increment it when fields change, so that older versions report "newer", not "damaged"."""
 MAX_FINISHED = 50
 """Maximum number of plans kept in the ``finished`` directory."""
 _NAME = re.compile(r"[A-Za-z0-9][\w-]{0,80}")
 
 
 class StepStatus(StrEnum):
-    """The status of a step."""
-
     PENDING = "pending"
     RUNNING = "begun"
     """The step was about to run. Only the cluster's state can show whether it took effect."""
@@ -132,8 +126,6 @@ class StepStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class StepState:
-    """The stored state of one step."""
-
     mark: StepStatus = StepStatus.PENDING
     result: str = ""
     time: str = ""
@@ -142,8 +134,6 @@ class StepState:
 
 @dataclass(frozen=True, slots=True)
 class StoredPlan:
-    """A stored plan and the state of its steps."""
-
     plan: Plan
     states: tuple[StepState, ...]
     profile: str
@@ -153,8 +143,7 @@ class StoredPlan:
     saved: str
     """Start time of the plan, in RFC 3339 UTC."""
     before: tuple[Step, ...] = ()
-    """Completed steps of the earlier plans that this plan resumes, oldest first. An undo also reverts them.
-    """
+    """Completed steps of the plans that this plan resumes, oldest first. An undo also reverts them."""
     outcome: Outcome | None = None
     """The plan's outcome. None while it is running, or if its console was killed."""
     message: str = ""

@@ -18,8 +18,6 @@ from etcdtui.ops.engine.plan import Args, Check
 
 @dataclass(frozen=True, slots=True)
 class CheckResult:
-    """The result of evaluating a verification once."""
-
     done: bool
     text: str
     """Describes the state that was reached, or the condition that is still unmet."""

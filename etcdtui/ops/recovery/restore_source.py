@@ -21,8 +21,6 @@ from etcdtui.providers.data_dir import StoredData
 
 @dataclass(frozen=True, slots=True)
 class RestoreSource:
-    """The snapshot of a restore."""
-
     path: Path
     """The file that is sent to the nodes."""
     status: SnapshotStatus

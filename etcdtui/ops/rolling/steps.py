@@ -20,9 +20,7 @@ from etcdtui.providers.capabilities import Upgradable
 from etcdtui.providers.orchestrated import Orchestrated
 
 MIN_HEALTHY_PERIOD = 5.0
-"""Time in seconds that the cluster must stay healthy between nodes. etcd treats members as connected after 5
-s.
-"""
+"""Seconds that the cluster must stay healthy between nodes. etcd counts a member as connected after 5 s."""
 SETTLE_TIMEOUT = 120.0
 """Timeout in seconds for a started member and the whole cluster to become healthy."""
 PULL_TIMEOUT = 300.0

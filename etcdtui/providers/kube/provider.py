@@ -56,7 +56,6 @@ class KubePods(PodLogs):
     """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
 
     reading: Sequence[permissions.Permission] = permissions.READING
-    """Permissions required for read access."""
 
     def connect(self, timeout: float = CONNECT_TIMEOUT) -> str:
         """Connect to the API server, find the pods and open port-forwards to them.
@@ -135,7 +134,6 @@ class KubePods(PodLogs):
         return f"kube:{self._state.etcd.uid}" if self._state is not None and self._state.etcd.uid else ""
 
     def profile_keys(self) -> Mapping[str, object]:
-        """Return the detected namespace and StatefulSet as profile keys."""
         if self._state is None:
             return {}
         return {"namespace": self._state.etcd.namespace, "statefulset": self._state.etcd.name}
@@ -200,9 +198,7 @@ class KubePods(PodLogs):
         return self._nodes
 
     def _with_reason(self, node: Node, state: StatefulSetState) -> Node:
-        """Add to the node's detail the reason why its pod is missing, was restarted after a stop, or is
-        failing.
-        """
+        """Add to the node's detail why its pod is missing, was restarted after a stop, or is failing."""
         if node.name in state.etcd.wanted and node.name in self.stopped:
             back = state.etcd.set_back()
             node = replace(node, set_back=back, detail=f"{back} · {node.detail}")

@@ -63,8 +63,6 @@ class StaticSet(EtcdSet):
 
 
 class StaticPodsState(StatefulSetState):
-    """The state of the static pods at one point in time."""
-
     __slots__ = ()
     kind: ClassVar[str] = "static pods"
 
@@ -175,6 +173,5 @@ class StaticPods(KubePods):
         return (Finding("nodes", Severity.OK, f"{REASON}; {HINT}"),)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each read permission that this provider uses."""
         del read_only
         return super().check_permissions(True)

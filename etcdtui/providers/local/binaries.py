@@ -28,8 +28,6 @@ def _how_to_install() -> str:
 
 @dataclass(frozen=True, slots=True)
 class Binary:
-    """An etcd binary."""
-
     path: str
     version: str
     """For example ``3.5.1``."""

@@ -101,15 +101,12 @@ DIRECTORY_LOCK_TIMEOUT = 10.0
 
 @dataclass
 class Started:
-    """The result of starting nodes."""
-
     ran_before: frozenset[str] = frozenset()
     """The nodes that were already running."""
     adopted: set[str] = field(default_factory=set)
     """The nodes that were running without a run file."""
     children: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
     errors: dict[str, NodeError] = field(default_factory=dict)
-    """The error of each node that failed to start."""
     lost_data: tuple[NodeError, ...] = ()
     """Errors for the nodes that were skipped because their data is lost or outdated."""
 

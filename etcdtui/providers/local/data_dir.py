@@ -39,7 +39,6 @@ class LocalArchive:
     _cluster: LocalCluster
 
     def inspect_data(self, node: str) -> StoredData:
-        """Inspect the data directory of a stopped node; see `DataInspectable`."""
         local = self._cluster.node(node)
         held = inspect(node, LocalFiles(local.data_dir))
         # `archive` clears the node's initial cluster, and it stays empty until the node has data again.
@@ -56,7 +55,6 @@ class LocalArchive:
         return str(max(with_data, key=lambda archive: archive.stat().st_mtime, default=""))
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the file system that holds the node's data; see `HasDisks`."""
         place = self._cluster.node(node).data_dir.resolve().parent
         try:
             device, free = place.stat().st_dev, shutil.disk_usage(place).free

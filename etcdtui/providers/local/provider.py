@@ -117,7 +117,6 @@ class LocalReleases:
         return (Finding("known issues", Severity.WARNING, text, "upgrade" if newer else ""),)
 
     def node_release(self, node: str) -> str:
-        """Return the etcd version that the node will run at its next start."""
         self._cluster.refresh()
         return self._cluster.next_version(node) or self._cluster.binary_for(node).version
 
@@ -166,7 +165,6 @@ class LocalReleases:
         return f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {where.path if where else '?'}"
 
     def describe_start_with(self, node: str, version: str) -> str:
-        """Return the command line of a start after `switch_release`."""
         where = self._installed().get(version)
         return shlex.join(self._cluster.command(node, where.path if where else ""))
 
@@ -193,8 +191,7 @@ class LocalReleases:
 
 
 STARTUP_FAILURE_WINDOW = 0.3
-"""Time in seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data.
-"""
+"""Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""
 KILL_WAIT = 5.0
 """Timeout in seconds for a process to exit after SIGKILL."""
 _RESTART_DELAY = 0.3

@@ -74,7 +74,6 @@ class NodeCapabilities:
         return self._host(node).service.start()
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Stop etcd with SIGTERM and wait until it has exited."""
         return self._host(node).service.stop(timeout)
 
     def kill_node(self, node: str) -> str:
@@ -84,11 +83,9 @@ class NodeCapabilities:
         return self._host(node).log.tail(lines)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first log lines at or after a timestamp. The text is untrusted."""
         return self._host(node).log.since(moment, lines)
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield the last log lines, then follow the log. The text is untrusted."""
         return self._host(node).log.follow(stop, lines)
 
     # -- DataInspectable, Archivable, Restorable, ForcingNew ---------------------------------------------
@@ -97,11 +94,9 @@ class NodeCapabilities:
         return self._host(node).data_dir.inspect()
 
     def data_files(self, node: str) -> DataFiles:
-        """Return the database and WAL files of a node. See `HasDataFiles`."""
         return self._host(node).data_dir.data_files()
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the file systems that a restore writes to. See `HasDisks`."""
         return self._configurable_host(node).data_dir.restore_disks()
 
     def describe_archive(self, node: str, archive_id: str) -> str:
@@ -135,9 +130,6 @@ class NodeCapabilities:
         return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return the method that `copy_archived` will use to turn the node's data into
-        a one-member cluster.
-        """
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.check(self._configurable_host(node), archive_id)
@@ -148,9 +140,6 @@ class NodeCapabilities:
         return recovery.describe_copy(self._configurable_host(node), archive_id, sole)
 
     def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        """Copy archived data into a stopped node's empty data directory, as the data of
-        a one-member cluster.
-        """
         from etcdtui.providers.ssh.host import recovery
 
         return recovery.copy_archived(self._configurable_host(node), archive_id, keep=keep, bump=bump)
@@ -218,7 +207,6 @@ class NodeCapabilities:
     # -- Upgradable, OldStoreChecked -----------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
-        """Return the etcd versions that are installed on every connected member host, oldest first."""
         from etcdtui.providers.ssh.host.releases import find_everywhere
 
         per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
@@ -238,7 +226,6 @@ class NodeCapabilities:
         return [host.releases for host in self._connected_hosts()]
 
     def describe_install(self, version: str, source: str, sha256: str) -> str:
-        """Describe the source and destination of the release to install."""
         from etcdtui.providers.ssh.host.releases import release_at
 
         release, names = (
@@ -251,7 +238,6 @@ class NodeCapabilities:
         return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it next to the current version"
 
     def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
-        """Unpack a release next to the current one on every member host that does not have it yet."""
         from etcdtui.providers.ssh.host.releases import install_everywhere, release_at
 
         cache = paths.data_dir() / "releases"
@@ -269,7 +255,6 @@ class NodeCapabilities:
         return read_config(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the settings that the node's etcd starts with, and the source of each."""
         return self._host(node).releases.settings()
 
     def describe_switch(self, node: str, version: str) -> str:
@@ -284,5 +269,4 @@ class NodeCapabilities:
         return self._host(node).releases.describe_v2_check()
 
     def check_v2_store(self, node: str) -> str:
-        """Check whether data in the v2 store prevents the node's upgrade."""
         return self._host(node).releases.check_v2_store()

@@ -44,9 +44,7 @@ _OWN = ("target", "snapshot", "on_disconnect", "close")
 READS = (*(name for name in READ_CALLS if name not in _OWN), *VERBATIM_READS)
 WRITES = (*WRITE_CALLS, *VERBATIM_CHANGES)
 _PAUSE, _MAX_RETRY_DELAY = 0.5, 10.0
-"""Initial and maximum delay in seconds before retrying a refused port. It doubles, because sshd logs every
-attempt.
-"""
+"""Initial and maximum seconds before retrying a refused port. The delay doubles: sshd logs every attempt."""
 KUBEADM = "/etc/kubernetes/pki/etcd"
 """kubeadm's directory for etcd certificates. It includes a client certificate for health checks."""
 SKIP_VERIFY_FLAGS = ("--insecure-transport=false", "--insecure-skip-tls-verify")
@@ -111,14 +109,10 @@ class Hosts(Protocol):
         """Return whether the host's etcdctl is used instead of a tunnel."""
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
-        """Return whether etcdctl on the host is used although the profile has only a local client
-        certificate.
-        """
+        """Return whether the host's etcdctl is used although the client certificate is only local."""
 
     def uses_auto_tls(self, host: EtcdHost, url: str) -> bool:
-        """Return whether the host's etcd uses a self-signed --auto-tls certificate, which
-        cannot be verified.
-        """
+        """Return whether the host's etcd uses an --auto-tls certificate, which cannot be verified."""
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
         """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
@@ -138,9 +132,7 @@ class TunneledEndpoint:
         """Serializes connection setup, which can be slow because it reads files on the host."""
         self._lock = threading.Lock()
         self._host: EtcdHost
-        """The host of the last request. It is cached because a lookup may take longer than the request's
-        timeout.
-        """
+        """The host of the last request. It is cached because a lookup may outlast a request's timeout."""
         self._dialed_host: EtcdHost | None = None
         """The host that the open connection goes through."""
         self._inner: EtcdWriter | None = None
@@ -148,9 +140,7 @@ class TunneledEndpoint:
         self._callbacks: list[Callable[[], None]] = []
         self._closed = False
         self._refusal: tuple[str, int | None, float] | None = None
-        """Cached connection refusal: the message, etcd's PID at the time, and the time at which the entry
-        expires.
-        """
+        """A cached connection refusal: the message, etcd's PID at the time, and the expiry time."""
         self._pause = _PAUSE
         self._dialed_before_probe = False
         """Whether we dialed with TLS before the host's probe had found its TLS files."""

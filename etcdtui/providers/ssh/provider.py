@@ -150,9 +150,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._discovered_hosts.get(text) or host_settings(self.profile, text)
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
-        """Return a host's service settings from its `host_settings`, falling back to
-        the profile's settings.
-        """
+        """Return a host's service settings from its `host_settings`, or else from the profile."""
         del name
         return own if any((own.unit, own.manifest, own.pid_file, own.command, own.log_file)) else self.profile
 
@@ -374,9 +372,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
-        """Return the client URLs of a host's etcd, with loopback addresses replaced so that
-        they are unique.
-        """
+        """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""
         return tuple(host.own_urls()) or self._member_urls.get(host.name) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
@@ -408,7 +404,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
             raise ProviderError(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
-        """Return the profile's local TLS files, or the TLS files on the host."""
         if self._tls is not None:
             return self._tls
         from etcdtui.providers.ssh.endpoint import tls_files
@@ -416,7 +411,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return host.client_tls(tls_files(host, self.host_tls(host)))
 
     def host_tls(self, host: EtcdHost) -> HostTls | None:
-        """Return the TLS files that the profile names on a host."""
         return self._host_tls.get(host.name, self.profile.host_tls)
 
     def local_tls(self) -> TlsPaths | None:
@@ -447,29 +441,22 @@ class SshProvider(NodeCapabilities, LoggedIn):
             host.forget_client_tls()
 
     def login(self) -> Login:
-        """Return the etcd login, which can be updated later."""
         urls = [url for host in self._hosts.values() for url in host.etcd.client_urls]
         configured = self._tls is not None or self.profile.host_tls is not None
         self._login.tls_only = configured or any(url.startswith("https:") for url in urls)
         return self._login
 
     def socket_path(self) -> Path:
-        """Return a new socket path in a directory that only this user can access."""
         with self._lock:
             if self._directory is None:
                 self._directory = make_directory()
             return new_path(self._directory)
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
-        """Return whether to use etcdctl on the host, because the profile says so or
-        sshd forbids forwarding.
-        """
+        """Return whether the profile selects the host's etcdctl, or sshd forbids forwarding."""
         return self.profile.etcdctl or host.name in self._forbidden
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
-        """Return whether etcdctl on the host is used although the profile has only a local client
-        certificate.
-        """
         here = self._tls is not None and bool(self._tls.cert)
         return here and self.host_tls(host) is None and self.uses_etcdctl(host)
 
@@ -483,7 +470,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return is_own_url and not configured and auto_tls is not None and auto_tls.lower() in ("", "true")
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
-        """Record that sshd forbids port forwarding, and use etcdctl on the host from now on."""
         with self._lock:
             if host.name not in self._forbidden:
                 self._forbidden.add(host.name)
@@ -493,10 +479,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
     # -- Lockable -------------------------------------------------------------------------------------
 
     def nodes_locked(self) -> NodesLocked | None:
-        """Return the error that names the lock holder, or None if the hosts are not locked.
-
-        Raises ProviderError.
-        """
         from etcdtui.providers.ssh.host.node_lock import who_locked
 
         return who_locked(self._data_dirs())
@@ -529,11 +511,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return None
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return `count` hosts of the profile that do not run a member."""
         return self._provisioning.propose(count)
 
     def available_nodes(self) -> tuple[NewNode, ...]:
-        """Return all hosts of the profile that do not run a member."""
         return self._provisioning.available()
 
     def describe_prepare(self, node: NewNode) -> str:
@@ -549,9 +529,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
 
     def _advertising(self, host: EtcdHost, node: NewNode) -> NewNode:
-        """Return the node with the client URL that its host advertises, which may differ from our local
-        alias.
-        """
+        """Return the node with the client URL that its host advertises, instead of our local alias."""
         return replace(node, client_url=host.served_at(node.client_url))
 
     def describe_require_data(self, node: str) -> str:
@@ -561,7 +539,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._host(node).data_dir.require()
 
     def describe_decommission(self, node: str) -> str:
-        """Describe which files are moved, and to where."""
         from etcdtui.providers.ssh.host.provisioning import describe_decommission
 
         return describe_decommission(self._configurable_host(node))

@@ -18,7 +18,6 @@ class AboutMember(Screen[Any]):
     """
 
     row_key: str
-    """Key of the member's row."""
 
     def on_key(self, event: Key) -> None:
         """Close the panel and run the key's main screen action."""

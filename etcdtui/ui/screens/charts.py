@@ -25,8 +25,7 @@ if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
-"""Latency thresholds in seconds, by chart key. The etcd documentation considers a disk too slow above them.
-"""
+"""Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""
 _RESOLUTION = 5.0
 """Interval in seconds between recorded samples."""
 _HEADROOM = 1.25
@@ -130,7 +129,6 @@ PERIODS = {900.0: "15 minutes", 3600.0: "hour", 21_600.0: "6 hours", 86_400.0: "
 PROMETHEUS_PERIODS = {604_800.0: "week", 2_419_200.0: "4 weeks"}
 """Additional periods if the metrics come from Prometheus."""
 _TITLE_WIDTH, _VALUE_WIDTH = 16, 9
-"""Widths of a chart's title and value, in cells."""
 _INTERVAL = 5.0
 """Interval in seconds for reloading the history."""
 _STALE_AGE = 45.0

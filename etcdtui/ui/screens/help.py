@@ -67,8 +67,6 @@ def help_lines(
 
 
 class HelpScreen(Panel[None]):
-    """The help panel."""
-
     BINDINGS = [Binding("question_mark", "close", "close", show=False)]  # noqa: RUF012
 
     def __init__(self, lines: list[Line]) -> None:

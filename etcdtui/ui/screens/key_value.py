@@ -30,8 +30,6 @@ HIDDEN = "This Secret is hidden. x: show it"
 
 
 class DecodedKey(NamedTuple):
-    """A key with its decoded value."""
-
     kv: KeyValue
     value: StoredValue
     ttl: int | None

@@ -193,9 +193,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         return self._ends[index - 1] if self.wraps and index else index
 
     def _at(self, row: int) -> tuple[int, int]:
-        """Return the index of the log line at a screen row, and the index of the wrapped piece
-        in that row.
-        """
+        """Return the index of the log line at a screen row, and the index of its wrapped piece."""
         index = bisect_right(self._ends, row) if self.wraps else row
         return index, row - self._row_of(index)
 

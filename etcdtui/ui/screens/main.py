@@ -76,7 +76,6 @@ class MainScreen(Screen[None]):
         super().__init__()
         self._compositor = PartialCompositor()
         self.snapshot = snapshot
-        """The displayed snapshot."""
         self._arrived = time.monotonic()
         self._read_only = read_only
         self._footer = footer

@@ -124,9 +124,7 @@ def _chopped(text: str, width: int) -> list[str]:
 
 
 class Sheet(ModalScreen[T]):
-    """A screen that fills the area below the console's header, with a title, description, content and key
-    hints.
-    """
+    """A screen below the console's header, with a title, description, content and key hints."""
 
     DEFAULT_CSS = """
     Sheet { background: transparent; }

@@ -31,7 +31,6 @@ if TYPE_CHECKING:
 PREFLIGHT_DELAY = 0.8
 """Seconds without a keystroke before the preflight checks start."""
 REVIEW_PAGE = 3
-"""Index of the last page."""
 _PREFLIGHT_IGNORED_FIELDS = ("name", "release", "srv_domain", "discovery", "secrets")
 """Prefixes of the fields that preflight checks do not need."""
 _WIZARD_ACTIONS = ("page", "next", "enter", "move", "add_row", "drop_row", "check_again", "leave", "approve")

@@ -261,8 +261,7 @@ def _port(name: str, number: int) -> Json:
 
 
 NAMED_PODS = 9
-"""Number of pods listed by name in the certificates. etcd verifies a peer's address by resolving those names.
-"""
+"""Number of pods named in the certificates. etcd verifies a peer's address by resolving these names."""
 
 
 def tls_secrets(made: Manifests, store: PkiStore) -> list[dict[str, Any]]:

@@ -49,9 +49,7 @@ Json = dict[str, Any]
 
 
 def _other_settings(text: str) -> dict[str, Any] | None:
-    """Return the settings of a config file except `_FIRST_START`, or None if the file is not marked as
-    bootstrapped.
-    """
+    """Return a config file's settings except `_FIRST_START`; None if it is not marked as bootstrapped."""
     settings = settings_in(text)
     if not is_bootstrapped(settings):
         return None
@@ -135,7 +133,6 @@ class KubeBootstrapProvider(KubeProvider):
         return self._reader is not None or self._find_set() is not None
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        """Return a finding for each required permission, including the bootstrap permissions."""
         additional = permissions.for_bootstrap(secrets=self.boot.tls is Tls.GENERATED)
         findings = permissions.check_permissions(
             self._api(), self._manifests().namespace, read_only, additional=additional
@@ -161,7 +158,6 @@ class KubeBootstrapProvider(KubeProvider):
         return tuple(f"{scheme}://{pod}.{made.domain}:2380" for pod in made.pods)
 
     def additional_peer_urls(self) -> tuple[str, ...]:
-        """Return a pattern for the peer URLs of additional pods."""
         made, scheme = self._offline_manifests(), "http" if self.boot.tls is Tls.NONE else "https"
         return (f"{scheme}://{made.name}-*.{made.domain}:2380",)
 
@@ -188,11 +184,9 @@ class KubeBootstrapProvider(KubeProvider):
         return (preflight.preflight_cluster(self._api(), made),)
 
     def wants_users(self) -> bool:
-        """Return whether the plan enables authentication."""
         return self.boot.auth
 
     def replan(self, boot: KubeBootstrap) -> None:
-        """Replace the bootstrap settings, keeping the same StatefulSet."""
         self.boot = boot
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
@@ -233,7 +227,6 @@ class KubeBootstrapProvider(KubeProvider):
         return "; ".join(filter(None, (own, others)))
 
     def describe_resize(self, members: int) -> str:
-        """Describe the ConfigMap patch for the new size."""
         made = self._manifests_for_size(members)
         return short_call(
             "PATCH", path_of(made.config_map(bootstrapped=True)), f"{_CLUSTER}: {' '.join(made.pods)}"

@@ -125,9 +125,7 @@ class Installation:
         return self._apply([self.manifests.stateful_set()])
 
     def finalize(self) -> str:
-        """Set `initial-cluster-state: existing` in the members' config files and remove the bootstrap
-        annotations.
-        """
+        """Set `initial-cluster-state: existing` in the config files and remove the bootstrap annotations."""
         result = self._apply([self._config_map(bootstrapped=True)])
         for paths in CREATED.values():
             for path in paths(self.manifests):
@@ -287,9 +285,7 @@ class Installation:
         return result
 
     def _require_no_set(self) -> None:
-        """Raise ProviderError if a new StatefulSet exists, because it uses the objects that the old one left
-        behind.
-        """
+        """Raise ProviderError if a new StatefulSet exists, because it uses the old one's objects."""
         if self.api.find(path_of(self.manifests.stateful_set())) is not None:
             raise _bootstrapped_again(self.manifests)
 

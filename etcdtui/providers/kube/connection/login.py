@@ -36,7 +36,6 @@ class Login:
     cert_file: str = ""
     key_file: str = ""
     expires: float = math.inf
-    """Expiry in Unix time."""
     outlasts: bool = False
     """Whether the login may still be used after `expires` if it cannot be renewed."""
     credential: Credential | None = None

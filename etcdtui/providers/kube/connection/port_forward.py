@@ -33,8 +33,7 @@ from etcdtui.providers.kube.connection.websocket import open_websocket
 
 CHUNK = 64 * 1024
 PREPARED_CONNECTION_TTL = 5.0
-"""Seconds to keep an unused prepared connection. etcd cannot shut down while a connection has sent no data.
-"""
+"""Seconds to keep an unused prepared connection. A connection that has sent no data blocks etcd's exit."""
 
 
 class PortForward:
@@ -50,8 +49,7 @@ class PortForward:
         self.error = ""
         """Error of the last connection. Empty if it succeeded or no connection was opened."""
         self.lost = False
-        """Whether `error` comes from the route to the pod (API server, permissions) rather than from the pod.
-        """
+        """Whether `error` comes from the route to the pod (API server, permissions), not from the pod."""
         self.forbidden = False
         """Whether the API server denied the port-forward."""
         self._last_loss: tuple[float, str] = (float("-inf"), "")

@@ -20,9 +20,7 @@ CHUNK = 65536
 
 
 def connection_pools(configuration: Any) -> Any:
-    """Return the kubernetes library's pool manager, changed to create a new
-    `client_context` per connection.
-    """
+    """Return the library's pool manager, changed to create a new `client_context` per connection."""
     from kubernetes.client.rest import RESTClientObject
 
     pools = RESTClientObject(configuration).pool_manager

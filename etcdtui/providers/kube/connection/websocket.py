@@ -110,8 +110,6 @@ PING_INTERVAL = 20.0
 
 @dataclass(frozen=True, slots=True)
 class Container:
-    """A container in which commands can be run."""
-
     access: Access
     namespace: str
     pod: str

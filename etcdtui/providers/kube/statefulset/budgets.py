@@ -32,7 +32,6 @@ class Budgets:
         return int(budget["spec"]["minAvailable"])
 
     def describe_min_available(self, nodes: int) -> str:
-        """Describe the PATCH request that sets ``minAvailable``."""
         budget = self._own_budget()
         name = budget["metadata"]["name"] if budget is not None else self._client.state().etcd.name
         return short_call("PATCH", self._budget_path(name), json.dumps(_budget_patch(nodes)))
@@ -61,7 +60,6 @@ class Budgets:
         return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
 
     def budget_remarks(self, nodes: int) -> tuple[str, ...]:
-        """Return warnings about budgets that do not fit this node count and that etcdtui cannot change."""
         state, quorum, remarks = self._client.state(), quorum_of(nodes), []
         for budget in state.budgets or ():
             ours, spec = is_ours(budget), budget.get("spec") or {}

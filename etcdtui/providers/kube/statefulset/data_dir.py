@@ -74,8 +74,7 @@ APPLIED = f"{SCRATCH}/applied"
 """Scratch copy of a member's data directory, in which the WAL is replayed."""
 _COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"'
 TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
-"""Marker file in a restored data directory. It holds the cluster token and proves that the restore finished.
-"""
+"""Marker file that holds the cluster token and proves that the restore of a data directory finished."""
 _BLOCK_SIZE = 1 << 16
 _REQUIRED_COMMANDS = (
     "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
@@ -377,7 +376,6 @@ class DataDir:
         return f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}; cat member/snap/db"
 
     def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
-        """Return the size and content of a stopped node's database; see `Orchestrated`."""
         helper = self._pods.create(node)
         path = f"{helper.place.data_dir}/member/snap/db"
         if self._inspect(helper).replayed:

@@ -221,8 +221,6 @@ SHELL_CODE = 42
 
 @dataclass(frozen=True, slots=True)
 class Helper:
-    """A running helper pod."""
-
     node: str
     pod: str
     place: DataPlace

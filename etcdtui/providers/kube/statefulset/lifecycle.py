@@ -227,10 +227,6 @@ class Lifecycle:
         require_creation(state)
 
     def loss_reason(self, node: str) -> str:
-        """Return the reason why deleting a node's pod could lose its data.
-
-        Empty if the data is persistent.
-        """
         return self._state_with_data_dir().loss_with_pod(node)
 
     def _state_with_data_dir(self) -> StatefulSetState:
@@ -241,7 +237,6 @@ class Lifecycle:
             return self._client.state()
 
     def return_blocked_reason(self, node: str) -> str:
-        """Return the reason why Kubernetes would not recreate a node's pod promptly, or an empty string."""
         state = self._client.state()
         if not (first := state.waits_for(node)):
             return ""
@@ -363,11 +358,9 @@ class Lifecycle:
             raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
 
     def owner_remarks(self) -> tuple[str, ...]:
-        """Return a note for each other manager of the StatefulSet, with advice on making changes persist."""
         return tuple(owner.sentence() for owner in self._client.state().etcd.owners)
 
     def removal_remark(self) -> str:
-        """Return a note on whether the PVCs of removed pods are kept or deleted."""
         if self._client.state().etcd.deletes_pvcs:
             return "Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"
         return "their PVCs are kept, and deleted when nodes with these names are added again"
@@ -411,7 +404,6 @@ class Lifecycle:
         return mentions_etcd(etcd.template) and bool(image_for(etcd.image, version))
 
     def node_release(self, node: str) -> str:
-        """Return the etcd version of the image in the StatefulSet's template."""
         del node
         return image_version(self._client.state().etcd.image)
 

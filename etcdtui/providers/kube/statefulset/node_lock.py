@@ -18,8 +18,7 @@ from etcdtui.providers.kube.statefulset.state import timestamp_of
 LEASE_DURATION = 15.0
 """The Lease expires after this many seconds without a renewal."""
 STALE_RENEWAL_AGE = 600.0
-"""If the last renewal is older than this many seconds, the holder has probably exited or has a skewed clock.
-"""
+"""Seconds without a renewal after which the holder has probably exited or has a skewed clock."""
 RENEWALS = 5
 """Number of renewals per `LEASE_DURATION`."""
 HOLDER = "etcdtui/holder"

@@ -27,8 +27,6 @@ class Owner:
 
 @dataclass(frozen=True, slots=True)
 class Autoscaler:
-    """A HorizontalPodAutoscaler."""
-
     name: str
     least: int
     most: int

@@ -10,7 +10,6 @@ from typing import Any
 
 Json = Mapping[str, Any]
 POD = "{pod}"
-"""Placeholder for the name of the pod."""
 
 
 def command_of(container: Json) -> list[str]:

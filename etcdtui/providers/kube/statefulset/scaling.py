@@ -217,12 +217,10 @@ class Scaling:
     # -- pods that register themselves -----------------------------------------------------
 
     def manages_members(self) -> bool:
-        """Return whether the pods have scripts that change the member list."""
         etcd = self._client.state().etcd
         return etcd.scripted or etcd.joins_itself
 
     def registers_itself(self, node: str) -> bool:
-        """Return whether a pod's scripts add and remove its member."""
         etcd, ordinal = self._client.state().etcd, self._client.ordinal_of(node)
         return self.manages_members() and (etcd.initial_size is None or ordinal >= etcd.initial_size)
 

@@ -56,7 +56,6 @@ class EtcdSet:
     selector: str
     """The pods' label selector, in query string syntax."""
     labels: Mapping[str, str]
-    """The pod template's labels."""
     start: int
     """The ordinal of the first pod."""
     replicas: int
@@ -92,7 +91,6 @@ class EtcdSet:
     pvcs: tuple[str, ...]
     """The names of the volumeClaimTemplates."""
     mounts: tuple[Mount, ...]
-    """The volumes mounted in the etcd container."""
     pinned: bool
     """Whether all pods are pinned to one Kubernetes node."""
     data_dir: str

@@ -25,8 +25,6 @@ pod's own member. etcd ignores this key.
 
 @dataclass(frozen=True, slots=True)
 class PodState:
-    """The state of etcd in a pod."""
-
     run_state: RunState
     summary: str
     """Short description, e.g. ``Running, ready``."""
@@ -134,7 +132,6 @@ class StatefulSetState:
     kind: ClassVar[str] = "StatefulSet"
     etcd: EtcdSet
     pods: Mapping[str, Json]
-    """Pods by name."""
     pvcs: Mapping[str, Json] | None = None
     """PVCs by name. None without permission to list them."""
     budgets: tuple[Json, ...] | None = None

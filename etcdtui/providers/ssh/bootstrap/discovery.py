@@ -40,8 +40,6 @@ class Stream(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class SrvRecord:
-    """A DNS SRV record."""
-
     target: str
     """Host name in lower case, without a trailing dot."""
     port: int

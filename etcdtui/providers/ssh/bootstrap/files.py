@@ -37,8 +37,6 @@ _SHARED_DIRS = ("/", "/var", "/var/lib", "/srv", "/opt", "/mnt", "/data", "/home
 
 @dataclass(frozen=True, slots=True)
 class HostFile:
-    """A file to write on a host."""
-
     path: str
     text: str
     mode: int

@@ -41,8 +41,7 @@ MAX_CLOCK_SKEW = 1.0
 MAX_FSYNC_P99 = 0.010
 """Highest p99 WAL fsync latency that the etcd FAQ recommends, in seconds."""
 MIN_FREE_BYTES, RECOMMENDED_FREE_BYTES = 300_000_000, 4_000_000_000
-"""Free disk space in bytes: the minimum for a new member, and enough for a full 2 GiB database and its WAL.
-"""
+"""Free bytes on disk: the minimum for a new member, and enough for a full 2 GiB database and its WAL."""
 FSYNC_SAMPLES = 100
 
 # Arguments: data directory, configuration file, unit file, etcd binary, other directories that must be
@@ -120,8 +119,6 @@ _HINTS = {"systemd": ": set `run: process`"}
 
 @dataclass(slots=True)
 class HostReport:
-    """Preflight results of one host."""
-
     clock: float | None = None
     """Offset of the host's clock from the local clock, in seconds. Positive if the host is ahead."""
     uncertainty: float = 0.0

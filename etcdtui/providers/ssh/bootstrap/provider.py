@@ -279,7 +279,6 @@ class SshBootstrapProvider(SshProvider):
         return (*(s for s in results if s.place), replace(of_all, wrong=(*of_all.wrong, *wrong)))
 
     def wants_users(self) -> bool:
-        """Return whether authentication is enabled once the cluster is up."""
         return self.boot.auth
 
     def replan(self, boot: HostsBootstrap) -> None:

@@ -137,8 +137,6 @@ logging.getLogger("paramiko").propagate = False
 
 
 class Status(StrEnum):
-    """The state of a connection."""
-
     IDLE = "idle"
     CONNECTING = "connecting"
     UP = "up"

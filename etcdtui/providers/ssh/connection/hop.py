@@ -49,17 +49,13 @@ class Hop:
     name: str
     """The name or alias that the user gave."""
     host: str
-    """The host name or address to connect to."""
     port: int = 22
     user: str = ""
     identity_files: tuple[str, ...] = ()
     certificate_files: tuple[str, ...] = ()
     methods: tuple[str, ...] = tuple(METHODS)
-    """The allowed authentication methods."""
     unsupported: tuple[str, ...] = ()
-    """The configured ssh options that etcdtui does not support. With them, ssh may succeed where etcdtui
-    fails.
-    """
+    """Configured ssh options that etcdtui does not support, so ssh may succeed where etcdtui fails."""
     identities_only: bool = False
     agent: str = ""
     """The agent's socket path; empty for SSH_AUTH_SOCK, ``none`` to disable the agent."""

@@ -7,8 +7,6 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class CommandResult:
-    """The result of a command."""
-
     code: int
     out: bytes
     err: str

@@ -22,9 +22,7 @@ if TYPE_CHECKING:
 
 TIMEOUT = 10.0
 MAX_DESCRIPTION = 4000
-"""Maximum length of a command in a review. It is large because users copy commands with a long
-`--initial-cluster`.
-"""
+"""Maximum length of a command in a review. Users copy commands with a long `--initial-cluster`."""
 MAX_OUTPUT = 16 * 1024 * 1024
 """Maximum output of one command, in bytes."""
 TAKE = r"""
@@ -315,9 +313,7 @@ class Shell:
 def _read_all(
     receive: Callable[[int], bytes], channel: paramiko.Channel, deadline: float, command: str
 ) -> bytes:
-    """Read a command's output until EOF. Raises TimeoutError at the deadline, even if
-    output keeps arriving.
-    """
+    """Read a command's output until EOF. Raises TimeoutError at the deadline, even while output arrives."""
     parts: list[bytes] = []
     size = 0
     while (left := deadline - time.monotonic()) > 0:

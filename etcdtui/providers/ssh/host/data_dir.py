@@ -116,9 +116,7 @@ class DataDir:
         return ShellFiles(path, lambda argv: self.files.run(argv).out, wal)
 
     def require(self) -> str:
-        """Make an added member list only itself in initial-cluster, so that it cannot start
-        without its data.
-        """
+        """Reduce an added member's initial-cluster to itself, so that it cannot start without its data."""
         name = self.host.name
         if self.host.etcd.manager is ServiceManager.STATIC_POD:
             # Changing the manifest would make the kubelet restart etcd immediately.
@@ -127,9 +125,7 @@ class DataDir:
         return f"{name}: does not start without its data"
 
     def restore_disks(self) -> tuple[Disk, ...]:
-        """Return the file systems of the data directory and of the home directory, where the snapshot is
-        uploaded.
-        """
+        """Return the file systems of the data directory and of the home directory, used for the upload."""
         host = self.host
         home = checked(host.shell.run(["sh", "-c", "cd && pwd"]), host.name).text.strip()
         return measure(host.name, lambda argv: self.files.run(argv).out, self._full_path(), home)

@@ -30,8 +30,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.service import Service
 
 UNRESPONSIVE_GRACE = 5.0
-"""Time in seconds that a running etcd may be unresponsive before this is reported. It may still be starting.
-"""
+"""Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""
 
 
 def host_tls_hint(name: str) -> str:

@@ -92,8 +92,7 @@ Another console may be changing the host at that time. The interval doubles afte
 """
 PROBE_TIMEOUT = 4.0
 FULL_PROBE_TIMEOUT = 15.0
-"""Timeout in seconds for a full probe. It is generous because the probe matters most on an overloaded host.
-"""
+"""Timeout in seconds for a full probe. It is long because the probe matters most on an overloaded host."""
 KUBESPRAY_ENVIRONMENT = "/etc/etcd.env"
 RETIRED = "retired"
 """Name of the record that stores a decommissioned host's former service, for setting the host up again."""

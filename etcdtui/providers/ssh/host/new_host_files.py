@@ -35,8 +35,7 @@ _INSIDE_SYSTEM_DIR = re.compile(r"/(etc|usr|bin|sbin|lib\w*|boot|dev|proc|sys|ru
 _CERT_DIRS = re.compile(r"/etc/(kubernetes/pki|pki|etcd[\w.-]*)(/[\w-][\w.-]*)*")
 """Certificate directories that a generated static pod is allowed to mount."""
 _NOT_COPIED = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CLUSTER})
-"""Settings that are not copied from the sibling. With log-outputs, etcd could be made to write to any file.
-"""
+"""Settings that are not copied from the sibling. With log-outputs, etcd could write to any file."""
 
 UNIT = """\
 # Written by etcdtui.

@@ -75,7 +75,6 @@ class Parent:
     pid: int
     name: str = ""
     folder: str = ""
-    """The working directory."""
 
 
 @dataclass(slots=True)
@@ -111,7 +110,6 @@ class Process:
     main: int = 0
     """The main PID of the process's unit, if probed."""
     cwd: str = ""
-    """The working directory."""
     contained: bool = False
     """Whether the process has its own root directory, so that its paths are not valid on the host."""
     above: list[Parent] = field(default_factory=list)
@@ -172,8 +170,6 @@ class StoppedContainer:
 
 @dataclass(slots=True)
 class ProbeResult:
-    """The result of one probe."""
-
     processes: list[Process] = field(default_factory=list)
     unit: dict[str, str] = field(default_factory=dict)
     manifest: str = ""

@@ -23,9 +23,7 @@ from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action
 
 PROBE_WAIT = 15.0
-"""Timeout in seconds for a probe during a change. It is generous, so that a busy host does not abort the
-change.
-"""
+"""Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
 POLL = 0.2
 STARTUP_FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""

@@ -1,6 +1,4 @@
-"""Reads and changes etcd's settings in unit files, config files and manifests, and adapts them
-to new hosts.
-"""
+"""Reads and changes etcd's settings in units, config files and manifests, and adapts them to new hosts."""
 
 from __future__ import annotations
 
@@ -190,7 +188,6 @@ class Source:
     manifest: str = ""
     manifest_text: str = ""
     user: str = ""
-    """The unit's ``User``."""
     enabled: bool = False
 
     @property
@@ -269,9 +266,7 @@ def changed(source: Source, changes: Changes) -> dict[str, str]:
 
 
 def _changed_unit(source: Source, changes: Changes) -> dict[str, str]:
-    """Change each setting where it is defined, because etcd rejects a setting given as both flag and
-    variable.
-    """
+    """Change each setting where it is defined: etcd rejects a setting that is both flag and variable."""
     given = source.given or parse_flags(source.argv)
     flags = {name: value for name, value in changes.items() if name in given}
     if source.wrapped:

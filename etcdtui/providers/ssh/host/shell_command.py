@@ -30,9 +30,7 @@ _IMAGE = re.compile(r"([\w.:-]+/)+etcd(:[\w][\w.-]*)?(@sha256:\w+)?|etcd:[\w][\w
 _TAKES_NAME = re.compile(
     r"-[acgGntuU]|--(user|group|reuid|regid|groups|chuid|name|identifier)|(.*/)?(gosu|su-exec|setuidgid)"
 )
-"""Options and commands whose argument is a user or a name. That argument may be "etcd" without being the
-binary.
-"""
+"""Options and commands whose argument is a user or a name, which may be "etcd" without being the binary."""
 _UNKNOWN = "\0"
 """Placeholder for text that we cannot evaluate, such as the output of a command substitution."""
 _OUTPUT = r"(?P<output>`[^`]*`|\$\((?:[^()]|\([^()]*\))*\))"

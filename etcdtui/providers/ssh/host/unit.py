@@ -38,7 +38,6 @@ class Start:
     wrapped: bool = False
     """Whether etcd is started through a shell or another wrapper."""
     contained: bool = False
-    """Whether etcd is started in a container."""
 
     @property
     def program(self) -> str:
