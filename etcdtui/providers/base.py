@@ -1,4 +1,4 @@
-"""Provider capabilities as Protocols (StartStop, Logged, ...), prompts, and the read-only wrapper.
+"""Provider capabilities as Protocols (StartStop, HasLogs, ...), prompts, and the read-only wrapper.
 
 An action checks for a capability, e.g. ``isinstance(provider, StartStop)``, and is not offered without it.
 Unless stated otherwise, methods may block and raise ProviderError.

@@ -50,7 +50,7 @@ class NodeCapabilities:
         host.require(Action.CONFIGURE)
         return host
 
-    # -- StartStop, Killable, Logged -------------------------------------------------------------------
+    # -- StartStop, Killable, HasLogs ------------------------------------------------------------------
 
     def describe_start(self, node: str) -> str:
         return self._describe(node, "start")
@@ -88,7 +88,7 @@ class NodeCapabilities:
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
         return self._host(node).log.follow(stop, lines)
 
-    # -- DataInspectable, Archivable, Restorable, ForcingNew ---------------------------------------------
+    # -- DataInspectable, Archivable, Restorable, CanForceNewCluster -------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
         return self._host(node).data_dir.inspect()
@@ -204,7 +204,7 @@ class NodeCapabilities:
 
         return reconfigure.resolve(self._host(node), name)
 
-    # -- Upgradable, OldStoreChecked -----------------------------------------------------------------------
+    # -- Upgradable, CanCheckV2Store -----------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
         from etcdtui.providers.ssh.host.releases import find_everywhere

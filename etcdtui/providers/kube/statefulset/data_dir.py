@@ -32,7 +32,7 @@ OTHER, NOTHING = 21, 22
 """Exit codes of the scripts below: the target already holds other data; there is no data."""
 _STATE = "initial-cluster-state"
 _SYNC = """
-# Writes a move to the disk, if possible on this file system alone: others may have much to write, or hang.
+# Flushes a rename to disk. Syncs only this file system if possible, because others may be busy or hang.
 synced() { sync -f -- "$1" 2>/dev/null || sync; }
 """
 _FENCE = """

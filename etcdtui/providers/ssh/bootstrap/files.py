@@ -158,7 +158,7 @@ if [ "$own" = yes ] && ! id -u "$account" >/dev/null 2>&1; then
     useradd --system --user-group --no-create-home --home-dir "$data" --shell /usr/sbin/nologin "$account"
     echo "made account $account"
 fi
-# etcd makes directories of its own only below what belongs to it.
+# Create the data directory here, because the etcd account may not write to its parent.
 if [ ! -d "$data" ]; then
     folders "$(dirname "$data")"
     note data "$data"
@@ -189,7 +189,7 @@ for file in "$unit" "$config"; do
         [ "$file" = "$config" ] && [ -d "$tls" ] && rm -rf -- "$tls" && echo "removed $tls"
         rmdir -- "$(dirname "$tls")" 2>/dev/null
     fi
-    # Copies that later changes have kept.
+    # Also delete the backup copies that later changes made.
     for was in "$file".before-*; do
         grep -q 'ritten by etcdtui' "$was" 2>/dev/null && rm -f -- "$was" && echo "removed $was"
     done

@@ -83,7 +83,7 @@ for tool in $tools; do
     *) command -v "$tool" >/dev/null || echo "lacks $tool" ;;
     esac
 done
-# All at once: a nameserver that is away costs seconds a name.
+# Resolve in parallel, because an unreachable nameserver costs seconds per name.
 for name in $names; do
     (timeout 8 getent ahosts "$name" >/dev/null 2>&1; [ $? != 2 ] || echo "unknown $name") &
 done
@@ -93,7 +93,7 @@ for place in $folders "$data"; do
     [ -w "$place" ] || echo "closed $place"
 done
 df -Pk "$place" 2>/dev/null | awk 'NR == 2 { print "space " $4 }'
-# A bootstrap that is resumed has measured the disk before.
+# A resumed bootstrap has already measured the disk.
 [ -e "$config" ] && exit 0
 probe=$place/.etcdtui-probe.$$
 trap 'rm -f "$probe"' EXIT

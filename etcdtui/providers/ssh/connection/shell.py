@@ -44,9 +44,9 @@ ours() {
     path=$(readlink -f -- "$1") && [ -n "$path" ] || return 1
     while :; do
         mode=$(stat -c '%u %g %f' -- "$path") || return 1
-        group=${mode#* }; bits=$((0x${mode##* } & 18)) # writable for its group (16), for everybody (2)
-        case ${group%% *} in 0|$me) bits=$((bits & 2));; esac # a group of our number is ours alone
-        [ $((0x${mode##* } & sticky)) = 0 ] || bits=0 # as /tmp: nobody else can replace what we have there
+        group=${mode#* }; bits=$((0x${mode##* } & 18)) # writable by the group (16) or by others (2)
+        case ${group%% *} in 0|$me) bits=$((bits & 2));; esac # our private group has no other members
+        [ $((0x${mode##* } & sticky)) = 0 ] || bits=0 # sticky, like /tmp: others cannot replace our files
         case ${mode%% *}-$bits in 0-0|$me-0) ;; *) return 1;; esac
         [ "$path" != / ] || return 0
         path=${path%/*} sticky=512

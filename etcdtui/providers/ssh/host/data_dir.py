@@ -31,7 +31,7 @@ RESTORE_TIMEOUT = 600.0
 _PLACE = """
 set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") place=$data.$2
 if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then place=$data/$2; fi
-[ ! -e "$1.$2/member" ] || place=$1.$2 # beside the link, as earlier versions had it
+[ ! -e "$1.$2/member" ] || place=$1.$2 # earlier versions put it next to the symlink
 """
 _ASIDE = (
     _PLACE

@@ -43,7 +43,7 @@ denied() { # whether the account of the running etcd fails `test $1 $2`
     as="setpriv --reuid=$(field Uid 3) --regid=$(field Gid 3) --groups=$(field Gid 3)$groups --"
     $as true 2>/dev/null && ! $as test "$1" "$2"
 }
-absent() { # tells a missing file from one that this account may not see
+absent() { # distinguishes a missing file from one that this account may not see
     at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
     if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
 }

@@ -24,7 +24,7 @@ lock=$dir/$3.lock
 command -v flock > /dev/null || { echo "there is no flock" >&2; exit 1; }
 umask 077
 mkdir -p "$dir" && exec 9>> "$lock" || exit 1
-# The host may have another name in the same profile, and is locked by this very plan then.
+# This plan may already hold the lock, if the profile lists the host under two names.
 for _ in 1 2 3 4 5; do
     flock -n 9 && break
     [ "$(sed -n 2p "$lock")" != "$2" ] || { echo ours; exit; }

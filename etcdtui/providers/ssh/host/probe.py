@@ -21,7 +21,7 @@ UNIT_PROPERTIES = (
 # This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
 PROBE = r"""
 unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
-# A path may have line breaks in it: what comes after one would be believed.
+# Omit values with control characters, because a line break in a path could forge further output.
 line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
 about='' commands='' processes=''
 for p in $(grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm 2>/dev/null); do
@@ -53,7 +53,7 @@ if [ -n "$data" ]; then
     else echo 'data hidden'; fi
     for place in "$data" "$wal"; do
         [ -n "$place" ] || continue
-        # Where its parents hide it, the file system is theirs, unless it is a mount point.
+        # If the directory is not accessible, measure its parent instead, unless it is a mount point.
         until stat -f -c 'space %a %b %S' -- "$place" 2>/dev/null; do
             [ "$place" != / ] && ! grep -qF " $place " /proc/mounts || break
             place=$(dirname "$place")

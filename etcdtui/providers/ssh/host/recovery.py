@@ -18,8 +18,8 @@ _FIND_TOOLS_SCRIPT = (
     FIND_TOOL
     + r"""
 data=$3 started=$4
-# It runs as the owner of the data. Root starts no program for it that others can replace, unless systemd does
-# so anyway; what a pod runs is at that path in its container, and not on the host.
+# etcd runs as the owner of the data. If that is root, refuse a binary that others can replace, unless systemd
+# starts it anyway. For a static pod, the same path on the host is not the binary in the container.
 if [ "$started" = 1 ] || [ "$(stat -c %u -- "$data/member")" != 0 ] || trusted "$program"; then
     echo "etcd $program"
 fi

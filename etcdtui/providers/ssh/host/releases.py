@@ -54,7 +54,7 @@ echo "current $(version "$program") $program"
 [ -n "$link" ] || exit 0
 echo "link $link"
 real=$(dirname "$(readlink -f "$program")") owner=$(stat -Lc %u -- "$program")
-# Others may put programs beside it; only whoever can replace the one that runs may offer another.
+# Other accounts may add binaries here. Accept only trusted ones, or those of the owner of the running one.
 for each in "$(dirname "$real")"/*/etcd; do
     folder=$(dirname "$each")
     [ -x "$each" ] && [ ! -L "$folder" ] || continue
@@ -103,14 +103,14 @@ whole=$target.part.$$
 mkdir -p "$whole"
 trap 'rm -rf "$whole"' EXIT
 tar -xf "$tarball" -C "$whole" --no-same-owner || no "not a tarball, or incomplete"
-# One that was packed again has its folder elsewhere, or none.
+# A repacked tarball may have etcd in another directory, or at the top level.
 part=$(find "$whole" -type f -name etcd -exec dirname {} \;)
 [ -x "$part/etcd" ] || no "there is no etcd in it, or several"
 found=$(version "$part/etcd")
 [ -n "$found" ] || no "the etcd in it cannot be run on this machine ($(uname -m))"
 [ "$found" = "$wanted" ] || no "the etcd in it is $found, and the plan says $wanted"
 chmod 755 "$part"
-# Members on one machine share the release: one after the other where there is flock.
+# Members on one machine share the release, so they install it one at a time if flock exists.
 exec 9<"$(dirname "$target")"
 flock -w 60 9 2>/dev/null || :
 if trusted "$target/etcd" && [ "$(version "$target/etcd")" = "$wanted" ]; then exit 0; fi
@@ -122,7 +122,7 @@ mv -T "$part" "$target"
 _LINK = r"""
 set -e
 target=$1 link=$2 was=$(readlink "$2" 2>/dev/null || echo -)
-# Members on one machine share the link: if it leads there already, there is nothing to undo.
+# Members on one machine share the symlink. If it already points to the target, there is nothing to undo.
 if [ "$was" != "$target" ] && ! grep -qF -- "link $link " "$record" 2>/dev/null; then
     note link "$link" "$was"
 fi

@@ -44,7 +44,7 @@ _SPAWN = """
 log=$1 pidfile=$2 folder=$3; shift 3
 [ -z "$folder" ] || cd -- "$folder" || exit 1
 while [ "$1" != -- ]; do export "$1"; shift; done; shift
-# Another console may have started it a moment ago: its pid must not be lost under ours.
+# Another console may have just started etcd. Do not overwrite its PID file.
 old=$( [ -n "$pidfile" ] && cat "$pidfile" 2>/dev/null )
 runs=$( [ -n "$old" ] && tr '\\0' '\\n' 2>/dev/null < "/proc/$old/cmdline" )
 if [ -n "$runs" ] && [ "$runs" = "$(printf '%s\\n' "$@")" ]; then echo "$old"; exit 0; fi

@@ -10,9 +10,9 @@ SURVEY = r"""
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
 units=$unit here=$(stat -c %d:%i /)
-# Prints the control group of a process as the probe has it: of systemd's own tree, or the last one.
+# Prints the cgroup of a process, like the probe: the one in the systemd hierarchy, or else the last one.
 group_of() { sed -n '/:name=systemd:/{p;q;}; $p' "/proc/$1/cgroup" 2>/dev/null; }
-# Prints where the host has the directories that are mounted into a container.
+# Prints the host paths of the directories that are mounted into a container.
 mounts() {
     awk '
     FNR == NR { device[NR] = $3; root[NR] = $4 == "/" ? "" : $4; at[NR] = $5 == "/" ? "" : $5; next }
@@ -27,14 +27,14 @@ mounts() {
         [ ! "$source" -ef "/proc/$1/root$target" ] || line mount "$source $target"
     done
 }
-# Prints the unit whose client waits for a container, by its ID, its name or the arguments of its etcd.
+# Prints the unit whose docker, nerdctl or ctr process runs a container, matched by ID, name or etcd flags.
 client() {
     for q in $(grep -lxE 'docker|nerdctl|ctr' /proc/[0-9]*/comm 2>/dev/null); do
         case " $(tr '\0=' '  ' 2>/dev/null < "${q%comm}cmdline")" in
         *" $1 "* | *" $2 "* | *" $3") ;;
         *) continue;;
         esac
-        # Not the unit of a user, who could call any program docker.
+        # Ignore user units, because a user can name any program docker.
         line runner "$(sed -n '$!d; /user\.slice/d; s|^[^/]*\(/[^/]*\.slice\)*/\([^/]*\.service\).*|\2|p' \
             "${q%comm}cgroup")"
     done
@@ -51,7 +51,7 @@ for p in $processes; do
     line exe "$(readlink /proc/$p/exe 2>/dev/null)"
     line out "$(readlink /proc/$p/fd/1 2>/dev/null)"
     line cwd "$(readlink /proc/$p/cwd 2>/dev/null)"
-    # In a container, paths are those of its image.
+    # In a container, paths refer to its image.
     root=$(stat -Lc %d:%i /proc/$p/root 2>/dev/null)
     if [ -n "$root" ] && [ "$root" != "$here" ]; then
         echo 'contained yes'
@@ -59,7 +59,7 @@ for p in $processes; do
     fi
     parent=$p group=$last
     for _ in 1 2 3 4 5 6; do
-        # Without a further program: there may be many etcds, and many parents.
+        # Use only shell builtins, because there may be many etcd processes with many ancestors.
         read -r stat 2>/dev/null < "/proc/$parent/stat" || break
         set -- ${stat##*) }
         parent=$2
@@ -88,7 +88,7 @@ for p in $processes; do
     *) continue;;
     esac
     id=$(printf '%s\n' "$group" | grep -oE '[0-9a-f]{64}' | head -n 1)
-    # With ctr it is any name.
+    # With ctr, the container ID can be any name.
     [ -n "$id" ] || id=$(printf '%s\n' "$group" | sed -n 's/.* -id \([^ ]*\) .*/\1/p')
     found=$("$tool" inspect --format "$about" "${id:--}" 2>/dev/null)
     set -- $found
@@ -101,12 +101,12 @@ if [ -n "$unit" ]; then
         value=$(busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$path" \
             org.freedesktop.systemd1.Service $property 2>/dev/null) && line unit "bus $property=$value"
     done
-    # An environment file may be named by a pattern.
+    # EnvironmentFile may be a glob pattern.
     systemctl show -p EnvironmentFiles -- "$unit" 2>/dev/null | grep '[*?[]' |
         sed 's/^EnvironmentFiles=//; s/ (ignore_errors=[a-z]*)$//' | while read -r pattern; do
             for file in $pattern; do [ ! -f "$file" ] || line unit "files of $pattern=$file"; done
         done
-    # A script may be called etcd, too.
+    # A wrapper script may also be named etcd.
     systemctl show -p ExecStart -- "$unit" 2>/dev/null | sed -n 's/.*{ path=\(.*\) ; argv\[\]=.*/\1/p' |
         while read -r program; do
             [ "$(head -c 2 -- "$program" 2>/dev/null)" != '#!' ] || line unit "scripts=$program"
@@ -122,7 +122,7 @@ for name in $(printf '%s\n' $units | sort -u); do
     done
 done
 echo "host $(hostname 2>/dev/null)"
-# etcd itself, a script that starts it, a snap.
+# Matches the etcd binary, a script that starts it, or a snap.
 starts='([/ "@+!:=-]etcd|[/ ](start|run)[-_]?etcd|/etcd[-_.]?(wrapper|start|run)|/snap run [a-z.-]*etcd)'
 starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
 names=$(for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
@@ -145,16 +145,16 @@ done | tr '\n' '\0' | xargs -0 -r awk -v etcd="$starts" '
     *) printf '%s\n' "$name";;
     esac
 done)
-# All at once: there may be many, and some only name etcd.
+# Query all units in one call. There may be many, and some only mention etcd.
 [ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pExecStart -- $names 2>/dev/null |
     sed 's/^/likely /'
-# Units of distributions that run etcd among others, where there is the data of one.
+# Units of distributions that embed etcd, if their etcd data directory exists.
 for pair in $known; do
     [ -d "${pair#*=}/member" ] || continue
     state=$(systemctl is-enabled "${pair%%=*}" 2>/dev/null)
     [ -z "$state" ] || echo "candidate ${pair%%=*} $state $(systemctl is-active "${pair%%=*}" 2>/dev/null)"
 done
-# Containers that are stopped: nothing else tells of their etcd.
+# Inspect stopped containers, because nothing else reveals their etcd.
 path='{{println .Path}}' arguments='{{range .Args}}{{println .}}{{end}}'
 [ -n "$processes" ] || for tool in docker podman nerdctl; do
     command -v "$tool" >/dev/null || continue

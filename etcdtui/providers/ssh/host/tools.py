@@ -14,7 +14,7 @@ from etcdtui.providers.ssh.host.settings import read
 PROGRAM = (
     SAFELY
     + r"""
-# Go notes in each program the packages that it was made of: this one makes a server.
+# A Go binary contains the names of its packages. Only the etcd server has etcdmain.
 is_etcd() {
     [ -f "$1" ] && [ "$(head -c 4 -- "$1" | tail -c 3)" = ELF ] &&
         LC_ALL=C grep -qaE 'etcd(/server(/v[0-9]+)?)?/etcdmain\.' -- "$1"
@@ -23,7 +23,7 @@ version() {
     is_etcd "$(command -v -- "$1")" || return 1
     safely "$1" --version 2>/dev/null | sed -n 's/^etcd Version: *\([0-9A-Za-z.+-]*\)$/\1/p' | head -n 1
 }
-# The folder of a release holds no other programs, unlike /bin.
+# A release directory contains no other executables, unlike /bin.
 is_release() {
     is_etcd "$1/etcd" || return 1
     for each in "$1"/*; do
@@ -31,7 +31,7 @@ is_release() {
         [ ! -f "$each" ] || [ ! -x "$each" ] || return 1
     done
 }
-# Prints the link that selects the release of a program: its folder, or the program itself; nothing for none.
+# Prints the symlink that selects the version of a binary, if any: its directory, or the binary itself.
 link_to() {
     if [ -L "${1%/*}" ] && is_release "${1%/*}"; then echo "${1%/*}"
     elif [ -L "$1" ] && is_release "$(dirname "$(readlink -f -- "$1")")"; then echo "$1"; fi
