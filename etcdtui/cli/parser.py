@@ -124,7 +124,7 @@ def _record(commands: Subparsers) -> None:
     add_target(command)
     add_all(command)
     add_deadline(command, "exit after this time")
-    text = "at this interval, such as 24h, defragment the members that `defrag` would (default: never)"
+    text = "at this interval, such as 24h, defragment members that have enough free pages (default: never)"
     command.add_argument("--defrag-every", type=span, metavar="TIME", help=text)
 
 
@@ -161,7 +161,7 @@ def _diagnose(commands: Subparsers) -> None:
         type=span,
         default=0.0,
         metavar="TIME",
-        help="count writes by prefix for this long",
+        help="count writes by prefix for this duration",
     )
     add_output(command, "table", "json")
 
@@ -302,7 +302,7 @@ def _doctor(commands: Subparsers) -> None:
     command = add_command(commands, "doctor", "check the permissions that a profile requires")
     add_target(command)
     command.add_argument(
-        "--read-only", action="store_true", help="check only what is required for read-only use"
+        "--read-only", action="store_true", help="check only the permissions for read-only use"
     )
     add_output(command, "table", "json")
 
@@ -327,7 +327,9 @@ def _render(commands: Subparsers) -> None:
     command.add_argument(
         "--image", metavar="IMAGE", default="", help="after cronjob: etcdtui container image"
     )
-    command.add_argument("--existing", action="store_true", help="print them as they are after bootstrapping")
+    command.add_argument(
+        "--existing", action="store_true", help="print the files in their state after bootstrapping"
+    )
     command.add_argument(
         "--only",
         metavar="KIND/NAME",

@@ -118,7 +118,7 @@ def _named(args: argparse.Namespace, config: Config) -> Profile:
             known = "" if args.profile in config.profiles or args.profile == DEMO else ", and there is none"
             why = "requires --endpoints" if name in _PLAIN else "cannot be combined with one"
             raise UsageError(
-                f"{word!r} is taken for the name of a profile{known}: {flag} {why}",
+                f"{word!r} is treated as a profile name{known}: {flag} {why}",
                 f"leave out {word!r} or {flag}",
             )
     return by_name(args.profile, config)
@@ -260,7 +260,7 @@ def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str])
             if first and isinstance(value, str) and value in known:
                 what = place.removeprefix("field_").replace("_", " ")
                 raise UsageError(
-                    f"no cluster specified: {value} was taken for the {what}, which comes first",
+                    f"no cluster specified: {value} was read as the {what}, which is the first argument",
                     f"`etcdtui {args.command} --help` shows all arguments",
                 )
         names = ", ".join(sorted(known))

@@ -335,7 +335,7 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
     settings = tree.child("host_settings")
     for _, host in settings.children() if settings and tls else ():
         if host.has("host_tls"):
-            host.fail("expected only one of the profile's tls and host_tls", name="host_tls")
+            host.fail("expected either tls or host_tls in the profile, not both", name="host_tls")
     one = _ssh_host(tree)
     return SshProfile(
         **common,

@@ -244,7 +244,7 @@ class Tree:
         if not words:
             return ()
         if len(words) == 1 and len(words[0].split()) > 1 and not (local and os.path.lexists(words[0])):
-            self.warn(name, "the whole string is taken as the program's name; write [program, argument, ...]")
+            self.warn(name, "the whole string is used as the command name; write [command, argument, ...]")
             return words
         return (self.expand(name, words[0]), *words[1:]) if local else words
 
@@ -253,7 +253,9 @@ class Tree:
         names = self.texts(name, expected, one=True)
         if any("," in word for word in names):
             items = ", ".join(part.strip() for word in names for part in word.split(","))
-            self.warn(name, f"a comma is taken as part of the name; for a list, write [{sanitize(items)}]")
+            self.warn(
+                name, f"the comma is treated as part of the name; for a list, write [{sanitize(items)}]"
+            )
         return names
 
     def texts(self, name: str, expected: str, one: bool = False) -> tuple[str, ...]:

@@ -132,11 +132,11 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     ),
     Explanation(
         "corrupt cluster",
-        "members disagree about the data (alarm CORRUPT): etcd stopped on purpose",
+        "members disagree about the data (alarm CORRUPT): etcd has stopped serving requests",
         "find the member whose hash differs, replace it, then disarm the alarm",
     ),
     Explanation(
-        "required revision has been compacted", "that revision was compacted away", "use a newer revision"
+        "required revision has been compacted", "that revision has been compacted", "use a newer revision"
     ),
     Explanation(
         "required revision is a future revision",
@@ -155,7 +155,7 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     ),
     Explanation(
         "unhealthy cluster",
-        "the leader has not been connected to all members it needs for at least 5 s",
+        "the leader has not been connected to enough members for the last 5 s",
         "remove a dead member first; after a restart wait 5 s",
     ),
     Explanation(
@@ -182,7 +182,7 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     Explanation("given member URLs are invalid", "a peer URL is not valid", "write it as http://host:2380"),
     Explanation(
         "bad leader transferee",
-        "leadership can only go to a voter that is connected",
+        "leadership can only be transferred to a connected voter",
         "choose a healthy voter",
     ),
     Explanation(
@@ -198,7 +198,7 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     # Log messages of a member that cannot start or join.
     Explanation(
         "cluster ID mismatch",
-        "the member belongs to another cluster: other initial members or another token",
+        "the member belongs to another cluster: its initial members or token differ",
         "compare --initial-cluster and --initial-cluster-token, or give it an empty data directory",
     ),
     Explanation(

@@ -136,7 +136,7 @@ class DiscoveryConfig:
         "Discovery endpoints", "etcd 3.6 and later: client URLs of the discovery cluster",
         key="discovery_endpoints", needs=_SERVICE, kind=Kind.ENDPOINTS)] = ()
     token: Annotated[str, About(
-        "", "tells this cluster from others at the discovery endpoints; default: `token`", "a word",
+        "", "identifies this cluster at the discovery endpoints; default: `token`", "a word",
         key="discovery_token")] = ""
 
 

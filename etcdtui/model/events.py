@@ -240,7 +240,7 @@ class ReplacementDetector:
                 return None
         self._cluster_id, self._revision, self._behind_since = now, revision, None
         if before is not None and before != now:
-            text = f"another cluster answers at these addresses: ID {now:x}, before {before:x}"
+            text = f"another cluster responds at these addresses: ID {now:x}, previously {before:x}"
         elif before == now and revision < last:
             text = f"revision went back from {last} to {revision}: data was restored, or it is a new cluster"
         else:

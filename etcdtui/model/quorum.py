@@ -114,7 +114,7 @@ def unhealthy_reason(snapshot: ClusterState, row: EndpointRow) -> str:
     if not row.reading.answered or status is None:
         return f"is {row.state}"
     if not is_responding(row):
-        return f"is not heard: member {status.member_id:x} answers at its URL"
+        return f"is not reachable: member {status.member_id:x} responds at its URL"
     if not snapshot.is_ours(status):
         return f"answers for cluster {status.cluster_id:x}"
     if not status.leader:
@@ -226,7 +226,7 @@ def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
             return f"{name} is down; {now.healthy} of {now.voters} voters maintain quorum"
         if runs(row):
             others = f"waits for its peers; start {missing} more to restore quorum"
-            return f"{name} runs and {others if missing > 0 else 'does not answer'}"
+            return f"{name} is running and {others if missing > 0 else 'does not respond'}"
         return (
             f"{name} is down; start it{f' and {missing - 1} more' if missing > 1 else ''} to restore quorum"
         )
@@ -235,9 +235,9 @@ def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
     if now.confirmed:
         return f"If {name} fails, the effect is unknown: the other voters cannot be reached from here"
     if now.is_uncertain:
-        return f"Quorum unknown, and so is the effect if {name} fails"
+        return f"Quorum unknown: cannot predict the effect if {name} fails"
     if not now.has_quorum:
-        return f"No quorum; if {name} fails, too: {left}"
+        return f"No quorum; if {name} also fails: {left}"
     if not after.has_quorum:
         return f"If {name} fails, the cluster loses quorum: {left}, {after.quorum} required"
     election = "a new leader is elected and " if row.state is State.LEADER else ""

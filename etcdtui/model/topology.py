@@ -120,7 +120,7 @@ def join_rows(
             reason = "never started: it has published no client URL"
         reading = readings[urls[0]] if urls else Reading(reason=reason)
         if reading.state is State.DOWN and is_loopback(urls[0]) and is_elsewhere(member, members, readings):
-            why = f"it advertises {urls[0]}, which leads to this machine and not to its own"
+            why = f"it advertises {urls[0]}, which points to this machine instead of the member's host"
             reading = replace(reading, outcome=State.UNKNOWN, reason=why)
         used_endpoints.update(urls)
         if node is not None:

@@ -100,7 +100,7 @@ def version_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
         text = f"a downgrade to {works_as} is enabled, and the cluster version is already {works_as}"
         return (Gate(False, f"{text}: upgrade to {low} first, which cancels it", hard=True),)
     if target[0] != low[0] or target[1] > low[1] + 1:
-        text = f"from etcd {low} to {target} skips a minor version: one at a time is supported"
+        text = f"from etcd {low} to {target} skips a minor version: etcd supports only one at a time"
         return (Gate(False, f"{text}, {low[0]}.{low[1] + 1} is next", hard=True),)
     mixed = "" if low.minor == high.minor else ", in the middle of this upgrade"
     gates = [Gate(True, f"the members run etcd {low} to {high}{mixed}")]

@@ -130,7 +130,7 @@ _ISSUES = (
         "CVE-2026-73499, GHSA-xg4h-6gfc-h4m8",
     ),
     _Issue(
-        "can be exhausted by unfinished TLS handshakes",
+        "can run out of resources because of unfinished TLS handshakes",
         "0.0<3.5.33 3.6.0<3.6.14 3.7.0<3.7.1",
         "CVE-2026-73500, GHSA-6vch-q96h-7gc3",
     ),
@@ -143,7 +143,7 @@ _ISSUES = (
     _Issue("can reveal passwords through its debug pages", "0.0<3.4.25 3.5.0<3.5.8", "CVE-2021-28235"),
     _Issue("accepts weak TLS ciphers", "3.2.22<3.4.22", "GHSA-5x4g-q5rc-36jp"),
     _Issue(
-        "has weaknesses in its log, gateway, files and passwords",
+        "has vulnerabilities in its WAL, gateway, file permissions and password handling",
         "0.0<3.3.23 3.4.0<3.4.10",
         "CVE-2020-15106, CVE-2020-15112, CVE-2020-15113, CVE-2020-15114, CVE-2020-15115, CVE-2020-15136, "
         "GHSA-j86v-2vjr-fg8f, GHSA-pm3m-32r3-7mfh, GHSA-vjg6-93fv-qv64",

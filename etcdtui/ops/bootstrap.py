@@ -95,7 +95,7 @@ def _serves_nobody(_args: Args, snapshot: ClusterState) -> Answer:
     answering = sum(row.reading.answered for row in snapshot.voters)
     unseen = not snapshot.members_known and any(is_unknown(row) for row in snapshot.rows)
     if unseen or (status.voters and answering + status.unknown >= status.quorum):
-        report = f"whether {name} is already serving is unknown ({status.sentence()})"
+        report = f"cannot determine whether {name} is already serving ({status.sentence()})"
         return Answer(False, f"{report}: try again, or type {name} to remove it", True)
     return Answer(True, "no cluster is serving there yet")
 

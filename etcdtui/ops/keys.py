@@ -40,7 +40,7 @@ def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, k
         kubernetes: the result of `kubernetes_warning`, if Kubernetes uses this cluster.
     """
     if not key:
-        raise UsageError("name of the key required")
+        raise UsageError("a key name is required")
     if was is not None and was.value == value:
         raise UsageError(f"{sanitize(to_text(key))}: the value is unchanged")
     name, revision = sanitize(to_text(key)), was.mod_revision if was is not None else 0
@@ -89,8 +89,8 @@ def kubernetes_warning(key: bytes) -> str:
     """Return the warning to show before changing a key in a cluster that Kubernetes uses."""
     if key.startswith((b"/registry/", b"/kubernetes.io/")):
         return (
-            "this key belongs to Kubernetes, whose API server does not validate what is written here and may "
-            "fail on it; use kubectl if it still works"
+            "this key belongs to Kubernetes, whose API server does not validate direct writes and may "
+            "fail on them; use kubectl if it still works"
         )
     return "Kubernetes stores its objects in this cluster: other data uses up its space"
 

@@ -228,7 +228,7 @@ def leadership_sentence(row: EndpointRow) -> str:
 def budget_sentence(snapshot: ClusterState, row: EndpointRow, then: str = "then") -> str:
     """Describe the effect on the quorum of losing this member."""
     if not snapshot.members_known:
-        return "the member list is unknown, and so is the effect on quorum"
+        return "the member list is unknown, so the effect on quorum is unknown"
     if not row.is_voter:
         return f"quorum does not change: {quorum_status(snapshot).sentence()}"
     after = after_losing(snapshot, [row])
@@ -261,7 +261,7 @@ def start_sentence(snapshot: ClusterState, starting: list[Node]) -> str:
 def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
     if node.run_state.has_process:
-        raise AlreadyDone(f"{sanitize(node.name)} runs already{node_detail(node)}")
+        raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     check = check_start(request.provider, request.snapshot, node.name)
     check = check_votes(request.provider, request.snapshot, check)
     steps = (with_data(start_step(request.provider, row, node), check),)

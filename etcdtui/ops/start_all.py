@@ -35,7 +35,7 @@ def plan_start_all(request: Request) -> Plan:
     )
     down = [node for node in snapshot.nodes if not node.run_state.has_process and node.name not in removed]
     if not down:
-        raise AlreadyDone(f"{sanitize(snapshot.name)}: every node runs already")
+        raise AlreadyDone(f"{sanitize(snapshot.name)}: all nodes are already running")
     if isinstance(request.provider, Orchestrated):
         return _start_together(request, request.provider, down)
     checks = {node.name: check_start(request.provider, snapshot, node.name) for node in down}

@@ -91,7 +91,9 @@ def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
         )
         for candidate in candidates
     )
-    summary = plural(len(profiles), "cluster") if profiles else "no etcd that you may read"
+    summary = (
+        plural(len(profiles), "cluster") if profiles else "no etcd found that you have permission to read"
+    )
     return profiles, f"{name}: {summary}"
 
 

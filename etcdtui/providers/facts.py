@@ -120,7 +120,7 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> Non
             if role is Role.SERVER:
                 member.client = reader.target.tls
     if not certificate:
-        raise EtcdtuiError(f"this kind of connection does not expose the certificate of {url}")
+        raise EtcdtuiError(f"this connection type does not expose the certificate of {url}")
     member.served[role] = (url, certificate)
 
 

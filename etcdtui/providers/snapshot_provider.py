@@ -72,19 +72,19 @@ class SnapshotEndpoint:
         previous: bool = False,  # noqa: ARG002
         fragment: bool = True,  # noqa: ARG002
     ) -> Watch:
-        raise Refused("a file cannot be watched")
+        raise Refused("a snapshot file cannot be watched")
 
     def lease_ttl(self, _lease: int, _timeout: float) -> int:
         return -1
 
     def hash_kv(self, _timeout: float, *, revision: int = 0) -> HashKv:  # noqa: ARG002
-        raise Refused("a file has no hash")
+        raise Refused("a snapshot file has no hash")
 
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
         raise Refused("this is already a snapshot")
 
     def metrics(self, _timeout: float) -> MetricsResponse:
-        raise Refused("a file has no metrics")
+        raise Refused("a snapshot file has no metrics")
 
     def certificate(self, _timeout: float) -> bytes:
         return b""

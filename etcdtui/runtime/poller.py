@@ -76,7 +76,7 @@ GRACE = 0.3
 """Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
 DEADLINES_PER_READING = 4
 """Number of request timeouts that a poll, including reconnects, may take before the endpoint is unknown."""
-TOO_BUSY = "this machine is too busy to read it in time"
+TOO_BUSY = "the poll timed out because this machine is overloaded"
 _ON_DEMAND = ("alarms", "cross")
 """Side workers that do not run with every poll."""
 _NEVER, _FOREVER = float("-inf"), float("inf")
@@ -565,7 +565,7 @@ class Poller:
         known = self._known
         readings = dict(known.readings)
         for url in late & readings.keys():
-            error = ProviderError(f"no fresh answer within {waited:g} s")
+            error = ProviderError(f"no new status within {waited:g} s")
             readings[url] = lost(readings[url], error, time.monotonic())
         for urls, route in ((known.proxies, Route.PROXY), (known.cross.clones, Route.CLONE)):
             readings |= {url: replace(readings[url], route=route) for url in urls & readings.keys()}

@@ -51,7 +51,7 @@ class RemedyPlanner:
             raise UsageError(self._unavailable)
         row = snapshot.row_by_key(remedy.row) or snapshot.row_of_node(remedy.row)
         if action.scope is Scope.NODE and (row is None or snapshot.is_foreign(row)):
-            raise UsageError("it needs a member of this cluster")
+            raise UsageError("it requires a member of this cluster")
         request, options = replace(self._request, row=row), dict(remedy.options)
         if missing := {field.name for field in action.fields if field.required} - options.keys():
             form = (prompt for prompt in prompts(action, request) if prompt.kind is not Kind.SECRET)

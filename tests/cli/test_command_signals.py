@@ -62,7 +62,7 @@ def test_first_signal_finishes_the_node_and_second_signal_prints_how_to_resume(d
         until(process, "[1/7] run")
         refused = demo("restart", "n2", "demo", "--yes")
         assert refused.returncode == 3
-        assert re.search(r"holds the cluster: restart n\d, n\d, n\d, one at a time", refused.stderr)
+        assert re.search(r"has locked the cluster: restart n\d, n\d, n\d, one at a time", refused.stderr)
         process.send_signal(signal.SIGTERM)
         code, _, err = ended(process)
     assert code == 143, err
@@ -106,7 +106,7 @@ def test_lock_holder_is_reported_instead_of_the_node_it_has_stopped(demo: Cli) -
     for verb in ("restart", "stop"):
         done = demo(verb, "n2", "demo", "--yes")
         assert done.returncode == 3, done.stderr
-        assert "ops@bastion holds the cluster: restart n2" in one_line(done)
+        assert "ops@bastion has locked the cluster: restart n2" in one_line(done)
     etcdctl(urls, "del", "/etcdtui/lock")
     assert "is not running" in demo("restart", "n2", "demo", "--yes").stderr
     assert demo("start", "n2", "demo", "--yes").returncode == 0

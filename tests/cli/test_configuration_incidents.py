@@ -367,9 +367,7 @@ def add_third_member(stage, name_in_initial_cluster="n3"):
 def test_member_that_was_started_as_a_new_cluster(local):
     stage = local(2)
     add_third_member(stage)
-    resolve_incident(
-        "A new member was started as a new cluster.", *stage.args, message="n3: it runs as another"
-    )
+    resolve_incident("A new member was started as a new cluster.", *stage.args, message="n3: it belongs to")
 
 
 @pytest.mark.slow

@@ -51,4 +51,4 @@ def test_lock_with_an_invalid_timestamp_still_blocks_changes(demo: Cli) -> None:
         value = f'{{"who": "x", "process": {owner}, "plan": "p", "title": "t", "since": {since}}}'
         etcdctl(urls, "put", "/etcdtui/lock", value)
         done = demo("restart", "n1", "demo", "--yes")
-        assert done.returncode == 3 and "holds the cluster" in done.stderr
+        assert done.returncode == 3 and "has locked the cluster" in done.stderr

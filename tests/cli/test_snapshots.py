@@ -64,6 +64,6 @@ def test_snapshot_without_quorum_needs_allow_stale(demo: Cli, tmp_path: Path) ->
     assert file.read_bytes() == first
     stale = demo("snapshot", "save", "demo", "--file", str(file), "--allow-stale")
     assert stale.returncode == 0, stale.stderr
-    assert f"from {rows[2]['name']} " in stale.stdout and "behind is unknown" in stale.stdout
+    assert f"from {rows[2]['name']} " in stale.stdout and "lag is unknown" in stale.stdout
     assert file.read_bytes() != first
     assert demo("snapshot", "verify", str(file)).returncode == 0

@@ -197,7 +197,7 @@ def enable_auth(cluster: EtcdCluster) -> None:
         (["status", "demo"], 1, "run etcdtui demo"),
         (["status", "prd"], 2, "unknown profile 'prd'; did you mean prod?"),
         (["status"], 2, "no cluster specified: use a profile (demo, kube, prod)"),
-        (["restore", "prod"], 2, "prod was taken for the snapshot, which comes first"),
+        (["restore", "prod"], 2, "prod was read as the snapshot, which is the first argument"),
         (["status", "prod", "--endpoints", "a:1"], 2, "cannot be combined"),
         (["status", "prod", "--user", "u"], 2, "--user requires --endpoints"),
         (["status", "--dir", "x"], 2, "--dir requires --local"),

@@ -12,15 +12,15 @@ from tests.cli.command import Cli
     [
         (
             ["add-member", "etcd-4", "-n", "etcd"],
-            "'etcd-4' is taken for the name of a profile, and there is none: --namespace cannot be combined",
+            "'etcd-4' is treated as a profile name, and there is none: --namespace cannot be combined",
         ),
         (
             ["status", "prod", "--statefulset", "x"],
-            "'prod' is taken for the name of a profile: --statefulset cannot be combined",
+            "'prod' is treated as a profile name: --statefulset cannot be combined",
         ),
         (
             ["status", "a", "--cacert", "x"],
-            "'a' is taken for the name of a profile, and there is none: --cacert",
+            "'a' is treated as a profile name, and there is none: --cacert",
         ),
     ],
 )

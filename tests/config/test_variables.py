@@ -72,13 +72,13 @@ def test_existing_path_with_a_dollar_sign(tmp_path):
 @pytest.mark.parametrize(
     ("text", "warning"),
     [
-        (ENDPOINTS + "groups: eu, shop", "groups (line 5): a comma is taken as part of the name; for a list, "
-         "write [eu, shop]"),
+        (ENDPOINTS + "groups: eu, shop", "groups (line 5): the comma is treated as part of the name; "
+         "for a list, write [eu, shop]"),
         (ENDPOINTS + "user: u\n    password: ${PW}", "password (line 6): variables are not expanded"),
         (ENDPOINTS + "user: u\n    password: $PW", "use password_file or password_command"),
         (ENDPOINTS + "on_finding: {url: 'https://a/${PW}'}", "url (line 5): variables are not expanded"),
-        (ENDPOINTS + "on_finding: {command: mail -s $PW ops}", "write [program, argument, ...]"),
-        (ENDPOINTS + "user: u\n    password_command: [pass show etcd]", "write [program, argument, ...]"),
+        (ENDPOINTS + "on_finding: {command: mail -s $PW ops}", "write [command, argument, ...]"),
+        (ENDPOINTS + "user: u\n    password_command: [pass show etcd]", "write [command, argument, ...]"),
         (SSH + "log_file: $HOME/etcd.log", "log_file (line 5): variables are not expanded"),
         (SSH + "jump: a,b", "write [a, b]"),
     ],

@@ -44,7 +44,7 @@ TARGET = Target("https://db-1.example:2379", "unix:/run/tunnel")
         ("INVALID_ARGUMENT", "etcdserver: user name is empty", NotPermitted, "no user was given"),
         ("UNKNOWN", "auth: revision in header is old", NotPermitted, "users or roles were changed"),
         ("PERMISSION_DENIED", "a proxy says no", NotPermitted, "a proxy says no"),
-        ("UNAVAILABLE", "etcdserver: unhealthy cluster", Refused, "at least 5 s"),
+        ("UNAVAILABLE", "etcdserver: unhealthy cluster", Refused, "for the last 5 s"),
         ("FAILED_PRECONDITION", "etcdserver: not leader", Refused, "is not the leader"),
         ("UNAVAILABLE", "etcdserver: rpc not supported for learner", Refused, "is a learner"),
         ("FAILED_PRECONDITION", "etcdserver: rpc not supported for learner", Refused, "is a learner"),

@@ -159,6 +159,6 @@ def test_oversized_member_list_is_refused() -> None:
     member = number(1, 7) + text(2, b"n1") + text(3, b"http://" + b"x" * (32 << 20))
     with (
         serving(MemberList=HEADER + text(2, member)) as (etcd, _),
-        pytest.raises(Refused, match="gives a member list of 34 MB"),
+        pytest.raises(Refused, match="returned a member list of 34 MB"),
     ):
         etcd.member_list(20)

@@ -73,7 +73,7 @@ def test_move_leader(cluster: EtcdCluster, connect: Connect) -> None:
     target = connect(followers[0]).status(5).member_id
     with pytest.raises(Refused, match="is not the leader"):
         connect(followers[1]).move_leader(target, 10)
-    with pytest.raises(Refused, match="voter that is connected"):
+    with pytest.raises(Refused, match="to a connected voter"):
         connect(leader).move_leader(12345, 10)
     # Retry, because etcd aborts the transfer if a busy target does not respond within the election timeout.
     _unless_timed_out(lambda: connect(cluster.leader()).move_leader(target, 10))

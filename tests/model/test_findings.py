@@ -76,7 +76,7 @@ def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
 @pytest.mark.parametrize(
     ("changes", "severity", "words"),
     [
-        ({n: {"leader": 0} for n in (1, 2, 3)}, Severity.CRITICAL, "no voter knows one"),
+        ({n: {"leader": 0} for n in (1, 2, 3)}, Severity.CRITICAL, "no voter reports one"),
         (
             {3: {"leader": 0}},
             Severity.CRITICAL,
@@ -84,7 +84,7 @@ def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
         ),
         ({2: {"leader": 2}}, Severity.CRITICAL, "2 members claim to be the leader: n1, n2"),
         ({3: {"leader": 2}}, Severity.CRITICAL, "n3 says n2"),
-        ({3: {"raft_term": 4}}, Severity.WARNING, "differ in the raft term: 3, 4"),
+        ({3: {"raft_term": 4}}, Severity.WARNING, "different raft terms: 3, 4"),
     ],
 )
 def test_disagreement_about_the_leader_is_reported(
@@ -149,7 +149,7 @@ def test_member_waiting_for_peers_is_not_reported_as_frozen() -> None:
         [build.down(reason="it may be frozen")] * 3, nodes=[build.node(n, s) for n, s in enumerate(states, 1)]
     )
     waits, *stopped = of(silent, "members")
-    assert (waits.message, waits.follows) == ("n1 runs and waits for its peers", "members")
+    assert (waits.message, waits.follows) == ("n1 is running and waits for its peers", "members")
     assert [each.remedy for each in stopped] == ["start-node"] * 2
 
 

@@ -207,9 +207,9 @@ UP, DOWN = build.up, build.down
          "If n2 fails, the cluster loses quorum: 1 of 3 voters healthy, 2 required"),
         (build.snapshot([UP(1), UP(2), DOWN(3)]), 2, "n3 is down; 2 of 3 voters maintain quorum"),
         (build.snapshot([UP(1, 0), DOWN(2), DOWN(3)]), 2, "n3 is down; start it to restore quorum"),
-        (build.snapshot([UP(1), DOWN(2), DOWN(3)]), 0, "No quorum; if n1 fails, too: 0 of 3 voters healthy"),
+        (build.snapshot([UP(1), DOWN(2), DOWN(3)]), 0, "No quorum; if n1 also fails: 0 of 3 voters healthy"),
         (build.snapshot([UP(1), DOWN(2), replace(DOWN(), outcome=State.UNKNOWN)]), 0,
-         "Quorum unknown, and so is the effect if n1 fails"),
+         "Quorum unknown: cannot predict the effect if n1 fails"),
         (replace(build.snapshot([UP(1), UP(2)]), members_known=False), 0,
          "If n1 fails, the effect is unknown: the member list could not be read"),
         (build.snapshot([], nodes=[build.node(4)]), 0, "n4 is not a member: quorum does not depend on it"),
@@ -226,7 +226,7 @@ def test_unhealthy_voter_reasons() -> None:
     shot = build.snapshot(readings)
     assert [unhealthy_reason(shot, row) for row in shot.rows if row.member is not None] == [
         "", "is down", "knows no leader", "follows 9 in term 1, unlike the others", "answers for cluster f0",
-        "is not heard: member 4d answers at its URL", "",
+        "is not reachable: member 4d responds at its URL", "",
     ]  # fmt: skip
 
 

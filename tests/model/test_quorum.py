@@ -230,7 +230,8 @@ def test_started_member_waits_for_its_peers() -> None:
     few = build.snapshot([build.down()] * 3, nodes=[build.node(n, s) for n, s in enumerate(states, 1)])
     assert [waits_for_peers(few, row) for row in few.rows] == [True, False, False]
     assert (
-        loss_sentence(few, few.rows[0]) == "n1 runs and waits for its peers; start 1 more to restore quorum"
+        loss_sentence(few, few.rows[0])
+        == "n1 is running and waits for its peers; start 1 more to restore quorum"
     )
     enough = build.snapshot([build.up(1), build.up(2), build.down()], nodes=[build.node(3)])
     assert not waits_for_peers(enough, enough.rows[2])

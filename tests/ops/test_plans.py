@@ -101,11 +101,11 @@ def test_plans_are_serializable_and_use_registered_names(action: str) -> None:
 @pytest.mark.parametrize(
     ("action", "down", "text"),
     [
-        ("start-node", (), "n2 runs already (pid 4702)"),
+        ("start-node", (), "n2 is already running (pid 4702)"),
         ("stop-node", (2,), "n2 is not running"),
         ("kill-node", (2,), "n2 is not running"),
         ("restart-node", (2,), "n2 is not running (start it)"),
-        ("start-all", (), "lab: every node runs already"),
+        ("start-all", (), "lab: all nodes are already running"),
         ("stop-all", (1, 2, 3), "lab: no node runs"),
     ],
 )

@@ -213,7 +213,7 @@ def test_fresh_times_out_and_marks_the_member_unknown(tmp_path: Path) -> None:
         finally:
             cluster.procs[0].thaw()
         assert shot.rows[0].state is State.UNKNOWN
-        assert "no fresh answer within 0.3 s" in shot.rows[0].reading.reason
+        assert "no new status within 0.3 s" in shot.rows[0].reading.reason
 
 
 def test_member_list_is_not_reread_while_the_cluster_is_idle(tmp_path: Path) -> None:

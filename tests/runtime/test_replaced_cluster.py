@@ -20,7 +20,7 @@ PEER = "http://127.0.0.1:9"
 
 
 @pytest.mark.parametrize(
-    ("token", "told"), [("another", "another cluster answers"), ("", "revision went back from 31 to 1")]
+    ("token", "told"), [("another", "another cluster responds"), ("", "revision went back from 31 to 1")]
 )
 def test_replaced_cluster_is_reported(
     token: str, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

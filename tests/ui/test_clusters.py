@@ -148,7 +148,7 @@ async def test_list_without_config_shows_searched_places_and_first_steps() -> No
     fleet.add((), "kubeconfig: no contexts")
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
     async with app.run_test(size=(80, 24)) as pilot:
-        text = await shows(app, pilot, "1 not running", "kubeconfig: no contexts", "a cluster to play with")
+        text = await shows(app, pilot, "1 not running", "kubeconfig: no contexts", "a demo cluster")
         assert "etcdtui adopt NAME" in text
         # Esc does nothing, because no cluster is open behind the list.
         await pilot.press("escape")

@@ -124,7 +124,7 @@ class Endpoint:
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         response = self.ask("MemberList", timeout, linearizable=linearizable)
         if response.ByteSize() > MAX_MEMBER_LIST_BYTES:
-            raise Refused(f"{self.target.url} gives a member list of {si_bytes(response.ByteSize())}")
+            raise Refused(f"{self.target.url} returned a member list of {si_bytes(response.ByteSize())}")
         return tuple(map(messages.member, response.members))
 
     def alarms(self, timeout: float) -> tuple[Alarm, ...]:
@@ -200,7 +200,7 @@ class Endpoint:
             return self._metrics.read(timeout)
         except (OSError, HTTPException, ValueError) as error:
             reason = sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
-            raise Refused(f"{self.target.url} gives no metrics: {reason}") from None
+            raise Refused(f"{self.target.url} returned no metrics: {reason}") from None
 
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:
@@ -210,7 +210,7 @@ class Endpoint:
                 return cast("SSLSocket", connection).getpeercert(binary_form=True) or b""
         except (OSError, ValueError) as error:
             raise Unreachable(
-                f"{self.target.url} shows no certificate: {sanitize(str(error), 160)}"
+                f"{self.target.url} presented no certificate: {sanitize(str(error), 160)}"
             ) from None
 
     def on_disconnect(self, callback: Callable[[], None]) -> None:

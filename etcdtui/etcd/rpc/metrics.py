@@ -105,7 +105,7 @@ class MetricsConnection:
             while part := answer.read1(1 << 16):
                 body += part
                 if len(body) > _MAX_RESPONSE_BYTES or time.monotonic() > deadline:
-                    raise ValueError("too much, or too slow")
+                    raise ValueError("the response is too large or too slow")
             if answer.status != HTTPStatus.OK:
                 raise ValueError(f"HTTP status {answer.status}")
             get_certificate = getattr(self._http.sock, "getpeercert", None)
@@ -134,7 +134,7 @@ class _DeadlineSocket:
     def recv_into(self, buffer: Any) -> int:
         """Read the available bytes. Raises TimeoutError after the deadline."""
         if (left := self.deadline - time.monotonic()) <= 0:
-            raise TimeoutError("no complete answer in time")
+            raise TimeoutError("timed out before the response was complete")
         self._inner.settimeout(left)
         return self._inner.recv_into(buffer)
 

@@ -82,7 +82,7 @@ class StreamedWatch:
                 yield KeyEvents(answer.header.revision, events, answer.fragment)
         except grpc.RpcError as exc:
             if self._interrupted:
-                raise Unreachable(f"{self._connection.target.url} has ended the watch") from None
+                raise Unreachable(f"{self._connection.target.url} closed the watch") from None
             if not self._ended.is_set():
                 raise self._connection.error(exc, 0) from None
         finally:

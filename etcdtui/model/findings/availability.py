@@ -30,7 +30,7 @@ def leader(snapshot: ClusterState) -> Iterator[Finding]:
     leaderships = {(status.leader, status.raft_term) for _, status in voters}
     check_network = "check the network and the firewalls between the peer URLs"
     if len(leaderless) == len(voters):
-        text, status = "no leader: no voter knows one", quorum_status(snapshot)
+        text, status = "no leader: no voter reports one", quorum_status(snapshot)
         if status.known and len(voters) >= status.quorum:
             text += f", though {len(voters)} respond: check that they reach each other at their peer URLs"
         yield critical(check, text, follows="quorum" if status.known and len(voters) < status.quorum else "")
@@ -44,7 +44,7 @@ def leader(snapshot: ClusterState) -> Iterator[Finding]:
         yield critical(check, f"the voters disagree about the leader: {claims}", manual=check_network)
     elif len(leaderships) > 1:
         terms = ", ".join(str(term) for term in sorted({term for _, term in leaderships}))
-        yield warning(check, f"the voters agree on the leader and differ in the raft term: {terms}")
+        yield warning(check, f"the voters agree on the leader but have different raft terms: {terms}")
     else:
         leader_id, term = next(iter(leaderships))
         count = plural(len(voters), "answering voter")
@@ -66,7 +66,9 @@ def quorum(snapshot: ClusterState) -> Iterator[Finding]:
         text = "unknown: the member list could not be read"
         yield warning(check, text, follows="" if snapshot.answers else "members")
     elif status.is_uncertain:
-        yield warning(check, status.sentence(), cause="Too few voters can be reached from here to tell.")
+        yield warning(
+            check, status.sentence(), cause="Too few voters are reachable from here to determine the quorum."
+        )
     elif not status.has_quorum:
         yield _quorum_lost(snapshot, status.sentence())
     elif not status.failure_tolerance and status.voters > 1:
@@ -80,7 +82,7 @@ def _quorum_lost(snapshot: ClusterState, message: str) -> Finding:
     if not silent:
         return critical("quorum", message)
     started = [row for row in silent if row.member is None or row.member.started]
-    cause = f"Etcd rejects writes until enough of {names(silent)} respond again."
+    cause = f"etcd rejects writes until enough of {names(silent)} respond again."
     if len(started) < len(silent):
         cause += " A voter that was added but never started counts too, and removing it needs a quorum."
     manual = (
@@ -174,14 +176,19 @@ def _not_responding(snapshot: ClusterState, row: EndpointRow) -> Finding:
             manual=f"kill -CONT {node.pid}" if node.pid else "send SIGCONT to its process",
         )  # fmt: skip
     if waits_for_peers(snapshot, row):
-        return problem(severity, check, f"{name} runs and waits for its peers", row=row.key, follows=check)
+        return problem(
+            severity, check, f"{name} is running and waits for its peers", row=row.key, follows=check
+        )
     if row.state is State.DOWN and not _start(row) and peers_see(snapshot, row):
         return problem(
             severity, check, f"{name} is unreachable from here: {reason}", row=row.key,
             cause="Its peers are connected to it, so it runs. Only its client URL fails.",
             manual=f"check the route and the firewall to {sanitize(row.endpoint, 120)}",
         )  # fmt: skip
-    causes = {RunState.STOPPED: "Its etcd was stopped.", RunState.FAILED: "Its etcd exited: see its log."}
+    causes = {
+        RunState.STOPPED: "Its etcd was stopped.",
+        RunState.FAILED: "The etcd process exited. See its log.",
+    }
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
     candidates = _start(row)
     own_rows = (other for other in snapshot.rows if other.member is not None or not snapshot.members_known)

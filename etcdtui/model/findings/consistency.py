@@ -34,7 +34,7 @@ def identity(snapshot: ClusterState) -> Iterator[Finding]:
             manual="correct the list of endpoints. If they should be one cluster, " + _KEEP_ONE_SIDE,
         )
     elif snapshot.cluster_id is not None:
-        yield ok("cluster ID", f"all endpoints that answer belong to cluster {snapshot.cluster_id:x}")
+        yield ok("cluster ID", f"all responding endpoints belong to cluster {snapshot.cluster_id:x}")
     for row, status in answers:
         if row.reading.route is Route.CLONE:
             original = next(
@@ -165,7 +165,9 @@ def lag(snapshot: ClusterState) -> Iterator[Finding]:
             text = f"{names([row])} has {unapplied} committed entries that are not applied yet"
             results.append(report(check, text))
         if (behind := newest - status.raft_index) > MEMBER_LAG_WARNING:
-            results.append(warning(check, f"{names([row])} is {behind} entries behind the furthest member"))
+            results.append(
+                warning(check, f"{names([row])} is {behind} entries behind the most up-to-date member")
+            )
     yield from results
     if not results and snapshot.answers:
-        yield ok(check, "every member that answers is up to date")
+        yield ok(check, "all responding members are up to date")

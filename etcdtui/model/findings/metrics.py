@@ -57,7 +57,9 @@ def performance(snapshot: ClusterState) -> Iterator[Finding]:
         if error := snapshot.metrics_errors.get(row.endpoint):
             unmeasured.setdefault(error, []).append(row)
         elif measures is not None and not _is_own(row, measures):
-            unmeasured.setdefault("a proxy serves the metrics of varying members", []).append(row)
+            unmeasured.setdefault("the proxy returns the metrics of a different member each time", []).append(
+                row
+            )
     for reason, rows in unmeasured.items():
         yield not_checked("performance", f"no metrics from {names(rows)}: {reason}")
 

@@ -169,7 +169,7 @@ def compaction(snapshot: ClusterState) -> Iterator[Finding]:
     )
     yield warning(
         COMPACTION,
-        f"nothing compacts the store, which keeps {old:,} old revisions: {reason}",
+        f"the store is not being compacted and keeps {old:,} old revisions: {reason}",
         enable,
         Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
         cause=f"The database grows until NOSPACE. To prevent that, {manual}.",

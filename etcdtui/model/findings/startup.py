@@ -37,7 +37,7 @@ FAILURES = (
     Failure(r"permanently removed from the cluster", "removed member",
             "it was removed from the cluster, so its data is unusable", _REPLACE),
     Failure(r"cluster ID mismatch", "cluster ID",
-            "it runs as another cluster, because it was started with other data or with "
+            "it belongs to another cluster, because it was started with other data or with "
             "--initial-cluster-state new", _REPLACE, while_running=True),
     Failure(r"unmatched member while checking PeerURLs", "peer URLs",
             "its --initial-cluster has a peer URL that is not in the member list",

@@ -33,7 +33,7 @@ def versions(snapshot: ClusterState) -> Iterator[Finding]:
         manual = f"upgrade the other members to {newest}, one at a time"
         yield warning(check, f"members run different versions: {listed}", upgrade, manual=manual)
     else:
-        yield ok(check, f"all members that answer run {newest}")
+        yield ok(check, f"all responding members run {newest}")
     if downgrade:
         text = f"a downgrade to {sanitize(downgrade, 20)} is enabled and not finished"
         manual = "finish it, or cancel it: etcdctl downgrade cancel"

@@ -80,7 +80,7 @@ SNAPSHOT_SAVE = Action(
             name="days",
             label="Delete only if older than (days)",
             kind=Kind.INT,
-            help="without it, snapshots of any age are deleted",
+            help="if empty, snapshots of any age are deleted",
         ),
     ),
     group="maintenance",

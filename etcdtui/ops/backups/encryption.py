@@ -46,7 +46,7 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
         encrypted: the name of the snapshot, for the error if no file is given.
     """
     if file is None:
-        raise UsageError(f"{encrypted}: encrypted", "name the file with its secret key: --identity FILE")
+        raise UsageError(f"{encrypted}: encrypted", "specify the file with its secret key: --identity FILE")
     pyrage = _pyrage()
     try:
         data = read_user_file(file.expanduser())
@@ -59,7 +59,7 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
     except pyrage.IdentityError:
         keys = []
     if not keys:
-        hint = "expected a file that age-keygen wrote, or an SSH key without a passphrase"
+        hint = "expected a file from age-keygen, or an SSH key without a passphrase"
         raise UsageError(f"{file}: no secret key", hint)
     return keys
 
@@ -87,7 +87,7 @@ def _run_pyrage(function: str, name: str, blocks: Iterable[bytes], write: Write,
             raise adapter.error from None
         if "No matching keys" in str(error):
             text = f"{name}: encrypted for another key"
-            raise SnapshotError(text, "name the right one: --identity FILE") from None
+            raise SnapshotError(text, "specify the matching key: --identity FILE") from None
         raise SnapshotError(f"{name}: damaged or incomplete: {sanitize(str(error), 100)}") from None
 
 

@@ -117,7 +117,7 @@ def lost_writes(
     else:
         text = _behind(status.revision, snapshot, held)
     if related is Lineage.UNKNOWN:
-        text += "; whether the snapshot is of this cluster is unknown"
+        text += "; cannot determine whether the snapshot is from this cluster"
     listed = (f"{sanitize(node)}: {data.sentence()}" for node, data in held.items())
     return (text, *listed, f"{path}: {status.sentence()}")
 

@@ -57,7 +57,7 @@ def revisions_behind(snapshot: ClusterState, row: EndpointRow, saved: int | None
 def describe_lag(behind: int | None) -> str:
     """Return the result of `revisions_behind` as text."""
     if behind is None:
-        return "how far it is behind is unknown without a quorum"
+        return "its lag is unknown without a quorum"
     return f"{plural(behind, 'revision')} behind the cluster" if behind else "up to date with the cluster"
 
 

@@ -301,7 +301,7 @@ def check(path: Path) -> tuple[int, str]:
     try:
         before = path.stat()
         if not stat.S_ISREG(before.st_mode):
-            raise SnapshotError(f"{path}: not a file", "name a file that etcd wrote")
+            raise SnapshotError(f"{path}: not a file", "specify a snapshot file saved by etcd")
         with path.open("rb") as stream:
             check_head(path, stream.read(_MAGIC_OFFSET + len(_MAGIC)))
             stream.seek(0)
@@ -332,7 +332,7 @@ def check_head(path: Path | str, head: bytes) -> None:
     if unpack := next((tool for magic, tool in _COMPRESSED.items() if head.startswith(magic)), ""):
         raise SnapshotError(f"{path}: the file is compressed", f"unpack it first: {unpack} {Path(path).name}")
     if head[_MAGIC_OFFSET:][: len(_MAGIC)] != _MAGIC:
-        raise SnapshotError(f"{path}: not an etcd snapshot", "name a file that etcd wrote")
+        raise SnapshotError(f"{path}: not an etcd snapshot", "specify a snapshot file saved by etcd")
 
 
 def _database_size(path: Path) -> int:

@@ -237,7 +237,7 @@ def _check_empty(
         count = len(snapshot.voters)
         enough = count == 2 or sum(map(is_responding, snapshot.voters)) >= quorum_of(count)
         safe = enough or all(status.revision <= 1 for status in snapshot.answers)
-        text = f"{name} holds no data, and too few members are running to tell whether it had any"
+        text = f"{name} holds no data, and too few members are running to check whether it lost any"
         return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
     others, unread = _data_of_others(provider, snapshot, node)
     best = newest(others.values())

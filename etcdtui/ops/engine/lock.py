@@ -94,10 +94,11 @@ class LockOwner:
             remaining: seconds until the lease expires, if known.
         """
         if self.owner is None:
-            return f"{self.who} holds the cluster"
+            return f"{self.who} has locked the cluster"
         since = time.strftime("%H:%M:%S", time.localtime(self.since))
         ends = f" (lease expires in {remaining} s unless renewed)" if remaining and remaining > 0 else ""
-        return f"{sanitize(self.who, 80)} holds the cluster: {sanitize(self.title, 120)}, since {since}{ends}"
+        who, title = sanitize(self.who, 80), sanitize(self.title, 120)
+        return f"{who} has locked the cluster: {title}, since {since}{ends}"
 
 
 def holder_of(plan: Plan) -> LockOwner:
@@ -248,7 +249,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     """Check for the review whether a plan could take the lock. Read-only; may block for a few seconds."""
     check = Check("change-lock", {"key": lock.key})
     if not lock.enabled:
-        return Verdict(check, True, f"{UNPROTECTED}: the change lock is switched off", warning=True)
+        return Verdict(check, True, f"{UNPROTECTED}: the change lock is disabled", warning=True)
     if problem := _unwritable(context.snapshot()):
         if taken := _node_lock_refusal(context.provider):
             return Verdict(check, False, str(taken), taken.overridable)
@@ -357,7 +358,7 @@ class HeldLock:
         """Take the lock, or report that the plan runs unprotected. Raises GuardRefused."""
         if not self._lock.enabled:
             if not self._quiet:
-                self._note(f"{UNPROTECTED}: the change lock is switched off")
+                self._note(f"{UNPROTECTED}: the change lock is disabled")
             return
         snapshot = self._context.snapshot()
         problem = _unwritable(snapshot)
@@ -459,7 +460,7 @@ class HeldLock:
                 self._note(f"{self._lock.key} is held until the plan ends")
                 return
         self._revoke(lease)
-        raise EtcdError(f"the lock {sanitize(self._lock.key)} changes too fast")
+        raise EtcdError(f"the lock {sanitize(self._lock.key)} keeps changing owners")
 
     def _stale(self, holder: LockOwner) -> bool:
         """Return whether a lock is abandoned: its process has exited, or the key is left over in old data.

@@ -379,7 +379,12 @@ class _Run:
         requested_at = time.monotonic()
         snapshot = self.context.fresh(FRESH_SNAPSHOT_TIMEOUT)
         rows = tuple(
-            replace(row, reading=replace(row.reading, outcome=State.UNKNOWN, reason="not read again in time"))
+            replace(
+                row,
+                reading=replace(
+                    row.reading, outcome=State.UNKNOWN, reason="timed out waiting for a fresh status"
+                ),
+            )
             if row.reading.answered and row.reading.read_at is not None and row.reading.read_at < requested_at
             else row
             for row in snapshot.rows

@@ -108,10 +108,12 @@ def _member_healthy(args: Args, snapshot: ClusterState) -> CheckResult:
     up, quorum = running_voters(snapshot)
     if up < quorum:
         return CheckResult(
-            True, f"{name} runs and waits for its peers: {up} running, quorum is {quorum}", stable_for=2.0
+            True,
+            f"{name} is running and waits for its peers: {up} running, quorum is {quorum}",
+            stable_for=2.0,
         )
     if status is not None:
-        return CheckResult(False, f"{name} answers but does not know the agreed leader yet")
+        return CheckResult(False, f"{name} responds but does not follow the current leader yet")
     reason = sanitize(row.reading.reason) if row is not None else "it has no endpoint yet"
     return CheckResult(False, f"{name} does not answer yet: {reason}")
 
@@ -120,7 +122,7 @@ def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
     """Return a failed result if something else restarted the stopped nodes, otherwise None."""
     back = [node for node in nodes if node is not None and node.set_back]
     text = f"{', '.join(sanitize(node.name) for node in back)}: {sanitize(back[0].set_back)}" if back else ""
-    return CheckResult(False, f"{text}: have that changed first", lost=True) if back else None
+    return CheckResult(False, f"{text}: change that first", lost=True) if back else None
 
 
 @verification("member-down")

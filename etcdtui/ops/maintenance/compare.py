@@ -164,7 +164,7 @@ def _keys(api: EtcdReader, revisions: list[int]) -> int | None:
 
     Raises EtcdError.
     """
-    error: EtcdError = Refused("no revision to count at")
+    error: EtcdError = Refused("no common revision for counting keys")
     compacted = False
     for revision in revisions:
         try:

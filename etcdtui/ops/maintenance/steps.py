@@ -79,7 +79,7 @@ def defrag_steps(
         defragmented.append(member)
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
     total = Check("space-given-back", {"before": before})
-    return (*plan_steps, wait_step("sum up the reclaimed space", total, CALL_TIMEOUT))
+    return (*plan_steps, wait_step("report the total reclaimed space", total, CALL_TIMEOUT))
 
 
 def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:

@@ -142,7 +142,7 @@ def _plan_replacement(request: Request) -> Plan:
     if is_healthy(snapshot, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
-            "if its data is wrong, use --diverged; otherwise stop it first",
+            "if its data has diverged, use --diverged; otherwise stop it first",
         )
     if node is None or not node.client_urls:
         raise UsageError(

@@ -58,7 +58,9 @@ def _alone(args: Args, snapshot: ClusterState) -> CheckResult:
         return CheckResult(False, f"{sanitize(args['node'])} does not answer yet{reason}")
     if len(snapshot.members) != 1:
         return CheckResult(False, f"the member list still has {len(snapshot.members)} members")
-    return CheckResult(is_healthy_voter(snapshot, row), f"{sanitize(row.name)} is the only member and serves")
+    return CheckResult(
+        is_healthy_voter(snapshot, row), f"{sanitize(row.name)} is the only member and serves clients"
+    )
 
 
 def may_return(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
@@ -78,7 +80,7 @@ def _quorum_gone(args: Args, snapshot: ClusterState) -> Answer:
     """
     status = quorum_status(snapshot)
     if not snapshot.members_known:
-        return Answer(False, "the member list is not known: whether the quorum is lost is unknown", True)
+        return Answer(False, "the member list is unknown, so a lost quorum cannot be confirmed", True)
     if status.has_quorum:
         return Answer(
             False, f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"
@@ -90,6 +92,6 @@ def _quorum_gone(args: Args, snapshot: ClusterState) -> Answer:
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(
-            False, f"starting {names} may bring the quorum back without any loss: try that first", True
+            False, f"starting {names} may restore the quorum without data loss: try that first", True
         )
     return Answer(True, f"{status.sentence()}, and too few nodes are left to bring it back")

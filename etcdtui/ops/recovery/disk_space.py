@@ -61,5 +61,7 @@ def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[C
 def _room_for_restore(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(
-        False, f"{args['reason']}: the old data stays beside the new, so free some space first", True
+        False,
+        f"{args['reason']}: the old data is kept in addition to the new data, so free some space first",
+        True,
     )

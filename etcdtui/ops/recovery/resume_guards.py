@@ -149,7 +149,7 @@ def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
     Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),
     ``revision`` (the cluster's revision at planning time, 0 if it did not respond).
     """
-    archived = "undoing archives its data, and the old data serves again"
+    archived = "undo archives its data and restarts the cluster on the old data"
     changes, before = args["changes"], args["revision"]
     if changes is None:
         return Answer(False, f"clients may have written to the new cluster: {archived}", True)
@@ -157,8 +157,8 @@ def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
     # Add the writes since planning. There is no baseline if the cluster was down at that time.
     changes += max(0, now - before - _OWN_REVISIONS) if before else 0
     if not changes:
-        return Answer(True, "the new cluster has taken no changes")
-    text = f"the new cluster has taken {plural(changes, 'change')}, which will be lost"
+        return Answer(True, "the new cluster has accepted no writes")
+    text = f"the new cluster has accepted {plural(changes, 'change')}, which will be lost"
     return Answer(False, f"{text}: {archived}", True)
 
 
@@ -189,7 +189,6 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
 @guard("old-cluster-unused")
 def _old_cluster_unused(args: Args, _snapshot: ClusterState) -> Answer:
     """Refuse unless the operator overrides. Args: ``changes`` (writes since the plan started)."""
-    text = (
-        f"the old cluster has served again: {plural(args['changes'], 'change')} since this began will be lost"
-    )
+    changes = plural(args["changes"], "change")
+    text = f"the old cluster was running again: {changes} since this plan started will be lost"
     return Answer(False, text, True)

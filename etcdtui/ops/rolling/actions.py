@@ -174,7 +174,10 @@ def _upgrade_while_stopped(
             step = replace(step, call=provider.describe_start_with(step.args["node"], version))
         steps.append(step)
     gated = _gated(tuple(steps), Check(UPGRADE_GATES, {"version": version, "stopped": True}))
-    consequences = (*notes, "all nodes are stopped: they are switched to the release, then started together")
+    consequences = (
+        *notes,
+        "all nodes are stopped: they are switched to the new version, then started together",
+    )
     title = f"start {name} with etcd {version}"
     return make_plan(request, UPGRADE.id, title, gated, consequences, (), dangerous=True)
 
@@ -259,7 +262,7 @@ def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
         if row.member is None or row.member.id in rolling.broken or runs.get(row.member.id) != target
     )
     if not left and not stale_downgrade(request.snapshot, target):
-        raise AlreadyDone(f"every member runs etcd {target} already")
+        raise AlreadyDone(f"all members already run etcd {target}")
     return replace(rolling, pairs=left)
 
 
@@ -443,7 +446,7 @@ DOWNGRADE = Action(
     scope=Scope.CLUSTER,
     offered=can_switch,
     plan=plan_downgrade,
-    fields=_version_fields(downgrade_choices, "the release the members ran before"),
+    fields=_version_fields(downgrade_choices, "the version that the members ran before"),
     group="rolling",
 )
 

@@ -82,7 +82,7 @@ def _switched(args: Args, snapshot: ClusterState) -> CheckResult:
     if node is None:
         return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
     if node.run_state.has_process:
-        return CheckResult(True, f"{sanitize(node.name)} is running; its next start uses the new release")
+        return CheckResult(True, f"{sanitize(node.name)} is running; its next start uses the new version")
     version = sanitize(node.etcd_version) or "an unknown release"
     return CheckResult(
         node.etcd_version in ("", args["version"]), f"{sanitize(node.name)} will start with {version}"
@@ -117,7 +117,7 @@ def is_healthy(snapshot: ClusterState, row: EndpointRow) -> bool:
 def _others_healthy(args: Args, snapshot: ClusterState) -> Answer:
     """Check that all members are healthy. Args: ``apart``, IDs of members to ignore."""
     if not snapshot.members_known:
-        return Answer(False, "the member list is not known, and so neither is the members' health", True)
+        return Answer(False, "the member list is unknown, so the members' health cannot be checked", True)
     if unhealthy := unhealthy_members(snapshot, set(args["apart"])):
         return Answer(False, f"not all members are healthy: {', '.join(unhealthy)}", True)
     return Answer(True, f"all other members are healthy: {quorum_status(snapshot).sentence()}")

@@ -52,14 +52,14 @@ def _move_leader(args: Args, context: Context) -> str:
 def upgradable(provider: Provider) -> Upgradable:
     """Return the provider as `Upgradable`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, Upgradable):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot switch releases")
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot switch etcd versions")
     return provider
 
 
 def release_installer(provider: Provider) -> ReleaseInstaller:
     """Return the provider as `ReleaseInstaller`. Raises NotOffered if it lacks that capability."""
     if not isinstance(provider, ReleaseInstaller):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot install releases")
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot install etcd")
     return provider
 
 

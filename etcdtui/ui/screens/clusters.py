@@ -27,7 +27,7 @@ KEYS = (("⏎", "open", "open"), ("/", "filter", "filter"), ("1-9", "open by num
         ("^r", "connect again", "again"), ("esc", "back", "back"), ("q", "quit", "close"))  # fmt: skip
 """Footer entries: key, label, and the action to run on a click."""
 FIRST_STEPS = (
-    ("⏎ on demo", "a cluster to play with, on this machine"),
+    ("⏎ on demo", "a demo cluster on this machine"),
     ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
     ("etcdtui launch --ssh HOST", "via a host in /etc/hosts or ~/.ssh/config"),
     ("etcdtui launch --context CTX", "in Kubernetes"),

@@ -157,7 +157,7 @@ class ValueScreen(Sheet[bool]):
         run(self.app, work, self.while_open(done), self.while_open(self._failed))
 
     def _failed(self, error: EtcdtuiError) -> None:
-        self._say("earlier revisions were compacted away" if was_compacted(error) else str(error))
+        self._say("earlier revisions have been compacted" if was_compacted(error) else str(error))
 
     def _say(self, text: str) -> None:
         self.heading(Span(f"{self._label}  ", "title"), Span(sanitize(text), "warn"))

@@ -59,7 +59,7 @@ Script = Callable[[Cluster], object]
 
 MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "no other console": (lambda c: None, DONE, ALL, HELD),
-    "another console has it": (taken, REFUSED, [], "ops@bastion holds the cluster: restart n3, since"),
+    "another console has it": (taken, REFUSED, [], "ops@bastion has locked the cluster: restart n3, since"),
     "another console takes it first": (
         lambda c: c.on("put_if", lambda: taken(c)), REFUSED, ["revoke lease 1"], "ops@bastion holds",
     ),
@@ -70,7 +70,8 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "another console on this machine has it": (lambda c: taken(c, PARENT), REFUSED, [], "ops@bastion holds"),
     "a strange key is there": (
         lambda c: taken(c, None), REFUSED, [],
-        f"a key that etcdtui did not write holds the cluster (inspect the key {KEY}, or set change_lock.key",
+        f"a key that etcdtui did not write has locked the cluster "
+        f"(inspect the key {KEY}, or set change_lock.key",
     ),
     "it has no lease": (
         lambda c: taken(c).write(KEY, c.keys[KEY].value), REFUSED, [], f"(inspect the key {KEY}, or set",
@@ -83,12 +84,12 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "it expires in mid-step and another console takes it": (
         lambda c: c.on("node.stop", lambda: taken(expired(c).wait(2))),
         FAILED, ["lock with lease 1", "stop n2"],
-        "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion holds the cluster",
+        "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion has locked the cluster",
     ),
     "another console takes it while this machine sleeps": (
         lambda c: c.on("node.stop", lambda: taken(expired(suspended(c)))),
         FAILED, ["lock with lease 1", "stop n2"],
-        "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion holds the cluster",
+        "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion has locked the cluster",
     ),
     "its owner is unknown during the plan": (
         lambda c: c.on("node.stop", lambda: c.wait(3 * TTL).fail("get", BUSY, times=999)), DONE, ALL, HELD,
@@ -183,7 +184,7 @@ def test_lock_is_not_revoked_after_quorum_is_lost(cluster: Cluster) -> None:
 
 @pytest.mark.parametrize(
     ("lock", "notes"),
-    [(None, []), (ChangeLock(enabled=False), [f"{UNPROTECTED}: the change lock is switched off"])],
+    [(None, []), (ChangeLock(enabled=False), [f"{UNPROTECTED}: the change lock is disabled"])],
 )
 def test_disabled_lock_is_noted_in_the_audit_log(
     cluster: Cluster, lock: ChangeLock | None, notes: list[str]
@@ -240,7 +241,11 @@ def test_lock_cannot_be_written_during_a_nospace_alarm(cluster: Cluster) -> None
     ("script", "ok", "reason"),
     [
         (lambda c: None, True, "no other console"),
-        (taken, False, r"ops@bastion holds the cluster: restart n3, since .* \(lease expires in 15 s unless"),
+        (
+            taken,
+            False,
+            r"ops@bastion has locked the cluster: restart n3, since .* \(lease expires in 15 s unless",
+        ),
         (lambda c: taken(c, HERE), True, "taking over a stale lock"),
         (lambda c: taken(c, replace(HERE, pid=1)), True, "taking over a stale lock"),
         (lambda c: c.fail("get", ELECTION, times=5), True, "no other console"),

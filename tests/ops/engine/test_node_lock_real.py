@@ -45,10 +45,10 @@ def test_node_lock_blocks_plans_without_quorum_until_its_holder_exits(tmp_path: 
             assert other.stdout is not None and other.stdout.readline() == "held\n"
             plan = session.prepare("start-all")
             (lock,) = (v for v in session.verdicts(plan) if v.check.name == "change-lock")
-            assert not lock.ok and "holds the cluster: restore a snapshot" in lock.reason
+            assert not lock.ok and "has locked the cluster: restore a snapshot" in lock.reason
             refused = session.execute(plan, override="demo")
             assert refused.outcome is Outcome.REFUSED, refused.message
-            assert "holds the cluster: restore a snapshot" in refused.message
+            assert "has locked the cluster: restore a snapshot" in refused.message
             assert not refused.overridable
         finally:
             other.kill()

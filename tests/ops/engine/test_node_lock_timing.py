@@ -93,7 +93,7 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
     "another console has them": ("restart-node", taken, None, REFUSED, [], "ops@bastion holds"),
     "another console has them for good": ("restart-node", taken, "lab", REFUSED, [], "ops@bastion holds"),
     "another console may have lost them": (
-        "restart-node", lambda n: taken(n, True), None, REFUSED, [], "ops@bastion holds the cluster",
+        "restart-node", lambda n: taken(n, True), None, REFUSED, [], "ops@bastion has locked the cluster",
     ),
     "they are taken over": (
         "restart-node", lambda n: taken(n, True), "lab", DONE, ["take the nodes over", *BOTH[1:]], "",
@@ -106,7 +106,7 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
     ),
     "another console has the cluster, and not the nodes": (
         "restart-node", lambda n: takes_the_key(n, since=n.clock.time() - 60), None, REFUSED,
-        ["lock the nodes", "unlock the nodes"], "ops@bastion holds the cluster",
+        ["lock the nodes", "unlock the nodes"], "ops@bastion has locked the cluster",
     ),
     "there is no quorum": (
         "start-node", without_quorum, None, DONE, ALONE, "the nodes are locked until the",

@@ -195,5 +195,5 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         etcdctl([session.snapshot().rows[0].endpoint], "put", "later", "x")
         refused = session.execute(session.undo(left))
         assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
-        assert "undoing archives its data" in refused.message
+        assert "undo archives its data" in refused.message
         done(session.execute(session.resume(left), override="demo"))

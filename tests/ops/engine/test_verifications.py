@@ -41,7 +41,7 @@ def test_first_started_node_only_has_to_stay_running() -> None:
     found = see("member-healthy", three((UP, OFF, OFF), {}), node="n1", member=1)
     assert found.done
     assert found.stable_for > 0
-    assert "n1 runs and waits for its peers: 1 running, quorum is 2" in found.text
+    assert "n1 is running and waits for its peers: 1 running, quorum is 2" in found.text
 
 
 def test_first_started_node_is_judged_by_node_states_without_a_member_list() -> None:
@@ -55,7 +55,7 @@ def test_node_that_completes_the_quorum_must_become_healthy() -> None:
     assert not see("member-healthy", three((UP, UP, OFF), {}), node="n2", member=2).done
     found = see("member-healthy", three((UP, UP, OFF), {1: 0, 2: 0}), node="n2", member=2)
     assert not found.done
-    assert "does not know the agreed leader yet" in found.text
+    assert "does not follow the current leader yet" in found.text
     assert see("member-healthy", three((UP, UP, OFF), {1: 1, 2: 1}), node="n2", member=2).done
 
 

@@ -112,7 +112,7 @@ def test_key_count_errors_fail_or_skip_the_check() -> None:
     step = count_step(CLUSTER, 5, [90, 9])
     with pytest.raises(Refused, match="future revision"):
         do(ALL, step, holds(), holds(r9=5), holds(r9=5))
-    with pytest.raises(Refused, match="no revision to count at"):
+    with pytest.raises(Refused, match="no common revision for counting keys"):
         do(ALL, count_step(CLUSTER, 5, []), holds(), holds(), holds())
     with pytest.raises(Refused, match="n1 does not belong to cluster 7"):
         do(ALL, count_step(7, 5, [9]), holds(), holds(), holds())

@@ -22,7 +22,7 @@ def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
     assert "the cluster has its quorum" in whole.reason
     stopped = evaluate(gone, simple(3, down=(2, 3)))
     assert (stopped.ok, stopped.overridable) == (False, True)
-    assert "starting n2, n3 may bring the quorum back" in stopped.reason
+    assert "starting n2, n3 may restore the quorum" in stopped.reason
     shot = simple(3, down=(2, 3))
     lost = tuple(replace(n, run_state=RunState.UNKNOWN) if n.pid is None else n for n in shot.nodes)
     away = {n.name: n for n in lost}

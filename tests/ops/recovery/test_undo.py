@@ -34,14 +34,14 @@ UNUSED = "new-cluster-unused"
 @pytest.mark.parametrize(
     ("snapshot", "args", "reason"),
     [
-        (UP, {"changes": 5}, "has taken 5 changes"),
+        (UP, {"changes": 5}, "has accepted 5 changes"),
         (UP, {"changes": 0}, ""),
         (UP, {"changes": None}, "clients may have written"),
         # Revisions since planning: first only the undo's own change lock, then one more.
         (UP, {"changes": 0, "revision": NOW - 2}, ""),
-        (UP, {"changes": 0, "revision": NOW - 3}, "has taken 1 change,"),
+        (UP, {"changes": 0, "revision": NOW - 3}, "has accepted 1 change,"),
         (DOWN, {"changes": 0}, ""),
-        (DOWN, {"changes": 2, "revision": 0}, "has taken 2 changes"),
+        (DOWN, {"changes": 2, "revision": 0}, "has accepted 2 changes"),
         # The responding cluster is the old one, not the new one.
         (UP, {"changes": 0, "revision": 1, "cluster_id": 7}, ""),
     ],
@@ -213,7 +213,7 @@ def test_guard_uses_the_new_cluster_id_or_else_the_old_one() -> None:
 def test_guard_uses_the_highest_revision_of_all_members() -> None:
     ahead = says(UP, 2, revision=NOW + 9)
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, "changes": 0}
-    assert "has taken 7 changes" in guards.evaluate(Check(UNUSED, asked), ahead).reason
+    assert "has accepted 7 changes" in guards.evaluate(Check(UNUSED, asked), ahead).reason
 
 
 def test_initial_revision_falls_back_to_the_count_step() -> None:

@@ -42,13 +42,13 @@ def test_discarding_writes_to_a_restored_cluster_requires_an_override(tmp_path: 
             (interrupted,) = later.changes.interrupted()
             refused = later.execute(later.changes.undo(interrupted))
             assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
-            assert "the new cluster has taken 100 changes, which will be lost" in refused.message
+            assert "the new cluster has accepted 100 changes, which will be lost" in refused.message
             # With all members down, the consoles' lock writes are counted too.
             for name in serving:
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted))
-            assert re.search(r"has taken 10\d changes, which will be lost", refused.message)
+            assert re.search(r"has accepted 10\d changes, which will be lost", refused.message)
             done(later.execute(later.changes.undo(interrupted), override=NAME))
             assert ready(later).cluster_id == old
             assert value(provider, "n1") == "red"
@@ -78,7 +78,7 @@ def test_undo_stops_externally_started_nodes_and_requires_an_override(tmp_path: 
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted))
-            assert re.search(r"has taken 1\d\d changes, which will be lost", refused.message)
+            assert re.search(r"has accepted 1\d\d changes, which will be lost", refused.message)
             serve()
             back = later.changes.undo(interrupted)
             first = {step.args["node"] for step in back.steps[:2] if step.verb == "node.stop"}
@@ -111,4 +111,4 @@ def test_resume_requires_an_override_if_the_old_cluster_accepted_writes(tmp_path
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.resume(interrupted))
             assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
-            assert re.search(r"served again: 1\d\d changes since this began will be lost", refused.message)
+            assert re.search(r"running again: 1\d\d changes since this plan started", refused.message)

@@ -68,7 +68,7 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
         (Check("others-well", {"apart": []}), LEARNER, True, False, "all other members are healthy"),
         (Check("others-well", {"apart": []}), lost(LEARNER), False, True, "not all members are healthy"),
         (Check("others-well", {"apart": []}), follows(LEARNER, 9, 0), False, True, "not all members are hea"),
-        (Check("others-well", {"apart": []}), ClusterState("lab"), False, True, "the member list is not"),
+        (Check("others-well", {"apart": []}), ClusterState("lab"), False, True, "the member list is unknown"),
     ],
 )  # fmt: skip
 def test_rolling_guard_verdicts(

@@ -125,7 +125,7 @@ def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
     nowhere = tuple(replace(row, node=None) for row in seen(3).rows)
     with pytest.raises(UsageError, match="no member runs on a node of this profile"):
         plan_order(replace(seen(3), rows=nowhere))
-    with pytest.raises(NotOffered, match="paper providers cannot switch releases"):
+    with pytest.raises(NotOffered, match="paper providers cannot switch etcd versions"):
         made(seen(3), PlanningProvider(), "3.5.9")
     assert plan_order(seen(3), 5.0).stable_for == 5.0
 

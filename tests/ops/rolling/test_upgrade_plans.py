@@ -96,10 +96,10 @@ def test_partial_upgrade_continues_with_the_remaining_nodes() -> None:
             ("3.4.23",) * 3,
             "3.6.4",
             GuardRefused,
-            "one at a time is supported, 3.5 is next",
+            "only one at a time, 3.5 is next",
         ),
         (("3.6.4",) * 3, "3.5.1", GuardRefused, "that is a downgrade"),
-        (("3.5.1",) * 3, "3.5.1", UsageError, "every member runs etcd 3.5.1 already"),
+        (("3.5.1",) * 3, "3.5.1", UsageError, "all members already run etcd 3.5.1"),
         (("3.4.23",) * 3, "3.5.9", UsageError, "etcd 3.5.9 is not available"),
     ],
 )

@@ -194,7 +194,7 @@ def test_command_with_endless_output_is_aborted(servers: list[Sshd], tmp_path: P
     try:
         link.transport(WAIT)
         shell = Shell("n1", link, Secrets(NoPrompter()))
-        with pytest.raises(OutcomeUnknown, match="did not finish in time"):
+        with pytest.raises(OutcomeUnknown, match="was sent but timed out"):
             shell.run(["sh", "-c", "while :; do echo x; sleep 0.02; done"], timeout=1)
         with pytest.raises(OutcomeUnknown, match="printed more than 16 MiB"):
             shell.run(["sh", "-c", "yes x"], timeout=WAIT)

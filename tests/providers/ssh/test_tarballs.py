@@ -45,7 +45,7 @@ def test_release_can_be_in_any_directory_of_the_tarball(tmp_path: Path, ending: 
 
 
 @pytest.mark.parametrize(
-    ("names", "why"), [(("a/etcd", "b/etcd"), "several etcds in it: a/etcd, b/etcd"), (("a/x",), "no etcd")]
+    ("names", "why"), [(("a/etcd", "b/etcd"), "several etcd binaries: a/etcd, b/etcd"), (("a/x",), "no etcd")]
 )
 def test_tarball_without_exactly_one_etcd_is_refused(
     tmp_path: Path, names: tuple[str, ...], why: str

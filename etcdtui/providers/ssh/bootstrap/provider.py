@@ -430,7 +430,7 @@ class SshBootstrapProvider(SshProvider):
     def _retract(self) -> str:
         record = self._first_install().record
         if not record.has("announced"):
-            return "nothing was announced by this bootstrap"
+            return "this bootstrap registered nothing with the discovery service"
         result = retract(self.dial, self.boot, self.name)
         record.drop("announced")
         return result

@@ -130,7 +130,7 @@ class _Conversation:
                     "reconnect to be prompted again",
                 ) from None
             if self._late or "timeout" in str(error).lower():
-                raise SSHException("the answer came too late for the server") from None
+                raise SSHException("the server timed out waiting for the answer") from None
             if not isinstance(error, AuthenticationException):
                 raise
             if self._password is not None:

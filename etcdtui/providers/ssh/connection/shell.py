@@ -167,7 +167,7 @@ class Shell:
                 raise TimeoutError
         except TimeoutError:
             raise OutcomeUnknown(
-                f"{label} was sent and did not finish in time", "check the host before trying again"
+                f"{label} was sent but timed out", "check the host before trying again"
             ) from None
         except (SSHException, EOFError, OSError) as error:
             raise OutcomeUnknown(f"{label}: the connection broke: {sanitize(str(error), 80)}") from None

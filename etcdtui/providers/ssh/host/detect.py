@@ -110,7 +110,7 @@ class DetectedService:
         if self.tied:
             return self.tied, "stop and start it with the tool that manages it"
         if row is not None and row.commands and not self.service:
-            return f"its etcd is run by a {row.name} that only root can identify", "log in with sudo"
+            return f"its etcd runs in a {row.name} that only root can identify", "log in with sudo"
         if self.manager is ServiceManager.STATIC_POD and not self.manifest:
             return "the manifest of its static pod was not found", "set `manifest` in the profile"
         if self.contained and self.manager is ServiceManager.PROCESS:

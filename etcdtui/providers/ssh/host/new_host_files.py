@@ -151,7 +151,7 @@ _MANUAL_SETUP_HINT = "set up etcd there yourself, and add the member with --peer
 
 def _require(true: object, host: str, why: str) -> None:
     if not true:
-        raise NodeError(f"{host}: cannot be set up like its siblings: {why}", _MANUAL_SETUP_HINT)
+        raise NodeError(f"{host}: cannot be set up like the other members: {why}", _MANUAL_SETUP_HINT)
 
 
 def _is_etcd(program: str) -> bool:

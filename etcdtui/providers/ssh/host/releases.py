@@ -406,7 +406,7 @@ def _check_tarball(path: Path) -> None:
         raise ProviderError(f"{path}: not a tarball, or incomplete: {sanitize(str(error), 100)}") from None
     binaries = [name for name in names if PurePosixPath(name).name == "etcd"]
     if len(binaries) != 1:
-        several = f"there are several etcds in it: {sanitize(', '.join(binaries), 200)}"
+        several = f"it contains several etcd binaries: {sanitize(', '.join(binaries), 200)}"
         raise ProviderError(f"{path}: {several if binaries else 'there is no etcd in it'}")
 
 

@@ -113,7 +113,7 @@ def _supervisor_command(host: Host, verb: str) -> Command:
     detected = host.etcd
     if detected.supervisor is None:
         raise NodeError(
-            f"{host.name}: etcd's supervisor is unknown", "set `unit` or `pid_file` in the profile"
+            f"{host.name}: cannot determine what started etcd", "set `unit` or `pid_file` in the profile"
         )
     words = detected.supervisor.commands[Action(verb)].split()
     argv = [detected.service if word == "ID" else word for word in words]
@@ -299,7 +299,7 @@ class Service:
         match detected.manager, verb:
             case ServiceManager.UNKNOWN, _:
                 raise NodeError(
-                    f"{host.name}: unknown how etcd is run: {detected.why or 'it was not reached yet'}",
+                    f"{host.name}: cannot tell how etcd is started: {detected.why or 'not connected yet'}",
                     "set `unit`, `manifest` or `pid_file` in the profile",
                 )
             case ServiceManager.SYSTEMD, "kill" if detected.contained:

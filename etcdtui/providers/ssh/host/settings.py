@@ -210,7 +210,7 @@ def read(host: Host) -> Source:
     elif detected.manager is ServiceManager.PROCESS or detected.manager is ServiceManager.SUPERVISED:
         source = Source(detected.manager, detected.argv)
     else:
-        raise NodeError(f"{host.name}: unknown how etcd is run: {detected.why}")
+        raise NodeError(f"{host.name}: cannot determine how etcd is started: {detected.why}")
     binary = source.program or (detected.argv[0] if detected.argv else "")
     given = source.given or parse_flags(detected.argv)
     source = replace(source, settings=dict(detected.settings), program=binary, given=given)

@@ -74,7 +74,7 @@ def _status(
         )
     parts += [f"warning: {text}" for _, text in low_disks(probe.space)]
     if state is RunState.RUNNING and trouble:
-        parts.append(Mismatch(f"it is running and does not answer: {trouble}"))
+        parts.append(Mismatch(f"it is running but not responding: {trouble}"))
     return state, parts, process
 
 
