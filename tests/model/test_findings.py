@@ -70,7 +70,7 @@ def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
         "leader agreement", "quorum", "members", "cluster ID", "number of voters", "learners", "alarms",
         "errors", "version skew", "index lag", "database size",
     ]  # fmt: skip
-    assert one(snapshot(), "leader agreement")[1] == "3 answering voters: the leader is n1 in term 3"
+    assert one(snapshot(), "leader agreement")[1] == "3 responding voters: the leader is n1 in term 3"
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,8 @@ from typing import Any
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.events import Severity
+from etcdtui.model.findings import findings
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.runner import Progress, StepPhase, _PlanStopped
@@ -155,3 +157,21 @@ def bring_up(session: Session, stop_after: int | None = None) -> Result:
             cancel.set()
 
     return session.execute(session.prepare("bootstrap"), progress=watch, cancel=cancel)
+
+
+@contextlib.contextmanager
+def only_planned_events(session: Session) -> Iterator[None]:
+    """Assert that the plans that run in this context cause no warning and no critical finding."""
+    session.watch_plans()
+    earlier, critical = len(session.events()), set()
+
+    def note(snapshot: ClusterState) -> None:
+        critical.update(f.message for f in findings(snapshot) if f.severity is Severity.CRITICAL)
+
+    unsubscribe = session.subscribe(note)
+    yield
+    unsubscribe()
+    events = session.events()[earlier:]
+    texts = "\n".join(f"{event.severity} {event.text}" for event in events)
+    assert not critical and all(event.severity is Severity.OK for event in events), f"{critical}\n{texts}"
+    assert "as planned" in texts

@@ -47,7 +47,7 @@ def leader(snapshot: ClusterState) -> Iterator[Finding]:
         yield warning(check, f"the voters agree on the leader but have different raft terms: {terms}")
     else:
         leader_id, term = next(iter(leaderships))
-        count = plural(len(voters), "answering voter")
+        count = plural(len(voters), "responding voter")
         yield ok(check, f"{count}: the leader is {_label(snapshot, leader_id)} in term {term}")
 
 
