@@ -110,7 +110,7 @@ class Session:
         """The state whose leader and quorum were last compared for the timeline."""
         self._disagree_since: float | None = None
         self._replacement = ReplacementDetector()
-        self._started = False
+        self._started = self._closed = False
         self._opened = False
         self._reported_interrupted = False
         self._began = time.monotonic()
@@ -164,6 +164,7 @@ class Session:
 
     def close(self) -> None:
         """Stop polling, and close the connections and the provider."""
+        self._closed = True
         self._remember(self._latest)
         for task in self._attending:
             task.close()
@@ -380,7 +381,7 @@ class Session:
 
     def _comment(self, old: ClusterState, snapshot: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""
-        if len(snapshot.answers) < len(old.answers):
+        if len(snapshot.answers) < len(old.answers) and not self._closed:
             self._remember(snapshot)
         self._publish_new_events()
         if event := self._replacement.check(snapshot):
