@@ -10,9 +10,11 @@ import pytest
 from etcdtui import paths
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import NodeError
+from etcdtui.model.cluster import BackupState
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine import last_seen
 from etcdtui.providers.capabilities import Archivable
+from etcdtui.runtime.backups import last_state, state_file
 from etcdtui.ui import column_store
 from tests.ops.worlds import CLUSTER, simple
 from tests.providers.ssh.conftest import release, stage
@@ -40,6 +42,15 @@ def test_last_seen_record_in_a_newer_format_is_ignored() -> None:
     assert len(last_seen.last_seen(CLUSTER)) == 3
     number(paths.state_dir() / f"members/{CLUSTER:x}.json", 2)
     assert last_seen.last_seen(CLUSTER) == {}
+
+
+def test_backup_state_is_read_in_format_1_and_ignored_in_a_newer_one() -> None:
+    file = state_file("prod")
+    file.parent.mkdir(parents=True)
+    file.write_text('{"format": 1, "saved_at": 1700000000.5, "trouble": "the storage is full"}')
+    assert last_state("prod", 3600) == BackupState(3600, 1700000000.5, "the storage is full")
+    number(file, 2)
+    assert last_state("prod", 3600) is None
 
 
 @pytest.mark.long
