@@ -125,7 +125,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "remove-member", "n3", lambda c: lagging(c),
         FAILED, REMOVE[:1], "the removal was sent, but n2 still lists the member",
     ),
-    "one does not tell whether it has": (
+    "one member list cannot be read": (
         "remove-member", "n3", lambda c: c.fail("member_list", LOST), DONE, REMOVE, "",
     ),
     "no member responds": (
