@@ -110,7 +110,7 @@ def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
 def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     """Starting those nodes would elect a leader that lacks acknowledged writes."""
     one = seen(3, down=(2, 3))
-    assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may bring")
+    assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may restore")
     assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
 
 
