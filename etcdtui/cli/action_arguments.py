@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from etcdtui.cli.arguments import Subparsers, add_command, add_decision, add_several, add_target
+from etcdtui.cli.arguments import Parser, Subparsers, add_command, add_decision, add_several, add_target
 from etcdtui.cli.target import TARGET_ARGUMENTS
 from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
@@ -40,8 +40,9 @@ def add_actions(commands: Subparsers) -> None:
             add_action(commands, action, action.id.removesuffix("-node"))
 
 
-def add_action(commands: Subparsers, action: Action, name: str) -> None:
+def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     command = add_command(commands, name, _lower_first(action.help))
+    command.examples = action.examples
     command.set_defaults(action=action.id)
     if action.scope is Scope.NODE:
         command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
@@ -63,6 +64,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> None:
         add_several(command)
     add_decision(command)
     command.add_argument("--save", metavar="FILE", help="save the plan for `etcdtui run` and exit")
+    return command
 
 
 def _add_option(group: Any, field: Field) -> None:

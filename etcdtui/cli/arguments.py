@@ -31,6 +31,8 @@ class Parser(argparse.ArgumentParser):
         self.read = read
         self.default_verb = ""
         """The subcommand to use if the first argument is none, as in ``settings prod``."""
+        self.examples: tuple[str, ...] = ()
+        """Command lines for `--help` and the manual page, without ``etcdtui``. A test parses them."""
         self._intermixing = False
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:

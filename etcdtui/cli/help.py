@@ -3,11 +3,7 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
+from collections.abc import Iterator, Mapping
 
 SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
@@ -32,100 +28,25 @@ ACTION_SUBJECTS = {
     "bootstrap": "new clusters",
 }
 
-_EXAMPLES = """
-launch prod --read-only
-launch --endpoints https://10.0.0.1:2379 --cacert ca.pem
-launch --ssh etcd-a,etcd-b,etcd-c -J ops@bastion
-launch --context prod -n etcd
-demo --nodes 5 --dir lab
-demo --stop
-status prod
-status --endpoints 10.0.0.1:2379 -o json
-status --all
-members prod
-health prod
-health --all -o json
-wait prod --deadline 5m
-wait prod --for quorum
-diagnose prod
-diagnose prod --writes 10s
-record prod
-report prod --since 6h > prod.md
-settings prod
-settings show prod -o json
-settings set quota-backend-bytes=8GiB auto-compaction-retention=1h prod
-settings unset snapshot-count prod
-certs prod
-certs list --all -o json
-certs renew prod --ca-key ca-key.pem
-certs renew prod --from new-certs/
-certs rotate-ca prod
-certs rotate-ca prod --clients-have-bundle
-plans prod
-resume prod
-resume 3f9c prod
-undo 3f9c prod
-forget 3f9c prod
-run plan.json prod
-snapshot save prod --keep 14
-snapshot save prod --to s3://bucket/prod/
-snapshot list prod
-snapshot verify snapshot.db
-snapshot delete s3://bucket/prod/old.db
-undelete /registry/ prod --only shop --dry-run
-undelete /registry/ prod --from snapshot.db --only shop
-diff /registry/ prod --from snapshot.db
-diff /registry/ prod --by namespace
-space /registry/ prod
-browse snapshot.db
-doctor prod
-rights prod --read-only
-render prod
-render cronjob prod --image registry.example/etcdtui:1
-adopt prod --ssh etcd-a -J ops@bastion
-config check
-config path
-config example > config.yaml
-themes
-audit --last 5
-completion bash
-man | man -l -
-get /config --prefix --profile prod
-put /config/mode on --profile prod
-del /config/mode --profile prod
-txn --interactive --profile prod
-watch /config --prefix --profile prod
-compaction 12345 --profile prod
-lease list --profile prod
-endpoint status --cluster -w table --profile prod
-member list -w table --profile prod
-alarm list --profile prod
-auth status --profile prod
-user list --profile prod
-role get app --profile prod
-version
-ctl --profile prod endpoint health
-"""
-
-
-def _actions() -> dict[str, Action]:
-    """Return the actions by command name. They are imported here because that is slow."""
-    from etcdtui.ops.registry import ACTIONS
-
-    return {action.id.removesuffix("-node"): action for action in ACTIONS if action.examples}
-
 
 def sections() -> dict[str, list[str]]:
+    # Imported here, because importing all actions is slow.
+    from etcdtui.ops.registry import ACTIONS
+
     actions: dict[str, list[str]] = {subject: [] for subject in SUBJECTS}
-    for name, action in _actions().items():
-        actions[ACTION_SUBJECTS[action.group]].append(name)
+    for action in ACTIONS:
+        if action.examples:
+            actions[ACTION_SUBJECTS[action.group]].append(action.id.removesuffix("-node"))
     return {subject: [*actions[subject], *names.split()] for subject, names in SUBJECTS.items()}
 
 
-def examples(command: str) -> list[str]:
-    """Return the example command lines for a command. The tests parse and run them."""
-    lines = [*_EXAMPLES.split("\n"), *(line for action in _actions().values() for line in action.examples)]
-    return [f"etcdtui {line}" for line in lines if f"{line} ".startswith(f"{command} ")]
+def examples(parser: argparse.ArgumentParser) -> Iterator[str]:
+    """Yield the example command lines of a command and of its subcommands."""
+    yield from (f"etcdtui {line}" for line in getattr(parser, "examples", ()))
+    for action in parser._actions:
+        if isinstance(action, argparse._SubParsersAction):
+            for command in action.choices.values():
+                yield from examples(command)
 
 
 def usage(parser: argparse.ArgumentParser) -> str:
@@ -139,10 +60,9 @@ def usage(parser: argparse.ArgumentParser) -> str:
 
 
 def help_text(parser: argparse.ArgumentParser) -> str:
-    command = parser.prog.partition(" ")[2]
-    if command:
+    if parser.prog != "etcdtui":
         text = argparse.ArgumentParser.format_help(parser)
-        return "\n  ".join((f"{text}\nexamples:", *examples(command))) + "\n"
+        return "\n  ".join((f"{text}\nexamples:", *examples(parser))) + "\n"
     (commands,) = (action for action in parser._actions if isinstance(action, argparse._SubParsersAction))
     ungrouped = {action.dest: action for action in commands._choices_actions}
     formatter = parser._get_formatter()

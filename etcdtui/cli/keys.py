@@ -14,10 +14,12 @@ def add_commands(commands: Any) -> None:
     from etcdtui.cli import arguments
 
     command = arguments.add_command(commands, "space", "list the prefixes whose keys use the most space")
+    command.examples = ("space /registry/ prod",)
     command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
     arguments.add_target(command)
     arguments.add_output(command, "table", "json")
     command = arguments.add_command(commands, "browse", "browse the keys in a snapshot or data directory")
+    command.examples = ("browse snapshot.db",)
     command.add_argument("file", metavar="SNAPSHOT", help="snapshot, or data directory of a stopped member")
     command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
 

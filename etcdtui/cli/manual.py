@@ -57,7 +57,7 @@ def page(parser: Parser) -> Iterator[str]:
         if flags := [action for action in own if action.option_strings]:
             yield from (".RS", *_options(flags), ".RE")
     yield from (".SH OPTIONS OF MOST COMMANDS", *_options(commands["status"]._actions))
-    yield from (".SH EXAMPLES", ".nf", *(_text(line) for name in commands for line in examples(name)), ".fi")
+    yield from (".SH EXAMPLES", ".nf", *map(_text, examples(parser)), ".fi")
     yield ".SH FILES"
     for path, text in _FILES:
         yield from (".TP", _text(path), _text(text))

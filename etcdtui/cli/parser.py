@@ -62,6 +62,12 @@ def _add_console_options(command: Parser) -> None:
 
 def _launch(commands: Subparsers) -> None:
     command = add_command(commands, "launch", "open the console on a cluster")
+    command.examples = (
+        "launch prod --read-only",
+        "launch --endpoints https://10.0.0.1:2379 --cacert ca.pem",
+        "launch --ssh etcd-a,etcd-b,etcd-c -J ops@bastion",
+        "launch --context prod -n etcd",
+    )
     add_target(command)
     add_all(command)
     _add_console_options(command)
@@ -69,6 +75,7 @@ def _launch(commands: Subparsers) -> None:
 
 def _demo(commands: Subparsers) -> None:
     command = add_command(commands, "demo", "start a local cluster and open the console")
+    command.examples = ("demo --nodes 5 --dir lab", "demo --stop")
     command.add_argument(
         "--nodes",
         type=number(1, profiles.MAX_NODES),
@@ -83,29 +90,35 @@ def _demo(commands: Subparsers) -> None:
     _add_console_options(command)
 
 
-def _read_command(name: str, text: str, *forms: str) -> Callable[[Subparsers], None]:
-    """Return a function that adds a read-only command that prints the cluster state."""
-
-    def add(commands: Subparsers) -> None:
-        command = add_command(commands, name, text)
-        add_target(command)
-        add_output(command, "table", "json", *forms)
-
-    return add
-
-
-def _health(commands: Subparsers) -> None:
-    _read_command("health", "check the health of all endpoints and of the cluster", "report")(commands)
-    add_several(commands.choices["health"])
+def _add_report(commands: Subparsers, name: str, text: str, *forms: str) -> Parser:
+    """Add a read-only command that prints a table about one cluster."""
+    command = add_command(commands, name, text)
+    add_target(command)
+    add_output(command, "table", "json", *forms)
+    return command
 
 
 def _status(commands: Subparsers) -> None:
-    _read_command("status", "print the endpoint status table")(commands)
-    add_all(commands.choices["status"])
+    command = _add_report(commands, "status", "print the endpoint status table")
+    command.examples = ("status prod", "status --endpoints 10.0.0.1:2379 -o json", "status --all")
+    add_all(command)
+
+
+def _members(commands: Subparsers) -> None:
+    _add_report(commands, "members", "print the member list").examples = ("members prod",)
+
+
+def _health(commands: Subparsers) -> None:
+    command = _add_report(
+        commands, "health", "check the health of all endpoints and of the cluster", "report"
+    )
+    command.examples = ("health prod", "health --all -o json")
+    add_several(command)
 
 
 def _wait(commands: Subparsers) -> None:
     command = add_command(commands, "wait", "wait until a cluster is healthy, has quorum or has a leader")
+    command.examples = ("wait prod --deadline 5m", "wait prod --for quorum")
     add_target(command)
     add_all(command)
     command.add_argument(
@@ -121,6 +134,7 @@ def _wait(commands: Subparsers) -> None:
 
 def _record(commands: Subparsers) -> None:
     command = add_command(commands, "record", "record the history of a cluster while no console is open")
+    command.examples = ("record prod",)
     add_target(command)
     add_all(command)
     add_deadline(command, "exit after this time")
@@ -130,6 +144,7 @@ def _record(commands: Subparsers) -> None:
 
 def _report(commands: Subparsers) -> None:
     command = add_command(commands, "report", "write a report of recent events and findings, for a ticket")
+    command.examples = ("report prod --since 6h > prod.md",)
     add_target(command)
     command.add_argument(
         "--since",
@@ -143,6 +158,7 @@ def _report(commands: Subparsers) -> None:
 
 def _diagnose(commands: Subparsers) -> None:
     command = add_command(commands, "diagnose", "report problems, their causes and how to fix them")
+    command.examples = ("diagnose prod", "diagnose prod --writes 10s")
     add_target(command)
     add_several(command)
     command.add_argument(
@@ -177,27 +193,33 @@ def _certs(commands: Subparsers) -> None:
     from etcdtui.ops.certs.actions import RENEW, ROTATE_CA
 
     certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
+    certs.examples = ("certs prod",)
     certs.default_verb = "list"
     verbs = certs.add_subparsers(dest="verb", metavar="list|renew|rotate-ca", required=True)
     listed = add_command(verbs, "list", "list all certificates and their problems (the default)")
+    listed.examples = ("certs list --all -o json",)
     listed.set_defaults(command="certs list")
     add_target(listed)
     add_several(listed)
     add_output(listed, "table", "json")
-    add_action(verbs, RENEW, "renew")
-    add_action(verbs, ROTATE_CA, "rotate-ca")
+    renew = add_action(verbs, RENEW, "renew")
+    renew.examples = ("certs renew prod --ca-key ca-key.pem", "certs renew prod --from new-certs/")
+    rotate = add_action(verbs, ROTATE_CA, "rotate-ca")
+    rotate.examples = ("certs rotate-ca prod", "certs rotate-ca prod --clients-have-bundle")
 
 
 def _plans(commands: Subparsers) -> None:
     plans = add_command(commands, "plans", "list interrupted operations")
+    plans.examples = ("plans prod",)
     add_target(plans)
     add_output(plans, "table", "json")
-    for name, text in (
-        ("resume", "resume an interrupted operation"),
-        ("undo", "undo an interrupted operation"),
-        ("forget", "dismiss an interrupted operation; changes nothing in the cluster"),
+    for name, text, examples in (
+        ("resume", "resume an interrupted operation", ("resume prod", "resume 3f9c prod")),
+        ("undo", "undo an interrupted operation", ("undo 3f9c prod",)),
+        ("forget", "dismiss an interrupted operation; changes nothing in the cluster", ("forget 3f9c prod",)),
     ):
         command = add_command(commands, name, text)
+        command.examples = examples
         command.add_argument(
             "id",
             metavar="ID",
@@ -210,6 +232,7 @@ def _plans(commands: Subparsers) -> None:
         if name != "forget":
             add_decision(command)
     run = add_command(commands, "run", "run a plan that was saved with --save")
+    run.examples = ("run plan.json prod",)
     run.add_argument("file", metavar="FILE", help="plan file")
     add_target(run)
     add_decision(run)
@@ -221,6 +244,7 @@ def _snapshots(commands: Subparsers) -> None:
         dest="verb", metavar="save|list|verify|delete|status|restore", required=True
     )
     save = add_command(verbs, "save", "save a snapshot of a healthy follower and verify it")
+    save.examples = ("snapshot save prod --keep 14", "snapshot save prod --to s3://bucket/prod/")
     add_target(save)
     add_several(save)
     place = save.add_mutually_exclusive_group()
@@ -255,6 +279,7 @@ def _snapshots(commands: Subparsers) -> None:
     add_output(save, "text", "json")
     save.set_defaults(command="snapshot save")
     listed = add_command(verbs, "list", "list the snapshots that etcdtui has saved")
+    listed.examples = ("snapshot list prod",)
     listed.add_argument(
         "place", nargs="?", metavar="PROFILE|ADDRESS", help="profile, directory or folder in object storage"
     )
@@ -262,10 +287,12 @@ def _snapshots(commands: Subparsers) -> None:
     add_output(listed, "table", "json")
     listed.set_defaults(command="snapshot list")
     verify = add_command(verbs, "verify", "verify a snapshot")
+    verify.examples = ("snapshot verify snapshot.db",)
     verify.add_argument("file", metavar="FILE", help="file, or address in object storage")
     verify.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
     verify.set_defaults(command="snapshot verify")
     delete = add_command(verbs, "delete", "delete snapshots that etcdtui has saved")
+    delete.examples = ("snapshot delete s3://bucket/prod/old.db",)
     delete.add_argument("files", nargs="+", metavar="FILE", help="file, or address in object storage")
     delete.add_argument("-y", "--yes", action="store_true", help="skip the confirmation prompt")
     delete.set_defaults(command="snapshot delete")
@@ -277,13 +304,18 @@ def _settings(commands: Subparsers) -> None:
     from etcdtui.ops.settings import SET, UNSET
 
     settings = add_command(commands, "settings", "show or change etcd's settings on all members")
+    settings.examples = ("settings prod",)
     verbs = settings.add_subparsers(dest="verb", metavar="show|set|unset", required=True)
     settings.default_verb = "show"
-    _read_command("show", "print the effective settings, their sources and their differences")(verbs)
-    verbs.choices["show"].set_defaults(command="settings show")
-    for name, action in (("set", SET), ("unset", UNSET)):
-        add_action(verbs, action, name)
-        verbs.choices[name].set_defaults(command=f"settings {name}")
+    show = _add_report(verbs, "show", "print the effective settings, their sources and their differences")
+    show.examples = ("settings show prod -o json",)
+    show.set_defaults(command="settings show")
+    change = add_action(verbs, SET, "set")
+    change.examples = ("settings set quota-backend-bytes=8GiB auto-compaction-retention=1h prod",)
+    change.set_defaults(command="settings set")
+    unset = add_action(verbs, UNSET, "unset")
+    unset.examples = ("settings unset snapshot-count prod",)
+    unset.set_defaults(command="settings unset")
 
 
 def _undelete(commands: Subparsers) -> None:
@@ -300,6 +332,7 @@ def _keys(commands: Subparsers) -> None:
 
 def _doctor(commands: Subparsers) -> None:
     command = add_command(commands, "doctor", "check the permissions that a profile requires")
+    command.examples = ("doctor prod",)
     add_target(command)
     command.add_argument(
         "--read-only", action="store_true", help="check only the permissions for read-only use"
@@ -310,6 +343,7 @@ def _doctor(commands: Subparsers) -> None:
 def _rights(commands: Subparsers) -> None:
     text = "print the permissions that a profile needs: sudoers lines, Kubernetes Role, etcd user"
     command = add_command(commands, "rights", text)
+    command.examples = ("rights prod --read-only",)
     add_target(command, timeout=False)
     command.add_argument("--read-only", action="store_true", help="only the permissions for read-only use")
 
@@ -317,6 +351,7 @@ def _rights(commands: Subparsers) -> None:
 def _render(commands: Subparsers) -> None:
     text = "print the files or manifests that bootstrapping creates, or a CronJob for snapshots"
     command = add_command(commands, "render", text)
+    command.examples = ("render prod", "render cronjob prod --image registry.example/etcdtui:1")
     command.add_argument(
         "profile", metavar="PROFILE", help="profile with a `bootstrap` section; or cronjob and a profile"
     )
@@ -340,6 +375,7 @@ def _render(commands: Subparsers) -> None:
 
 def _adopt(commands: Subparsers) -> None:
     command = add_command(commands, "adopt", "save a running cluster as a profile")
+    command.examples = ("adopt prod --ssh etcd-a -J ops@bastion",)
     command.add_argument("name", metavar="NAME", help="profile name")
     add_target(command, named=False)
     command.add_argument("--overwrite", action="store_true", help="overwrite an existing profile")
@@ -350,16 +386,20 @@ def _offline(commands: Subparsers) -> None:
     config = add_command(commands, "config", "check the configuration file, or print an example")
     verbs = config.add_subparsers(dest="verb", metavar="check|path|example", required=True)
     check = add_command(verbs, "check", "validate the configuration file")
+    check.examples = ("config check",)
     check.add_argument("file", nargs="?", metavar="FILE", help="file to validate (default: the active one)")
     add_config(check)
     check.set_defaults(command="config check")
     path = add_command(verbs, "path", "print the path of the configuration file")
+    path.examples = ("config path",)
     add_config(path)
     path.set_defaults(command="config path")
     example = add_command(verbs, "example", "print a configuration file with all keys and comments")
+    example.examples = ("config example > config.yaml",)
     example.set_defaults(command="config example")
-    add_command(commands, "themes", "list the themes")
+    add_command(commands, "themes", "list the themes").examples = ("themes",)
     audit = add_command(commands, "audit", "show the audit log")
+    audit.examples = ("audit --last 5",)
     audit.add_argument(
         "--last", type=number(1, 1_000_000), default=20, metavar="N", help="number of records (default: 20)"
     )
@@ -371,15 +411,16 @@ SHELLS = ("bash", "zsh", "fish")
 
 def _manual(commands: Subparsers) -> None:
     completion = add_command(commands, "completion", "print the completion script for a shell")
+    completion.examples = ("completion bash",)
     completion.add_argument("shell", choices=SHELLS, metavar="SHELL", help=", ".join(SHELLS))
-    add_command(commands, "man", "print the manual page, for `man -l -`")
+    add_command(commands, "man", "print the manual page, for `man -l -`").examples = ("man | man -l -",)
 
 
 _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
     (("launch",), _launch),
     (("demo",), _demo),
     (("status",), _status),
-    (("members",), _read_command("members", "print the member list")),
+    (("members",), _members),
     (("health",), _health),
     (("wait",), _wait),
     (("diagnose",), _diagnose),

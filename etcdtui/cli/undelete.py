@@ -30,6 +30,10 @@ def add_commands(commands: Any) -> None:
     from etcdtui.cli import arguments
 
     command = arguments.add_command(commands, "undelete", "bring back keys that were deleted")
+    command.examples = (
+        "undelete /registry/ prod --only shop --dry-run",
+        "undelete /registry/ prod --from snapshot.db --only shop",
+    )
     _arguments(command)
     command.add_argument(
         "--changed", action="store_true", help="also reset keys that were changed or recreated since"
@@ -44,6 +48,7 @@ def add_commands(commands: Any) -> None:
     )
     arguments.add_decision(command)
     command = arguments.add_command(commands, "diff", "list the keys that were deleted, changed or created")
+    command.examples = ("diff /registry/ prod --from snapshot.db", "diff /registry/ prod --by namespace")
     _arguments(command)
     command.add_argument(
         "--to", metavar="MOMENT|SNAPSHOT", help="compare with this moment or snapshot, not with now"

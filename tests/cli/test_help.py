@@ -26,9 +26,10 @@ def test_every_command_is_listed_under_a_help_subject(commands: dict[str, argpar
 
 def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.ArgumentParser]) -> None:
     parser = build_parser()
-    for name in commands:
-        assert examples(name), name
-        for line in examples(name):
+    for name, command in commands.items():
+        assert list(examples(command)), name
+        for line in examples(command):
+            assert f"{line} ".startswith(f"etcdtui {name} ")
             words = shlex.split(line.partition(" > ")[0].partition(" | ")[0])
             assert parser.parse_args(command_first(words[1:])).command is not None, line
 

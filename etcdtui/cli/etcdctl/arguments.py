@@ -29,6 +29,7 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
         usage=f"etcdtui {name} {line.usage}".rstrip() + " [options]",
         read=partial(reading.read_ctl, build) if name == "ctl" else reading.read,
     )
+    command.examples = (line.example,)
     _add_flags(command, line.flags)
     _add_flags(command, GLOBAL)
     add_target(command, timeout=False, named=False)
