@@ -115,8 +115,8 @@ def pytest_configure(config: pytest.Config) -> None:
     for number, usual in ((signal.SIGHUP, signal.SIG_DFL), (signal.SIGINT, signal.default_int_handler)):
         if signal.getsignal(number) is signal.SIG_IGN:
             signal.signal(number, usual)
-    told = "PYTEST_DEBUG_TEMPROOT" in os.environ or "TMPDIR" in os.environ
-    if not told and os.access(MEMORY, os.W_OK) and shutil.disk_usage(MEMORY).free >= ROOM:
+    is_configured = "PYTEST_DEBUG_TEMPROOT" in os.environ or "TMPDIR" in os.environ
+    if not is_configured and os.access(MEMORY, os.W_OK) and shutil.disk_usage(MEMORY).free >= ROOM:
         os.environ["PYTEST_DEBUG_TEMPROOT"] = str(MEMORY)
         # The labs need sudo.
         if "not hosts" in config.option.markexpr:

@@ -44,13 +44,13 @@ class Block:
 
 def blocks(*files: Path) -> Iterator[Block]:
     for file in files:
-        for found in re.finditer(r"^( *)```(\w*)\n(.*?)^\1```$", file.read_text(), re.M | re.S):
-            yield Block(str(file.relative_to(ROOT)), found[2], found[3])
+        for match in re.finditer(r"^( *)```(\w*)\n(.*?)^\1```$", file.read_text(), re.M | re.S):
+            yield Block(str(file.relative_to(ROOT)), match[2], match[3])
 
 
 def commands() -> list[tuple[str, list[str]]]:
     """Return every etcdtui command line in a code block or backticks, with its document."""
-    found = []
+    items = []
     for file in DOCS:
         if file.name == "architecture.md":  # its command exists only after its recipe has been applied
             continue
@@ -75,8 +75,8 @@ def commands() -> list[tuple[str, list[str]]]:
                     if set(word) <= set("|&;<>"):
                         break
                     argv.append(word)
-                found.append((name, argv))
-    return found
+                items.append((name, argv))
+    return items
 
 
 def test_links_resolve() -> None:
@@ -112,10 +112,10 @@ def test_files_named_in_documents_exist() -> None:
 
 
 def test_command_lines_are_valid() -> None:
-    found = commands()
-    assert len(found) > 50
+    documented = commands()
+    assert len(documented) > 50
     wrong, parser = [], build_parser()
-    for file, argv in found:
+    for file, argv in documented:
         try:
             parser.parse_args(command_first(argv))
         except SystemExit as ended:  # --help and --version

@@ -57,9 +57,9 @@ def test_offline_commands_import_no_heavy_library(tmp_path: Path) -> None:
 
 
 def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
-    found = loaded(tmp_path, main("get", "key", "--endpoints", "127.0.0.1:1", "--command-timeout", "100ms"))
-    assert "etcd3" in found
-    assert found.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})
+    modules = loaded(tmp_path, main("get", "key", "--endpoints", "127.0.0.1:1", "--command-timeout", "100ms"))
+    assert "etcd3" in modules
+    assert modules.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})
 
 
 def test_status_does_not_import_the_actions(tmp_path: Path) -> None:

@@ -63,24 +63,24 @@ def carry_out(args: argparse.Namespace, staging: Staging) -> int:
     """Run all trials and print one line for each. Return 1 if any of them failed."""
     began, keep = time.monotonic(), Path(args.json or os.devnull)
     several = args.jobs > 1 and args.provider == "local"
-    found = _load_outcomes(keep) if several else []
+    outcomes = _load_outcomes(keep) if several else []
     if not several:
         keep.write_text("")
-    for outcome in at_a_time(args, tuple(found)) if several else trials(args, staging):
-        found.append(outcome)
+    for outcome in at_a_time(args, tuple(outcomes)) if several else trials(args, staging):
+        outcomes.append(outcome)
         with keep.open("a", encoding="utf-8") as file:
             file.write(json.dumps(asdict(outcome)) + "\n")
         sign = "ok  " if outcome.ok else "FAIL"
-        told = outcome.problem or outcome.settled
+        message = outcome.problem or outcome.settled
         if not outcome.ok and outcome.history:
-            told += f" [{'; '.join(outcome.history)}]"
+            message += f" [{'; '.join(outcome.history)}]"
         print(
-            f"{sign} {outcome.operation}, {outcome.size} x {outcome.version}, {outcome.point}: {told}",
+            f"{sign} {outcome.operation}, {outcome.size} x {outcome.version}, {outcome.point}: {message}",
             flush=True,
         )
-    print(table(found))
-    print(f"seed {args.seed}, {len(found)} trials in {(time.monotonic() - began) / 60:.1f} min")
-    return 0 if all(o.ok for o in found) else 1
+    print(table(outcomes))
+    print(f"seed {args.seed}, {len(outcomes)} trials in {(time.monotonic() - began) / 60:.1f} min")
+    return 0 if all(o.ok for o in outcomes) else 1
 
 
 def _load_outcomes(file: Path) -> list[Outcome]:

@@ -83,8 +83,8 @@ def at_a_time(args: argparse.Namespace, known: Sequence[Outcome]) -> Iterator[Ou
             while todo and len(running) < args.jobs and time.monotonic() < ends:
                 running.add(pool.submit(_tried, *todo.pop(), args.seed, args.clocks))
             ended, running = wait(running, return_when=FIRST_COMPLETED)
-            for each in ended:
-                yield each.result()
+            for process in ended:
+                yield process.result()
         if todo:
             print(f"the time is over: {len(todo)} points were not tried", flush=True)
 

@@ -73,33 +73,33 @@ class Stage:
         last: Exception | None = None
         for url in self.urls():
             try:
-                found: list[dict[str, Any]] = json.loads(
+                parsed: list[dict[str, Any]] = json.loads(
                     self.etcdctl("member", "list", "-w", "json", urls=[url])
                 )["members"]
             except subprocess.SubprocessError as error:
                 last = error
             else:
-                return found
+                return parsed
         raise AssertionError(f"no member answers: {last}")
 
     def statuses(self) -> list[dict[str, Any]]:
         """Return ``endpoint status`` for every running node."""
-        found: list[dict[str, Any]] = json.loads(self.etcdctl("endpoint", "status", "-w", "json"))
-        return found
+        parsed: list[dict[str, Any]] = json.loads(self.etcdctl("endpoint", "status", "-w", "json"))
+        return parsed
 
     def leader(self) -> str:
         """Return the leader's node name, waiting for any election to finish."""
-        found: list[tuple[int, str]] = []
+        results: list[tuple[int, str]] = []
 
         def preflight() -> bool:
             with contextlib.suppress(subprocess.SubprocessError):
                 for item in self.statuses():
                     if item["Status"]["leader"] == item["Status"]["header"]["member_id"]:
-                        found.append((item["Status"]["raftTerm"], self.node_at(item["Endpoint"])))
-            return bool(found)
+                        results.append((item["Status"]["raftTerm"], self.node_at(item["Endpoint"])))
+            return bool(results)
 
         wait_until(preflight, "a leader")
-        return max(found)[1]
+        return max(results)[1]
 
     def follower(self) -> str:
         """Return the name of the last running node that is not the leader."""
@@ -220,12 +220,12 @@ class Stage:
         """Run a command without faults, and return its exit code and stderr."""
         process = self.console(*args)
         try:
-            _, said = process.communicate(timeout=CONSOLE_TIMEOUT)
+            _, output = process.communicate(timeout=CONSOLE_TIMEOUT)
         except subprocess.TimeoutExpired:
             process.kill()
             process.communicate()
             return -1, "it hangs"
-        return process.returncode, said.strip()
+        return process.returncode, output.strip()
 
     def audit_lines(self) -> list[dict[str, Any]]:
         """Return every complete line of the audit log."""
@@ -237,13 +237,13 @@ class Stage:
 
     def last_words(self) -> list[str]:
         """Return the state of each node, plus the last log lines of nodes that are not running."""
-        found = []
+        items = []
         for node in self.provider.nodes():
-            found.append(f"{node.name} {node.run_state} {node.detail}")
+            items.append(f"{node.name} {node.run_state} {node.detail}")
             if node.run_state is not RunState.RUNNING and isinstance(self.provider, HasLogs):
                 with contextlib.suppress(ProviderError):
-                    found += self.provider.log_tail(node.name, 6)
-        return found
+                    items += self.provider.log_tail(node.name, 6)
+        return items
 
     def await_line(self, process: subprocess.Popen[str], phase: str, step: int, skip: int = 0) -> bool:
         """Wait for an audit log line (steps start at 1). Return False if the console exits first."""

@@ -164,8 +164,8 @@ def _disturb(stage: Stage, argv: list[str], point: Point, outcome: Outcome) -> N
     console = stage.console(*argv, stage.profile, "--yes")
     try:
         if point.fault is Fault.NONE:
-            said = console.communicate(timeout=280)[1].strip()
-            outcome.problem = said if console.returncode else ""
+            output = console.communicate(timeout=280)[1].strip()
+            outcome.problem = output if console.returncode else ""
             outcome.durations = [x["duration"] for x in stage.audit_lines() if x["phase"] == "end"]
         elif stage.await_line(console, point.phase, point.step):
             time.sleep(point.delay)
@@ -227,12 +227,12 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
             "mended",
             FAULT_DURATION + 25,
         )
-    said, nothing, code = "", False, 0
+    message, nothing, code = "", False, 0
 
     def run(*words: str) -> tuple[int, str]:
-        code, told = stage.run(*words, stage.profile, "--yes")
-        outcome.history.append(f"{words[0]}: {code} {told}".strip())
-        return code, told
+        code, output = stage.run(*words, stage.profile, "--yes")
+        outcome.history.append(f"{words[0]}: {code} {output}".strip())
+        return code, output
 
     for _ in range(ROUNDS):
         left = _unfinished(stage)
@@ -241,15 +241,15 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
             outcome.settled = outcome.settled or ("done" if ended else "not begun")
             return
         how = random.choice(("resume", "undo"))
-        code, said = run(how, left[0]["id"])
+        code, message = run(how, left[0]["id"])
         if code == -1:
             outcome.problem = f"{how} hangs"
             return
-        nothing = nothing or (code == 2 and any(words in said for words in NOTHING))
+        nothing = nothing or (code == 2 and any(words in message for words in NOTHING))
         if code == 2 or (code == 3 and how == "undo"):
             # Try the other command. Undo is also refused without an override once the new cluster is serving.
             how = "undo" if how == "resume" else "resume"
-            code, said = run(how, left[0]["id"])
+            code, message = run(how, left[0]["id"])
         if code == 0:
             outcome.settled = {"resume": "finished", "undo": "undone"}[how]
         elif code in (1, 3):
@@ -261,7 +261,7 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
         # Nothing was changed and resume is permanently refused, as for a recovery whose quorum has returned.
         outcome.settled = "undone"
     elif _unfinished(stage):
-        outcome.problem = f"still unfinished after {ROUNDS} launches: {said}"
+        outcome.problem = f"still unfinished after {ROUNDS} launches: {message}"
 
 
 def _unfinished(stage: Stage) -> list[dict[str, Any]]:
@@ -273,21 +273,21 @@ def _unfinished(stage: Stage) -> list[dict[str, Any]]:
 def _revive(stage: Stage, operation: Operation, outcome: Outcome) -> None:
     """Restart the nodes that the fault or the operation stopped, before the result is checked."""
     if operation.again and outcome.settled in ("undone", "not begun"):
-        code, said = stage.run(*operation.argv(stage), stage.profile, "--yes")
-        outcome.history.append(f"again: {code} {said}".strip())
+        code, output = stage.run(*operation.argv(stage), stage.profile, "--yes")
+        outcome.history.append(f"again: {code} {output}".strip())
     back = operation.shrinks_to_one and outcome.settled in ("undone", "not begun")
     hurt = outcome.point.fault not in (Fault.NONE, Fault.CONSOLE)
     if operation.shrinks_to_one and hurt and not back:
         # The surviving node may have been killed during the last step.
-        code, said = stage.run("start", str(stage.notes["survivor"]), stage.profile, "--yes")
-        outcome.history.append(f"start: {code} {said}".strip())
+        code, output = stage.run("start", str(stage.notes["survivor"]), stage.profile, "--yes")
+        outcome.history.append(f"start: {code} {output}".strip())
     if (old := stage.notes.get("set back")) and any(node.name == old for node in stage.provider.nodes()):
         # The console refuses to start a node with rolled-back data, and suggests replacing it.
-        code, said = stage.run("replace-member", str(old), stage.profile, "--yes")
-        outcome.history.append(f"replace: {code} {said}".strip())
+        code, output = stage.run("replace-member", str(old), stage.profile, "--yes")
+        outcome.history.append(f"replace: {code} {output}".strip())
     if operation.stops or back or (hurt and not operation.shrinks_to_one):
-        code, said = stage.run("start-all", stage.profile, "--yes")
-        outcome.history.append(f"start-all: {code} {said}".strip())
+        code, output = stage.run("start-all", stage.profile, "--yes")
+        outcome.history.append(f"start-all: {code} {output}".strip())
 
 
 @contextlib.contextmanager

@@ -107,8 +107,8 @@ class Cli:
 
     def rows(self) -> list[dict[str, Any]]:
         """Return the rows of ``etcdtui status demo``."""
-        found: list[dict[str, Any]] = json.loads(self.here("status", "demo", "-o", "json").stdout)
-        return found
+        parsed: list[dict[str, Any]] = json.loads(self.here("status", "demo", "-o", "json").stdout)
+        return parsed
 
     def json(self, *args: str, **env: str) -> Any:
         return json.loads(self(*args, **env).stdout)

@@ -16,8 +16,8 @@ def states(cli: Cli) -> dict[str, str]:
 def leader(cli: Cli) -> str:
     """Return the leader's name, waiting for any election to finish."""
     for _ in range(30):
-        if found := [name for name, state in states(cli).items() if state == "leader"]:
-            return found[0]
+        if names := [name for name, state in states(cli).items() if state == "leader"]:
+            return names[0]
     raise AssertionError("no leader")
 
 

@@ -123,8 +123,8 @@ def test_every_outcome_prints_one_json_object_with_string_ids(demo: Cli) -> None
     def object_of(code: int, *args: str) -> dict[str, Any]:
         done = demo(*args, "-w", "json")
         assert done.returncode == code, done.stderr
-        found: dict[str, Any] = json.loads(done.stdout)
-        return found
+        parsed: dict[str, Any] = json.loads(done.stdout)
+        return parsed
 
     member = demo.rows()[0]["id"]
     for args in (
@@ -135,8 +135,8 @@ def test_every_outcome_prints_one_json_object_with_string_ids(demo: Cli) -> None
         ("disarm-alarm", "demo", "-y"),
         ("free-space", "demo", "-y"),
     ):
-        found = object_of(0, *args)
-        assert (found["outcome"], found["cluster"], found["plan"]) == ("unchanged", "demo", None)
+        parsed = object_of(0, *args)
+        assert (parsed["outcome"], parsed["cluster"], parsed["plan"]) == ("unchanged", "demo", None)
     dry = object_of(0, "restart", "n1", "demo", "--dry-run")
     assert (dry["outcome"], dry["refused"], dry["plan"]["member_ids"]) == ("planned", False, [member])
     assert dry["plan"]["steps"][0]["verify"]["args"]["member"] == member
@@ -148,7 +148,7 @@ def test_every_outcome_prints_one_json_object_with_string_ids(demo: Cli) -> None
     assert object_of(2, "restart", "n9", "demo", "-y")["outcome"] == "invalid"
     assert object_of(2, "restart")["action"] == "restart"
     assert json.loads(demo("restart", "-w=json").stdout)["outcome"] == "invalid"
-    assert {*saved} - {"file"} == {*dry} - {"verdicts", "refused"} == {*done} == {*found}
+    assert {*saved} - {"file"} == {*dry} - {"verdicts", "refused"} == {*done} == {*parsed}
 
 
 def test_write_with_a_lost_response_exits_with_4(
@@ -207,10 +207,10 @@ def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> No
     assert (code, err) == (0, ""), err
     assert out.startswith("recorded: ")
     assert (demo.root / "state/etcdtui/history/demo.sqlite").stat().st_size > 0
-    told = demo("report", "demo").stdout
-    found = told.partition("## Findings")[2].partition("## Timeline")
-    assert " | warning | members | n2 is down: " in found[0]
-    assert " | critical | n2 down: " in found[2]
+    output = demo("report", "demo").stdout
+    section = output.partition("## Findings")[2].partition("## Timeline")
+    assert " | warning | members | n2 is down: " in section[0]
+    assert " | critical | n2 down: " in section[2]
     assert demo.json("report", "demo", "--since", "1h", "-o", "json")["events"]
     (demo.root / "state/etcdtui/history/demo.sqlite").write_text("damaged" * 1000)
     assert "file is not a database" in one_line(demo("record", "demo"))

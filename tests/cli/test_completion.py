@@ -39,7 +39,7 @@ def home(cli: Cli, tmp_path: Path) -> Cli:
 
 
 def candidates(cli: Cli, line: str) -> list[str]:
-    return [found.split("\t")[0] for found in cli.process("--complete", *line.split(" ")).stdout.splitlines()]
+    return [item.split("\t")[0] for item in cli.process("--complete", *line.split(" ")).stdout.splitlines()]
 
 
 def test_completion_candidates_depend_on_the_position(home: Cli) -> None:

@@ -23,30 +23,30 @@ profiles:
 def rendered(cli: Cli, name: str) -> dict[str, Any]:
     done = cli("render", "cronjob", name)
     assert done.returncode == 0, done.stderr
-    return {each["kind"]: each for each in yaml.safe_load_all(done.stdout)}
+    return {resource["kind"]: resource for resource in yaml.safe_load_all(done.stdout)}
 
 
 def test_job_has_no_kubernetes_permissions(cli: Cli) -> None:
     cli.config(PROD.format(endpoint="https://etcd:2379", to="s3://bucket/prod"))
-    found = rendered(cli, "prod")
+    output = rendered(cli, "prod")
     # No Role, no token.
-    assert sorted(found) == ["ConfigMap", "CronJob", "ServiceAccount"]
-    job = found["CronJob"]["spec"]
+    assert sorted(output) == ["ConfigMap", "CronJob", "ServiceAccount"]
+    job = output["CronJob"]["spec"]
     pod = job["jobTemplate"]["spec"]["template"]["spec"]
     assert (job["schedule"], job["concurrencyPolicy"]) == ("0 */6 * * *", "Forbid")
     assert pod["automountServiceAccountToken"] is False and pod["securityContext"]["runAsNonRoot"]
     (container,) = pod["containers"]
-    volumes = [each["name"] for each in pod["volumes"]]
+    volumes = [volume["name"] for volume in pod["volumes"]]
     assert len(set(volumes)) == len(volumes)
-    assert {each["name"] for each in container["volumeMounts"]} == set(volumes)
+    assert {volume["name"] for volume in container["volumeMounts"]} == set(volumes)
 
 
 def test_job_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
     demo.config(PROD.format(endpoint=demo.rows()[0]["endpoint"], to="s3://bucket/prod"))
-    found = rendered(demo, "prod")
-    (container,) = found["CronJob"]["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
+    output = rendered(demo, "prod")
+    (container,) = output["CronJob"]["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
     settings = tmp_path / "settings.yaml"
-    text = found["ConfigMap"]["data"]["config.yaml"].replace("s3://bucket/prod", str(tmp_path / "kept"))
+    text = output["ConfigMap"]["data"]["config.yaml"].replace("s3://bucket/prod", str(tmp_path / "kept"))
     settings.write_text(text)
     settings.chmod(0o600)
     args = [str(settings) if word.endswith("config.yaml") else word for word in container["args"]]

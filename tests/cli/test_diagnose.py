@@ -42,10 +42,10 @@ def test_certificates_that_expire_soon_are_reported(cli: Cli, tmp_path: Path) ->
     with running(tmp_path / "c", tls=pki) as cluster:
         cluster.wait_healthy()
         files = ("--cacert", str(pki.ca), "--cert", str(pki.client_cert), "--key", str(pki.client_key))
-        code, found = diagnosed(cli, *urls(cluster), *files)
+        code, results = diagnosed(cli, *urls(cluster), *files)
     assert code == WARNINGS
-    assert {each["check"] for each in found} == {"certificates"}
-    told = [each["message"] for each in found]
+    assert {finding["check"] for finding in results} == {"certificates"}
+    told = [finding["message"] for finding in results]
     assert sorted(told) == [
         "the server certificate of n1, n2, n3 expires in 2d23h",
         f"your CA certificate ({pki.ca}) expires in 2d23h",
@@ -65,11 +65,13 @@ def test_expiring_peer_certificate_is_reported(cli: Cli, tmp_path: Path) -> None
     try:
         cluster.start()
         cluster.wait_healthy()
-        _, found = diagnosed(cli, *urls(cluster))
+        _, results = diagnosed(cli, *urls(cluster))
     finally:
         cluster.close()
     place = f"presented at {member.peer_url.replace('http', 'https')}"
-    assert [each["message"] for each in found] == [f"the peer certificate of n1 ({place}) expires in 2d23h"]
+    assert [finding["message"] for finding in results] == [
+        f"the peer certificate of n1 ({place}) expires in 2d23h"
+    ]
 
 
 @pytest.mark.parametrize("text", ["-1s", "soon"])

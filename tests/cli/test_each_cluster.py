@@ -23,13 +23,13 @@ NOWHERE = "{kind: endpoints, endpoints: ['127.0.0.1:9']}"
 def two(cli: Cli, tmp_path: Path) -> Iterator[dict[str, EtcdCluster]]:
     """Two clusters in the group "eu", and an unreachable profile outside the group."""
     with running(tmp_path / "a", 1) as first, running(tmp_path / "b", 1) as second:
-        found = {"eu-1": first, "eu-2": second}
+        result = {"eu-1": first, "eu-2": second}
         profiles = ", ".join(
-            f"{name}: {{kind: endpoints, endpoints: ['{each.urls[0]}'], groups: [eu]}}"
-            for name, each in found.items()
+            f"{name}: {{kind: endpoints, endpoints: ['{item.urls[0]}'], groups: [eu]}}"
+            for name, item in result.items()
         )
         cli.config(f"profiles: {{{profiles}, gone: {NOWHERE}}}")
-        yield found
+        yield result
 
 
 def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluster], tmp_path: Path) -> None:
@@ -39,9 +39,9 @@ def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluste
         assert sorted(line.partition(":")[0] for line in done.stdout.splitlines()) == list(two)
     assert len(list((tmp_path / "s").glob("*.db"))) == 2
     done = cli("snapshot", "save", "--all", "-o", "json")
-    found = {each["name"]: each for each in json.loads(done.stdout)}
-    assert {name: each["exit_code"] for name, each in found.items()} == {"eu-1": 0, "eu-2": 0, "gone": 1}
-    assert Path(found["eu-1"]["file"]).is_file()
+    by_name = {entry["name"]: entry for entry in json.loads(done.stdout)}
+    assert {name: entry["exit_code"] for name, entry in by_name.items()} == {"eu-1": 0, "eu-2": 0, "gone": 1}
+    assert Path(by_name["eu-1"]["file"]).is_file()
     assert done.returncode == 1
     assert one_line(done).startswith("1 of 3 clusters: gone: no voter answers")
     refused = cli("snapshot", "save", "eu", "--file", "x.db")
@@ -53,7 +53,7 @@ def test_health_and_diagnose_run_on_every_cluster(cli: Cli) -> None:
     done = cli("health", "eu-*", "--parallel", "1")
     assert (done.returncode, sorted(done.stdout.splitlines())) == (0, ["eu-1: healthy", "eu-2: healthy"])
     done = cli("health", "--all", "-o", "json")
-    assert [each["healthy"] for each in json.loads(done.stdout)] == [True, True, False]
+    assert [entry["healthy"] for entry in json.loads(done.stdout)] == [True, True, False]
     assert done.returncode == 5
     done = cli("diagnose", "--all", "--watch", "0.1s")
     assert done.returncode == 5
@@ -102,8 +102,8 @@ def test_one_record_process_covers_all_clusters(cli: Cli) -> None:
 def test_defrag_runs_on_every_cluster(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "a", 3) as first, running(tmp_path / "b", 3) as second:
         profiles = ", ".join(
-            f"{name}: {{kind: endpoints, endpoints: {json.dumps(each.urls)}}}"
-            for name, each in (("one", first), ("two", second))
+            f"{name}: {{kind: endpoints, endpoints: {json.dumps(pair.urls)}}}"
+            for name, pair in (("one", first), ("two", second))
         )
         cli.config(f"profiles: {{{profiles}}}")
         done = cli("defrag", "--all", "--yes")
@@ -115,4 +115,4 @@ def test_defrag_runs_on_every_cluster(cli: Cli, tmp_path: Path) -> None:
         assert (done.returncode, done.stdout.count(": would defragment ")) == (0, 2)
         done = cli("defrag", "--all", *small, "--yes", "-o", "json")
         assert done.returncode == 0, done.stdout
-        assert [each["outcome"] for each in json.loads(done.stdout)] == ["done", "done"]
+        assert [pair["outcome"] for pair in json.loads(done.stdout)] == ["done", "done"]

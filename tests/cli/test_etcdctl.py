@@ -188,9 +188,9 @@ def test_read_commands_match_etcdctl(stocked: EtcdCluster, both: Both, line: str
     if "panic: " in both.errors:
         pytest.skip("etcdctl crashes on what this release answers")
     # Retry, because the database statistics keep changing briefly after the last write.
-    while (found := both.etcdtui(line)) != expected and (now := both.etcdctl(line)) != expected:
+    while (actual := both.etcdtui(line)) != expected and (now := both.etcdctl(line)) != expected:
         expected = now
-    assert found == expected
+    assert actual == expected
     if expected[1]:
         assert both.errors.startswith("Error: ")
 
@@ -297,15 +297,15 @@ def without_revisions(text: str) -> str:
 @pytest.mark.parametrize("line", [line for line in CHANGES.splitlines() if line])
 def test_write_commands_match_etcdctl(cluster: EtcdCluster, both: Both, line: str) -> None:
     line, _, stdin = line.partition(" < ")
-    found, api = [], dial(target(cluster.urls[0]))
+    results, api = [], dial(target(cluster.urls[0]))
     assert isinstance(api, Verbatim)
     for run in (both.etcdctl, both.etcdtui):
         start_again(api)
         now = api.ask("Range", 5, key=b"a").header.revision
         output, code = run(line.replace("NOW", str(now)), stdin.replace(r"\n", "\n"))
-        found.append((without_revisions(output) if "version" not in line else "", code))
+        results.append((without_revisions(output) if "version" not in line else "", code))
     api.close()
-    assert found[1] == found[0]
+    assert results[1] == results[0]
 
 
 def test_empty_variable_does_not_delete_everything(cluster: EtcdCluster, both: Both, cli: Cli) -> None:
@@ -370,7 +370,7 @@ def test_watch_output_matches_etcdctl(cluster: EtcdCluster, both: Both, cli: Cli
     line = [*shlex.split(f"watch wa {flags}"), f"--rev={revision}", f"--endpoints={cluster.urls[0]}"]
     both.etcdctl("put wa 1")
     both.etcdctl("del wa")
-    found = []
+    items = []
     for command in ([str(etcd_binary(USUAL, "etcdctl"))], [sys.executable, "-m", "etcdtui"]):
         with subprocess.Popen([*command, *line], stdout=subprocess.PIPE, env=cli.environ()) as watching:
             assert watching.stdout is not None
@@ -379,8 +379,8 @@ def test_watch_output_matches_etcdctl(cluster: EtcdCluster, both: Both, cli: Cli
             while b"DELETE" not in text and b'"type":1' not in text:
                 text += watching.stdout.readline()
             watching.terminate()
-            found.append(text)
-    assert found[0] == found[1]
+            items.append(text)
+    assert items[0] == items[1]
 
 
 def test_watch_runs_a_command(both: Both, tmp_path: Path) -> None:

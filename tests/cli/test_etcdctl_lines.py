@@ -112,9 +112,9 @@ def test_random_command_lines_are_parsed_like_etcdctl(cluster: EtcdCluster, both
         expected = both.etcdctl(line, **variables)
         if "panic: " in both.errors:
             continue
-        found = both.etcdtui(f"ctl {line}", **variables)
-        if found != expected:
-            wrong.append(f"{variables} {line}\n  etcdctl: {expected}\n  etcdtui: {found} {both.errors}")
+        output = both.etcdtui(f"ctl {line}", **variables)
+        if output != expected:
+            wrong.append(f"{variables} {line}\n  etcdctl: {expected}\n  etcdtui: {output} {both.errors}")
     assert not wrong, "\n".join(wrong)
 
 
@@ -132,7 +132,7 @@ def flags_of(binary: Path, *words: str) -> set[str]:
     done = subprocess.run(
         [binary, *words], capture_output=True, text=True, env={"ETCDCTL_API": "3"}, check=False
     )
-    return {flag for found in HELP.findall(done.stdout) for flag in found if flag}
+    return {flag for item in HELP.findall(done.stdout) for flag in item if flag}
 
 
 @pytest.mark.parametrize("release", ["3.4", *BUILT])
@@ -243,6 +243,6 @@ def test_invalid_watch_input_is_reported_like_etcdctl(both: Both) -> None:
         ("watch a", "", {"ETCDCTL_WATCH_KEY": "b"}),
     ):
         expected = both.etcdctl(line, stdin, **variables)
-        told = both.errors.splitlines()
+        messages = both.errors.splitlines()
         assert both.etcdtui(f"ctl {line}", stdin, **variables) == expected
-        assert both.errors.splitlines() == told
+        assert both.errors.splitlines() == messages

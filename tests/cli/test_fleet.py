@@ -20,11 +20,11 @@ def test_status_selects_clusters_by_all_group_or_pattern(cli: Cli, tmp_path: Pat
         cli.config(f"profiles: {{shop-1: {profile}, shop-2: {profile}, gone: {NOWHERE}}}")
 
         done = cli("status", "--all", "-o", "json")
-        found = json.loads(done.stdout)
-        assert [each["name"] for each in found] == ["gone", "shop-1", "shop-2"]
-        assert [each["health"] for each in found] == ["unreachable", "healthy", "healthy"]
-        assert "refused" in found[0]["finding"]
-        assert (found[1]["voters"], found[1]["leader"], found[1]["finding"]) == (1, "n1", None)
+        parsed = json.loads(done.stdout)
+        assert [item["name"] for item in parsed] == ["gone", "shop-1", "shop-2"]
+        assert [item["health"] for item in parsed] == ["unreachable", "healthy", "healthy"]
+        assert "refused" in parsed[0]["finding"]
+        assert (parsed[1]["voters"], parsed[1]["leader"], parsed[1]["finding"]) == (1, "n1", None)
         assert (done.returncode, one_line(done)) == (5, "unhealthy: gone (unreachable)")
 
         for word in ("eu", "shop-*"):

@@ -16,8 +16,8 @@ from etcdtui.cli.parser import build_parser
 @pytest.fixture(scope="module")
 def commands() -> dict[str, argparse.ArgumentParser]:
     """Return the parser of every command by name."""
-    (found,) = (a for a in build_parser()._actions if isinstance(a, argparse._SubParsersAction))
-    return dict(found.choices)
+    (subparsers,) = (a for a in build_parser()._actions if isinstance(a, argparse._SubParsersAction))
+    return dict(subparsers.choices)
 
 
 def test_every_command_is_listed_under_a_help_subject(commands: dict[str, argparse.ArgumentParser]) -> None:

@@ -19,13 +19,13 @@ from tests.support.timeouts import scaled_timeout
 
 def _stored(cli: Cli) -> list[list[str]]:
     """Return the step marks of every plan in the store."""
-    found = []
+    items = []
     for file in sorted((cli.root / "state" / "etcdtui" / "plans").glob("*.json")):
         try:
-            found.append([state["mark"] for state in json.loads(file.read_text())["states"]])
+            items.append([state["mark"] for state in json.loads(file.read_text())["states"]])
         except FileNotFoundError:
             continue
-    return found
+    return items
 
 
 def kill_when(cli: Cli, test: Callable[[list[str]], bool], *args: str) -> None:
@@ -62,9 +62,9 @@ def _met(cli: Cli, test: Callable[[list[str]], bool]) -> bool:
 
 
 def only(cli: Cli) -> dict[str, object]:
-    found = json.loads(cli("plans", "demo", "-o", "json").stdout)
-    assert len(found) == 1
-    entry = found[0]
+    plans = json.loads(cli("plans", "demo", "-o", "json").stdout)
+    assert len(plans) == 1
+    entry = plans[0]
     assert isinstance(entry, dict)
     return entry
 

@@ -44,8 +44,8 @@ def test_sudoers_lines_are_printed_only_for_changes(cli: Cli, tmp_path: Path) ->
     file = tmp_path / "ssh_config"
     file.write_text("Host b\n    User pat\n")
     cli.config(f"profiles: {{prod: {{kind: ssh, hosts: [ops@a, b, ops@c, root@d], ssh_config: {file}}}}}\n")
-    said = cli("rights", "prod").stdout.splitlines()
-    assert said[-4:] == [
+    output = cli("rights", "prod").stdout.splitlines()
+    assert output[-4:] == [
         "# on a, c:",
         "ops ALL=(root) NOPASSWD: ALL",
         "# on b:",

@@ -49,12 +49,17 @@ def test_snapshot_without_quorum_needs_allow_stale(demo: Cli, tmp_path: Path) ->
     """Without a quorum the latest write is unknown, so the snapshot must not look like a complete backup."""
     file = tmp_path / "backup.db"
     saved = demo("snapshot", "save", "demo", "--file", str(file), "-o", "json")
-    told = json.loads(saved.stdout)
-    assert (saved.returncode, told["outcome"], told["behind"], told["file"]) == (0, "done", 0, str(file))
+    parsed = json.loads(saved.stdout)
+    assert (saved.returncode, parsed["outcome"], parsed["behind"], parsed["file"]) == (
+        0,
+        "done",
+        0,
+        str(file),
+    )
     first = file.read_bytes()
     etcdctl(attach_demo(demo.demo), "put", "color", "blue")
     rows = demo.rows()
-    assert told["member"] in {row["name"] for row in rows if not row["is_leader"]}
+    assert parsed["member"] in {row["name"] for row in rows if not row["is_leader"]}
     for row in rows[:2]:
         os.kill(row["pid"], signal.SIGKILL)
     refused = demo("snapshot", "save", "demo", "--file", str(file), "-o", "json")

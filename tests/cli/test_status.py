@@ -112,9 +112,9 @@ def test_health_respects_its_timeout(tmp_path: Path, cli: Cli) -> None:
                 process.thaw()
     assert done.returncode == 5
     report = json.loads(done.stdout)
-    assert [each["health"] for each in report] == [False] * 3
+    assert [endpoint["health"] for endpoint in report] == [False] * 3
     # The defaults would be etcdctl's: 2 s to connect and 5 s to read.
-    assert max(each["took"] for each in report) < scaled_timeout(1.9)
+    assert max(endpoint["took"] for endpoint in report) < scaled_timeout(1.9)
 
 
 def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> None:
@@ -126,9 +126,9 @@ def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> No
     assert demo("wait", "demo", "--for", "leader", "-o", "json").returncode == 0
     late = demo.process("wait", "demo", "--deadline", "1s", "-o", "json")
     assert late.returncode == 124
-    told = json.loads(late.stdout)
+    parsed = json.loads(late.stdout)
     # On a busy machine, the deadline can pass before the first poll.
-    assert told["outcome"] == "cancelled" and "not healthy: " in told["message"]
+    assert parsed["outcome"] == "cancelled" and "not healthy: " in parsed["message"]
     with started(demo, "wait", "demo") as process:
         assert process.stderr is not None
         assert "waiting: n1 is down" in process.stderr.readline()

@@ -75,9 +75,9 @@ def test_each_problem_is_reported_at_its_field_or_cell() -> None:
     draft = Draft(
         {"name": "-", "tls": "some", "release.source": "tarball", "release.tarball": "/no/such"}, rows
     )
-    found = {problem.where: problem.text for problem in draft.problems() if problem.hard}
-    assert found["members[0].client_port"] == "expected an integer from 1 to 65535"
-    assert "members[1].host" in found and found["members[2].host"] == "expected a host"
-    assert "members[3].address" in found and "members[2].name" not in found
-    assert found["name"].startswith("expected letters") and found["tls"].startswith("expected one of")
-    assert found["release.tarball"] == "file not found: /no/such" and "release.version" in found
+    errors = {problem.where: problem.text for problem in draft.problems() if problem.hard}
+    assert errors["members[0].client_port"] == "expected an integer from 1 to 65535"
+    assert "members[1].host" in errors and errors["members[2].host"] == "expected a host"
+    assert "members[3].address" in errors and "members[2].name" not in errors
+    assert errors["name"].startswith("expected letters") and errors["tls"].startswith("expected one of")
+    assert errors["release.tarball"] == "file not found: /no/such" and "release.version" in errors

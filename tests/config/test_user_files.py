@@ -39,12 +39,12 @@ def test_devices_directories_and_stalled_pipes_are_refused(
     monkeypatch.setattr(user_files, "PIPE_TIMEOUT", 0.1)
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
-    for path, said in (
+    for path, line in (
         ("/dev/zero", "Not a regular file"),
         (pipe, "Nothing was written"),
         (tmp_path, "directory"),
     ):
-        with pytest.raises(OSError, match=said):
+        with pytest.raises(OSError, match=line):
             read_user_file(path)
     silent = os.open(pipe, os.O_RDWR)
     with pytest.raises(OSError, match="was not closed within"):
@@ -87,4 +87,4 @@ def test_pem_files_with_editor_artifacts_are_read(tmp_path: Path, encoding: str)
         text = file.read_text().replace("\n", "\N{NO-BREAK SPACE}\r\n  ")
         file.write_bytes(f"{text}\r\n# für die Prüfung\r\n{text}".encode(encoding))
     tls = load_tls(*map(str, files))
-    assert [tls.ca, tls.cert, tls.key] == [each * 2 for each in clean]
+    assert [tls.ca, tls.cert, tls.key] == [item * 2 for item in clean]

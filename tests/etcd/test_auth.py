@@ -91,9 +91,9 @@ def test_user_is_ignored_while_authentication_is_off(tmp_path: Path, version: st
         assert etcd.get(b"a", 10) is not None
         lock(open_to_all, version)
         # Authentication is now enabled, so the next request logs in.
-        found = etcd.get(b"a", 10)
-        assert found is not None
-        assert found.value == b"1"
+        entry = etcd.get(b"a", 10)
+        assert entry is not None
+        assert entry.value == b"1"
 
 
 def _restart(cluster: EtcdCluster, proc: Proc, etcd: EtcdWriter) -> None:

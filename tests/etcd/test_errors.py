@@ -91,10 +91,10 @@ def test_each_grpc_error_maps_to_its_class_and_message(
     ],
 )
 def test_lines_of_the_log_are_explained(line: str) -> None:
-    found = explanation(line)
-    assert found is not None
-    assert found.meaning
-    assert found.hint
+    explained = explanation(line)
+    assert explained is not None
+    assert explained.meaning
+    assert explained.hint
 
 
 def test_unknown_log_line_has_no_explanation() -> None:
@@ -144,5 +144,5 @@ def test_removal_is_reported_as_the_exit_reason_despite_a_later_panic() -> None:
     )
     assert exit_reason(lines) == "server error: the member has been permanently removed"
     assert exit_reason(lines[1:]) == "failed to find local ID in cluster members"
-    said = "etcdserver: the member has been permanently removed from the cluster"
-    assert exit_reason([f"2026-12-23 07:31:00.532878 E | {said}"], fatal_only=True) == said
+    message = "etcdserver: the member has been permanently removed from the cluster"
+    assert exit_reason([f"2026-12-23 07:31:00.532878 E | {message}"], fatal_only=True) == message

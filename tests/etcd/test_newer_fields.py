@@ -119,8 +119,13 @@ def test_unknown_alarm_type_is_reported_as_unknown() -> None:
 def test_hash_kv_sends_and_returns_the_revision() -> None:
     answer = HEADER + number(2, 2**32 - 1) + number(3, 5) + number(4, 31)
     with serving(HashKV=answer) as (etcd, server):
-        found = etcd.hash_kv(2, revision=31)
-    assert (found.hash, found.compact_revision, found.revision, found.hash_revision) == (2**32 - 1, 5, 33, 31)
+        key_hash = etcd.hash_kv(2, revision=31)
+    assert (key_hash.hash, key_hash.compact_revision, key_hash.revision, key_hash.hash_revision) == (
+        2**32 - 1,
+        5,
+        33,
+        31,
+    )
     assert server.asked["HashKV"] == number(1, 31)
 
 

@@ -42,24 +42,24 @@ def _both(
 
 def test_status_has_every_field_etcdctl_has(cluster: EtcdCluster, version: str, connect: Connect) -> None:
     for proc in cluster.procs:
-        status, told = _both(cluster, proc, version, connect)
-        assert status.cluster_id == told["header"]["cluster_id"]
-        assert status.member_id == told["header"]["member_id"]
-        assert status.revision == told["header"]["revision"]
-        assert status.version == told["version"]
+        status, reference = _both(cluster, proc, version, connect)
+        assert status.cluster_id == reference["header"]["cluster_id"]
+        assert status.member_id == reference["header"]["member_id"]
+        assert status.revision == reference["header"]["revision"]
+        assert status.version == reference["version"]
         assert status.version.startswith(version)
-        assert status.leader == told["leader"] != 0
-        assert status.raft_term == told["raftTerm"]
-        assert status.raft_index == told["raftIndex"]
-        assert status.raft_applied_index == told["raftAppliedIndex"]
-        assert status.db_size == told["dbSize"]
-        assert status.db_size_in_use == told["dbSizeInUse"]
+        assert status.leader == reference["leader"] != 0
+        assert status.raft_term == reference["raftTerm"]
+        assert status.raft_index == reference["raftIndex"]
+        assert status.raft_applied_index == reference["raftAppliedIndex"]
+        assert status.db_size == reference["dbSize"]
+        assert status.db_size_in_use == reference["dbSizeInUse"]
         assert status.is_learner is False
         assert status.errors == ()
         # Servers before 3.6 do not send these fields.
-        assert status.storage_version == told.get("storageVersion")
-        assert status.db_size_quota == told.get("dbSizeQuota")
-        downgrade = (False, "") if "downgradeInfo" in told else (None, None)
+        assert status.storage_version == reference.get("storageVersion")
+        assert status.db_size_quota == reference.get("dbSizeQuota")
+        downgrade = (False, "") if "downgradeInfo" in reference else (None, None)
         assert (status.downgrade_enabled, status.downgrade_target_version) == downgrade
 
 
@@ -79,9 +79,9 @@ def test_exactly_one_member_leads(cluster: EtcdCluster, connect: Connect) -> Non
 @pytest.mark.parametrize("linearizable", [False, True])
 def test_member_list(cluster: EtcdCluster, version: str, connect: Connect, linearizable: bool) -> None:
     members = connect(cluster.procs[0]).member_list(5, linearizable=linearizable)
-    told = json.loads(cluster.etcdctl("member", "list", "-w", "json", version=version))["members"]
+    reference = json.loads(cluster.etcdctl("member", "list", "-w", "json", version=version))["members"]
     assert {(m.id, m.name, m.peer_urls, m.client_urls, m.is_learner) for m in members} == {
-        (t["ID"], t["name"], tuple(t["peerURLs"]), tuple(t["clientURLs"]), False) for t in told
+        (t["ID"], t["name"], tuple(t["peerURLs"]), tuple(t["clientURLs"]), False) for t in reference
     }
 
 
@@ -91,10 +91,10 @@ def test_get_and_read_range(cluster: EtcdCluster, connect: Connect) -> None:
     etcd.put(b"dir/b", b"2", 20)
     etcd.put(b"dir0", b"not in it", 20)
     etcd.put(b"\xff\xff", b"last", 20)
-    found = etcd.get(b"dir/a", 20)
-    assert found is not None
-    assert (found.key, found.value, found.mod_revision, found.lease) == (b"dir/a", b"1", revision, 0)
-    assert etcd.get(b"dir/a", 5, serializable=True) == found
+    entry = etcd.get(b"dir/a", 20)
+    assert entry is not None
+    assert (entry.key, entry.value, entry.mod_revision, entry.lease) == (b"dir/a", b"1", revision, 0)
+    assert etcd.get(b"dir/a", 5, serializable=True) == entry
     assert etcd.get(b"absent", 20) is None
 
     def names(prefix: bytes) -> list[bytes]:
@@ -118,13 +118,13 @@ def test_watch_reports_changes_until_it_is_closed(cluster: EtcdCluster, connect:
     etcd.put(b"unseen", b"1", 20)
     etcd.put(b"seen/a", b"2", 20)
     etcd.delete(b"seen/a", 20)
-    found: list[KeyEvent] = []
-    while len(found) < 3:
-        found += next(reports).events
-    assert [(e.deleted, e.key.value, e.previous and e.previous.value) for e in found] == [
+    events: list[KeyEvent] = []
+    while len(events) < 3:
+        events += next(reports).events
+    assert [(e.deleted, e.key.value, e.previous and e.previous.value) for e in events] == [
         (False, b"1", None), (False, b"2", b"1"), (True, b"", b"2"),
     ]  # fmt: skip
-    assert found[0].key.mod_revision == revision
+    assert events[0].key.mod_revision == revision
     threading.Timer(0.2, watch.close).start()
     assert list(reports) == []
 

@@ -103,8 +103,8 @@ def test_no_socket_is_created_in_a_replaced_directory() -> None:
 def test_systemd_tmpfiles_keeps_the_directory_of_a_running_console(place: Path, tmp_path: Path) -> None:
     held, other = make_directory(), place / "other"
     other.mkdir()
-    for each in (held, other):
-        (each / "file").touch()
+    for lock in (held, other):
+        (lock / "file").touch()
     rules = tmp_path / "rules.conf"
     rules.write_text(f"e {place} - - - 1us\n")
     subprocess.run(["systemd-tmpfiles", "--clean", str(rules)], check=True, timeout=60)

@@ -42,9 +42,9 @@ def test_leases(cluster: EtcdCluster, connect: Connect) -> None:
     etcd = connect(cluster.procs[1])
     lease = etcd.lease_grant(60, 20)
     etcd.put(b"leased", b"1", 5, lease=lease)
-    found = etcd.get(b"leased", 20)
-    assert found is not None
-    assert found.lease == lease
+    entry = etcd.get(b"leased", 20)
+    assert entry is not None
+    assert entry.lease == lease
     assert etcd.put_if(b"leased too", b"1", 0, 5, lease=lease)
     assert etcd.lease_keep_alive(lease, 5) == 60
     etcd.lease_revoke(lease, 5)

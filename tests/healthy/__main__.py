@@ -131,8 +131,8 @@ def main() -> int:
                 done = Cli(root)("diagnose", *target)
                 rate = (writer.count - before) / (time.monotonic() - began)
         count, wrong = count + 1, wrong + bool(done.returncode)
-        told = "ok" if done.returncode == 0 else f"{done.stdout}{done.stderr}".strip()
-        print(f"{name:<40} {rate:>6.0f} writes/s  {told}", flush=True)
+        output = "ok" if done.returncode == 0 else f"{done.stdout}{done.stderr}".strip()
+        print(f"{name:<40} {rate:>6.0f} writes/s  {output}", flush=True)
     print(f"{count} clusters, {wrong} with findings")
     return int(bool(wrong))
 

@@ -170,9 +170,9 @@ def test_invalid_plan_error_names_the_key(plan: Bootstrap, said: str) -> None:
     ],
 )
 def test_recommendations_do_not_block_the_bootstrap(plan: Bootstrap, advice: str) -> None:
-    found = problems(plan)
-    assert first(found) is None
-    assert any(advice in problem.text for problem in found)
+    errors = problems(plan)
+    assert first(errors) is None
+    assert any(advice in problem.text for problem in errors)
 
 
 def test_version_is_taken_from_the_image_tag() -> None:
@@ -205,12 +205,12 @@ def test_settings_before_and_after_bootstrap() -> None:
 
 def test_hostname_address_listens_on_all_interfaces() -> None:
     plan = line(0, address="etcd-1.example.net")
-    found = etcd_config.host_settings(plan, plan.members[0], "prod", bootstrapped=False)
-    assert found["listen-peer-urls"] == "http://0.0.0.0:2380"
-    assert found["advertise-client-urls"] == "http://etcd-1.example.net:2379"
+    settings = etcd_config.host_settings(plan, plan.members[0], "prod", bootstrapped=False)
+    assert settings["listen-peer-urls"] == "http://0.0.0.0:2380"
+    assert settings["advertise-client-urls"] == "http://etcd-1.example.net:2379"
     six = line(0, address="fd00::1")
-    found = etcd_config.host_settings(six, six.members[0], "prod", bootstrapped=False)
-    assert found["listen-client-urls"] == "http://[fd00::1]:2379,http://127.0.0.1:2379"
+    settings = etcd_config.host_settings(six, six.members[0], "prod", bootstrapped=False)
+    assert settings["listen-client-urls"] == "http://[fd00::1]:2379,http://127.0.0.1:2379"
 
 
 def test_cluster_token_depends_on_the_member_table() -> None:

@@ -58,15 +58,15 @@ def of(snap: ClusterState, name: str) -> list[Finding]:
 
 
 def one(snap: ClusterState, name: str) -> tuple[Severity, str]:
-    found = of(snap, name)
-    assert len(found) == 1, found
-    return found[0].severity, found[0].message
+    finding = of(snap, name)
+    assert len(finding) == 1, finding
+    return finding[0].severity, finding[0].message
 
 
 def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
-    found = findings(snapshot())
-    assert {f.severity for f in found} == {Severity.OK}
-    assert [f.check for f in found] == [
+    results = findings(snapshot())
+    assert {f.severity for f in results} == {Severity.OK}
+    assert [f.check for f in results] == [
         "leader agreement", "quorum", "members", "cluster ID", "number of voters", "learners", "alarms",
         "errors", "version skew", "index lag", "database size",
     ]  # fmt: skip
@@ -90,15 +90,15 @@ def test_healthy_cluster_has_an_ok_line_for_every_check() -> None:
 def test_disagreement_about_the_leader_is_reported(
     changes: dict[int, dict[str, Any]], severity: Severity, words: str
 ) -> None:
-    found = one(snapshot(changes=changes), "leader agreement")
-    assert found[0] is severity
-    assert words in found[1]
+    finding = one(snapshot(changes=changes), "leader agreement")
+    assert finding[0] is severity
+    assert words in finding[1]
 
 
 def test_cluster_without_responding_voters_is_reported() -> None:
-    found = findings(snapshot(down=(1, 2, 3)))
+    results = findings(snapshot(down=(1, 2, 3)))
     assert "no voter is responding" in one(snapshot(down=(1, 2, 3)), "leader agreement")[1]
-    assert not [f for f in found if f.severity is Severity.OK and f.check in ("index lag", "database size")]
+    assert not [f for f in results if f.severity is Severity.OK and f.check in ("index lag", "database size")]
 
 
 @pytest.mark.parametrize(
@@ -118,8 +118,8 @@ def test_quorum_severity_follows_failure_tolerance(
 
 
 def test_quorum_warning_explains_the_next_failure() -> None:
-    (found,) = of(snapshot(down=(3,)), "quorum")
-    assert cause_of(found) == "If one more voter fails, etcd rejects all writes."
+    (finding,) = of(snapshot(down=(3,)), "quorum")
+    assert cause_of(finding) == "If one more voter fails, etcd rejects all writes."
 
 
 def test_quorum_is_a_warning_without_a_member_list() -> None:
@@ -134,12 +134,12 @@ def test_even_number_of_voters_is_a_warning() -> None:
 
 
 def test_down_and_unstarted_members_are_reported() -> None:
-    found = of(snapshot(down=(2,), also=[Member(255, "", ("http://h9:2380",))]), "members")
-    assert [f.severity for f in found] == [Severity.WARNING] * 2
-    assert "n2 is down: refused" in {f.message for f in found}
+    finding = of(snapshot(down=(2,), also=[Member(255, "", ("http://h9:2380",))]), "members")
+    assert [f.severity for f in finding] == [Severity.WARNING] * 2
+    assert "n2 is down: refused" in {f.message for f in finding}
     assert any(
         "member ff (http://h9:2380) was added but never started, and it counts for quorum" in f.message
-        for f in found
+        for f in finding
     )
 
 
@@ -150,7 +150,7 @@ def test_member_waiting_for_peers_is_not_reported_as_frozen() -> None:
     )
     waits, *stopped = of(silent, "members")
     assert (waits.message, waits.follows) == ("n1 is running and waits for its peers", "members")
-    assert [each.remedy for each in stopped] == ["start-node"] * 2
+    assert [finding.remedy for finding in stopped] == ["start-node"] * 2
 
 
 def test_member_with_missing_files_is_offered_replacement() -> None:
@@ -158,8 +158,8 @@ def test_member_with_missing_files_is_offered_replacement() -> None:
     gone = build.snapshot(
         [build.up(1), build.up(2), build.down()], nodes=[build.node(3, RunState.FAILED, detail=why)]
     )
-    (found,) = of(gone, "lost data")
-    assert (found.severity, found.remedy) == (Severity.CRITICAL, "replace-member")
+    (finding,) = of(gone, "lost data")
+    assert (finding.severity, finding.remedy) == (Severity.CRITICAL, "replace-member")
 
 
 def test_unresponsive_learner_is_reported() -> None:
@@ -177,8 +177,10 @@ def test_learner_finding_shows_whether_it_is_in_sync(index: int, words: str) -> 
     base = snapshot(changes={3: {"is_learner": True, "raft_index": index}})
     members = tuple(dataclasses.replace(m, is_learner=m.id == 3) for m in base.members)
     readings = {row.endpoint: row.reading for row in base.rows}
-    found = one(dataclasses.replace(base, members=members, rows=join_rows(members, (), readings)), "learners")
-    assert words in found[1]
+    finding = one(
+        dataclasses.replace(base, members=members, rows=join_rows(members, (), readings)), "learners"
+    )
+    assert words in finding[1]
 
 
 def test_node_without_a_member_is_reported() -> None:
@@ -223,9 +225,9 @@ def test_endpoint_of_another_cluster_is_critical() -> None:
     ],
 )
 def test_version_skew_is_reported(others: str, severity: Severity) -> None:
-    found = one(snapshot(changes={3: {"version": others}}), "version skew")
-    assert found[0] is severity
-    assert f"{others} (n3)" in found[1]
+    finding = one(snapshot(changes={3: {"version": others}}), "version skew")
+    assert finding[0] is severity
+    assert f"{others} (n3)" in finding[1]
 
 
 @pytest.mark.parametrize(
@@ -239,9 +241,9 @@ def test_version_skew_is_reported(others: str, severity: Severity) -> None:
     ],
 )
 def test_raft_index_lag_is_reported(change: dict[str, Any], severity: Severity, words: str) -> None:
-    found = of(snapshot(changes={2: change}), "index lag")
-    assert found[0].severity is severity
-    assert words in found[0].message
+    finding = of(snapshot(changes={2: change}), "index lag")
+    assert finding[0].severity is severity
+    assert words in finding[0].message
 
 
 @pytest.mark.parametrize(
@@ -265,8 +267,8 @@ def test_database_near_its_quota_is_reported(percent: int, quota: int | None, se
 )
 def test_fragmented_database_is_offered_defrag(used: int | None, size: int, worth_it: bool) -> None:
     change = {"db_size": size * MIB, "db_size_in_use": None if used is None else used * MIB}
-    found = of(snapshot(changes={2: change}), "fragmentation")
-    assert [(f.severity, f.remedy) for f in found] == ([(Severity.WARNING, "defrag")] if worth_it else [])
+    finding = of(snapshot(changes={2: change}), "fragmentation")
+    assert [(f.severity, f.remedy) for f in finding] == ([(Severity.WARNING, "defrag")] if worth_it else [])
 
 
 def test_errors_from_members_are_sanitized() -> None:

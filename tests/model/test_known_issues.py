@@ -56,8 +56,8 @@ def test_all_known_issues_of_a_version_are_shown() -> None:
     assert version
     expected = known_issues(version)
     assert len(expected) > 10 and known_defect(version) == expected[0]
-    found = [f for f in findings(running("3.5.5", "3.5.5", "3.6.17")) if f.check == "known issues"]
-    (finding,) = found
+    issues = [f for f in findings(running("3.5.5", "3.5.5", "3.6.17")) if f.check == "known issues"]
+    (finding,) = issues
     assert (
         finding.message == f"etcd 3.5.5 (n1, n2) has {len(expected)} known issues: upgrade to 3.6.17 or newer"
     )

@@ -13,9 +13,9 @@ def test_inlined_fields_are_moved_up_as_in_json() -> None:
     volume = text(1, b"data") + text(2, text(19, text(1, text(1, b"web"))))
     probe = text(1, text(1, text(1, b"true"))) + number(2, 5)
     container = text(1, b"app") + text(10, probe)
-    found = decode(stored(b"v1", b"Pod", metadata(b"web") + text(2, text(1, volume) + text(2, container))))
-    assert found is not None
-    assert found.body["spec"] == {
+    decoded = decode(stored(b"v1", b"Pod", metadata(b"web") + text(2, text(1, volume) + text(2, container))))
+    assert decoded is not None
+    assert decoded.body["spec"] == {
         "volumes": [{"name": "data", "configMap": {"name": "web"}}],
         "containers": [
             {"name": "app", "livenessProbe": {"exec": {"command": ["true"]}, "initialDelaySeconds": 5}}

@@ -101,8 +101,8 @@ def test_messages_lost_while_a_member_was_down_are_not_a_network_problem(up_for:
     lost = Measures(shot.taken_at, seconds=60, lost_messages={f"{second.member_id:x}": 9})
     back = replace(second, reading=replace(second.reading, answering_since=shot.taken_at - up_for))
     seen = replace(shot, rows=(first, back, *others), measures={first.endpoint: lost})
-    told = [finding.message for finding in performance(seen) if finding.check == "network"]
-    assert told == (["n1 cannot reach n2: 9 messages per second are lost"] if found else [])
+    messages = [finding.message for finding in performance(seen) if finding.check == "network"]
+    assert messages == (["n1 cannot reach n2: 9 messages per second are lost"] if found else [])
 
 
 def performing(*measures: Measures, **node: object) -> list[str]:
@@ -135,5 +135,5 @@ def test_member_near_its_memory_limit_is_reported() -> None:
 
 def test_oom_killed_member_is_reported() -> None:
     started = healthy().wall_time - 60
-    (told,) = performing(Measures(0, started=started), restarts=2, last_end="OOMKilled 137")
-    assert told == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in total"
+    (finding,) = performing(Measures(0, started=started), restarts=2, last_end="OOMKilled 137")
+    assert finding == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in total"

@@ -22,23 +22,23 @@ OWN = {"clients", "performance", "rights", "restore"}
 def test_every_check_has_a_rule() -> None:
     sources = [p.read_text(encoding="utf-8") for p in (ROOT / "etcdtui").rglob("*.py")]
     pattern = r'(?:\bFinding|\b_?ok|\b_?warning|\b_?critical)\(\s*"([a-zA-Z ]+)"'
-    found = {name for text in sources for name in re.findall(pattern, text)}
-    assert len(found) > 15
-    assert found - OWN <= {rule.name for rule in RULES}
+    names = {name for text in sources for name in re.findall(pattern, text)}
+    assert len(names) > 15
+    assert names - OWN <= {rule.name for rule in RULES}
 
 
 def test_most_urgent_finding_comes_first() -> None:
-    found = [
+    items = [
         Finding("version skew", Severity.WARNING, ""),
         Finding("fragmentation", Severity.CRITICAL, ""),
         Finding("leader agreement", Severity.OK, ""),
         Finding("alarms", Severity.WARNING, ""),
         Finding("a provider's own", Severity.CRITICAL, ""),
     ]
-    order = [finding.check for finding in ranked(found)]
+    order = [finding.check for finding in ranked(items)]
     assert order == ["fragmentation", "a provider's own", "alarms", "version skew"]
-    assert rule_of(found[0]) is not None
-    assert rule_of(found[-1]) is None
+    assert rule_of(items[0]) is not None
+    assert rule_of(items[-1]) is None
 
 
 def test_documented_table_matches_the_rules() -> None:
@@ -57,5 +57,5 @@ def test_low_disk_space_is_reported(free: int, found: tuple[Severity, str]) -> N
     first, *others = shot.rows
     assert first.node is not None
     node = replace(first.node, disks=((free * 10**6, 20 * 10**9),))
-    told = findings(replace(shot, rows=(replace(first, node=node), *others)))
-    assert [(f.severity, f.message) for f in told if f.check == "disk space"] == [found]
+    results = findings(replace(shot, rows=(replace(first, node=node), *others)))
+    assert [(f.severity, f.message) for f in results if f.check == "disk space"] == [found]

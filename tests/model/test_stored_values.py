@@ -44,12 +44,17 @@ POD = stored(
 
 
 def test_protobuf_pod_is_decoded() -> None:
-    found = decode(POD)
-    assert found is not None
-    assert (found.api_version, found.kind, found.namespace, found.name) == ("v1", "Pod", "default", "web-1-x")
-    assert found.owners == ("ReplicaSet web-1",)
-    assert [write.manager for write in found.writes] == ["kubelet", "kube-scheduler"]
-    assert found.writes[0].time == "1970-01-01T00:33:20Z"
+    decoded = decode(POD)
+    assert decoded is not None
+    assert (decoded.api_version, decoded.kind, decoded.namespace, decoded.name) == (
+        "v1",
+        "Pod",
+        "default",
+        "web-1-x",
+    )
+    assert decoded.owners == ("ReplicaSet web-1",)
+    assert [write.manager for write in decoded.writes] == ["kubelet", "kube-scheduler"]
+    assert decoded.writes[0].time == "1970-01-01T00:33:20Z"
     value = describe(POD)
     assert value.form == "YAML, decoded from protobuf"
     assert yaml.safe_load("\n".join(value.lines)) == {
@@ -83,10 +88,10 @@ def test_custom_resource_is_stored_as_json() -> None:
     spec = {"script": "#!/bin/sh\nexit 0\n", "on": "yes", "n": "1.5", "empty": {}, "list": [[1], {"a": None}]}
     body = {"apiVersion": "x.io/v1", "kind": "Widget", "metadata": {"name": "w", "managedFields": [written]}}
     body["spec"] = spec
-    found = describe(json.dumps(body).encode())
-    assert found.object is not None and found.object.writes[0].manager == "operator"
-    assert "  script: |" in found.lines
-    assert yaml.safe_load("\n".join(found.lines)) == {**body, "metadata": {"name": "w"}}
+    decoded = describe(json.dumps(body).encode())
+    assert decoded.object is not None and decoded.object.writes[0].manager == "operator"
+    assert "  script: |" in decoded.lines
+    assert yaml.safe_load("\n".join(decoded.lines)) == {**body, "metadata": {"name": "w"}}
 
 
 def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:

@@ -89,5 +89,5 @@ def test_member_list_cells_and_json() -> None:
 def test_sorting_by_errors_puts_down_members_first() -> None:
     shot = snapshot([up(1), up(2, errors=("NOSPACE",)), down(3, "refused"), up(4)])
     rows = tuple((row.key, ()) for row in shot.rows)
-    found = sort_rows(shot, tables.Sheet(rows=rows), status_columns(shot), "-errors")
-    assert found.keys == ("3", "2", "1", "4")
+    ordered = sort_rows(shot, tables.Sheet(rows=rows), status_columns(shot), "-errors")
+    assert ordered.keys == ("3", "2", "1", "4")

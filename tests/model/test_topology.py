@@ -37,9 +37,9 @@ def test_endpoints_and_nodes_without_a_member_get_their_own_rows() -> None:
 def test_find_takes_node_member_id_or_endpoint() -> None:
     shot = snapshot([up(1), up(2), up(3)], nodes=[node(2, member_name="n2")])
     for word in ("n2", "2", "0x2", url(2), url(2).removeprefix("http://")):
-        found = shot.find(word)
-        assert found is not None
-        assert found.member_id == 2
+        row = shot.find(word)
+        assert row is not None
+        assert row.member_id == 2
     assert shot.find("nobody") is None
 
 

@@ -39,10 +39,10 @@ def test_flags_are_found_in_scripts_too(minor: tuple[int, int], words: tuple[str
 
 
 def test_unknown_file_keys_are_ignored_and_bad_values_refused() -> None:
-    found = of_file({"name": "n1", "debug": True, "logger": "capnslog"}, "/etc/etcd.yaml")
-    assert refused(found, (3, 5)) == ("logger=capnslog (/etc/etcd.yaml)",)
-    assert ignored(found, (3, 5)) == ("debug (/etc/etcd.yaml)",)
-    assert refused(found, (3, 4)) == ignored(found, (3, 4)) == ()
+    settings = of_file({"name": "n1", "debug": True, "logger": "capnslog"}, "/etc/etcd.yaml")
+    assert refused(settings, (3, 5)) == ("logger=capnslog (/etc/etcd.yaml)",)
+    assert ignored(settings, (3, 5)) == ("debug (/etc/etcd.yaml)",)
+    assert refused(settings, (3, 4)) == ignored(settings, (3, 4)) == ()
 
 
 @pytest.mark.parametrize(
@@ -92,10 +92,10 @@ def test_table_matches_the_flags_of_every_installed_version() -> None:
         release = parse_version(version) or ()
         for name in sorted(names):
             listed = name in helps[version]
-            told = not refused([Setting(name, "1", "", is_flag=True)], release)
-            if told is not listed:
+            accepted = not refused([Setting(name, "1", "", is_flag=True)], release)
+            if accepted is not listed:
                 # Some accepted flags are missing from the help, and some removed flags are still listed.
                 listed = "flag provided but not defined" not in _said(program, f"--{name}=1", "--version")
-            if told is not listed:
+            if accepted is not listed:
                 wrong.append(f"etcd {version} {'knows' if listed else 'does not know'} --{name}")
     assert wrong == []

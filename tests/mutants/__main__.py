@@ -142,7 +142,7 @@ class Mutants:
 
         Return the tests without processes, fastest first.
         """
-        found = []
+        results = []
         for item in items:
             lines: set[tuple[str, int]] = set()
 
@@ -161,19 +161,19 @@ class Mutants:
                 sys.settrace(None)
                 threading.settrace(None)
             if self.passed:
-                found.append((time.process_time() - began, item, lines))
-        found.sort(key=lambda each: each[0])
-        for index, (_, _, lines) in enumerate(found):
+                results.append((time.process_time() - began, item, lines))
+        results.sort(key=lambda each: each[0])
+        for index, (_, _, lines) in enumerate(results):
             for line in lines:
                 self.reached[line].append(index)
-        return [item for _, item, _ in found]
+        return [item for _, item, _ in results]
 
     def _learn(self, fault: Fault, place: int) -> None:
         """Run the test that caught this mutation first for the next mutation in the same function."""
         index = int.from_bytes(self.told[place * 4 : place * 4 + 4]) - 1
         known = self.noticed_by[fault.file, fault.function]
         if index >= 0:
-            known[:] = [index, *(each for each in known if each != index)]
+            known[:] = [index, *(other for other in known if other != index)]
 
     def _fork(self, fault: Fault, functions: dict[tuple[str, str], FunctionType], place: int) -> int:
         """Fork a process that exits with 0 if no test catches the mutation, and return its PID."""
@@ -191,7 +191,7 @@ class Mutants:
             reached = {index for line in fault.lines for index in self.reached[fault.file, line]}
             if not fault.function:
                 reached = set(range(len(self.items)))
-            first = [each for each in self.noticed_by[fault.file, fault.function] if each in reached]
+            first = [test for test in self.noticed_by[fault.file, fault.function] if test in reached]
             for index in [*first, *sorted(reached - set(first))]:
                 self.passed = True
                 runtestprotocol(self.items[index], nextitem=None)
@@ -225,10 +225,10 @@ def _install(fault: Fault, functions: dict[tuple[str, str], FunctionType], modul
     tree = ast.fix_missing_locations(ast.Module([fault.top], []))
     code = compile(tree, fault.file, "exec", flags=ANNOTATIONS, dont_inherit=True)
     if fault.function:
-        for each in _codes(code):
-            function = functions.get((fault.file, each.co_qualname))
-            if function is not None and function.__code__.co_freevars == each.co_freevars:
-                function.__code__ = each
+        for inner in _codes(code):
+            function = functions.get((fault.file, inner.co_qualname))
+            if function is not None and function.__code__.co_freevars == inner.co_freevars:
+                function.__code__ = inner
         return
     there = vars(sys.modules[module])
     changed = dict(there)

@@ -284,11 +284,11 @@ class Cluster(GrowingProvider):
 
     def key(self, name: str) -> KeyValue | None:
         """Return a key unless its lease has expired. Leases do not expire while there is no leader."""
-        found = self.keys.get(name)
-        if found and found.lease and self.leases.get(found.lease, 0) <= self.clock.now and self.world.works:
+        entry = self.keys.get(name)
+        if entry and entry.lease and self.leases.get(entry.lease, 0) <= self.clock.now and self.world.works:
             del self.keys[name]
             return None
-        return found
+        return entry
 
     def write(self, name: str, value: bytes, lease: int = 0) -> None:
         self._revision += 1

@@ -174,7 +174,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
         for name in ("n1", "n2"):
             shutil.rmtree(data(provider, name))
         with contextlib.closing(open_demo(tmp_path / "c")) as again:
-            assert [each.name for each in again.nodes() if each.pid] == ["n3"]
+            assert [node.name for node in again.nodes() if node.pid] == ["n3"]
             assert re.match(r"n1 holds no data, and n3 has some: revision \d+", again.notes[0]), again.notes
             assert again.notes[1].startswith("n2 holds no data")
             with console(again, tmp_path) as session:
@@ -184,7 +184,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
                 # Scaling up reuses the wiped nodes instead of adding new ones.
                 done(do(session, "scale", voters=3))
                 assert {m.name for m in ready(session).members} == {"n1", "n2", "n3"}
-                assert [each.name for each in session.fresh(3).nodes] == ["n1", "n2", "n3"]
+                assert [node.name for node in session.fresh(3).nodes] == ["n1", "n2", "n3"]
                 assert keys(again, "n1") == 3
             again.shutdown(everything=True)
 
@@ -224,7 +224,7 @@ def test_wiped_first_node_of_a_grown_cluster_does_not_bootstrap_again(tmp_path: 
         provider.shutdown(everything=True)
         shutil.rmtree(data(provider, "n1"))
         with contextlib.closing(open_demo(tmp_path / "c")) as again:
-            assert [each.name for each in again.nodes() if each.pid] == ["n2"]
+            assert [node.name for node in again.nodes() if node.pid] == ["n2"]
             assert any(note.startswith("n1 holds no data, and n2 has some") for note in again.notes)
             with pytest.raises(NodeError, match="n1 holds no data, and n2 has some"):
                 again.start_node("n1")

@@ -155,13 +155,13 @@ def test_data_of_a_removed_member_is_ignored() -> None:
 def test_starting_one_node_cannot_elect_a_leader_with_stale_data(
     snapshot: ClusterState, held: dict[str, StoredData], name: str, problem: str
 ) -> None:
-    found = check_votes(Disks(**held), snapshot, StartCheck(name, held[name]))
-    assert bool(found.problem) == bool(problem)
+    check = check_votes(Disks(**held), snapshot, StartCheck(name, held[name]))
+    assert bool(check.problem) == bool(problem)
     if problem:
-        assert found.problem.startswith(
+        assert check.problem.startswith(
             "n2 could elect a leader that lacks acknowledged writes: of the raft log"
         )
-        assert (found.hint, found.overridable) == (problem, True)
+        assert (check.hint, check.overridable) == (problem, True)
 
 
 class Together(OrchestratedProvider):

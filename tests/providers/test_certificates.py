@@ -31,7 +31,7 @@ def member(name, pair=None, trusted=CA.pem, **settings):
 
 
 def problems(*members):
-    return [(found.message, found.is_fatal) for found in shared_problems(inspect(members), time.time())]
+    return [(errors.message, errors.is_fatal) for errors in shared_problems(inspect(members), time.time())]
 
 
 @pytest.mark.parametrize(
@@ -79,8 +79,8 @@ def test_chain_is_followed_through_an_intermediate_whose_expiry_counts():
     for days, expected in ((400, []), (-1, ["an intermediate CA in the peer certificate of n1"])):
         intermediate = Authority("intermediate", days, CA)
         certificate, key = intermediate.issue()
-        found = problems(member("n1", (certificate + intermediate.pem, key)), member("n2"))
-        assert [text.partition(" (")[0] for text, _ in found] == expected
+        errors = problems(member("n1", (certificate + intermediate.pem, key)), member("n2"))
+        assert [text.partition(" (")[0] for text, _ in errors] == expected
 
 
 def test_common_name_must_be_allowed_by_the_other_members():
@@ -90,8 +90,8 @@ def test_common_name_must_be_allowed_by_the_other_members():
 
 def test_own_certificate_is_reported_once_for_all_members():
     client = ClientTls(CA.pem, *CA.issue(days=-1.5), cert_file="old.crt")
-    found = problems(MemberTls("n1", False, client=client), MemberTls("n2", False, client=client))
-    assert found == [("your client certificate (old.crt) expired 1d12h ago", True)]
+    errors = problems(MemberTls("n1", False, client=client), MemberTls("n2", False, client=client))
+    assert errors == [("your client certificate (old.crt) expired 1d12h ago", True)]
 
 
 def test_damaged_certificates_never_raise():

@@ -81,8 +81,8 @@ def test_certificate_problems_in_a_secret_are_reported() -> None:
     files = {"ca.crt": ca.cert, "tls.crt": pair.cert, "tls.key": pair.key}
 
     def said(host: str = "etcd-0.etcd.kv.svc.cluster.local", name: str = "", text: bytes = b"") -> list[str]:
-        found = {**files, name: text}
-        data = {key: base64.b64encode(value).decode() for key, value in found.items() if value}
+        result = {**files, name: text}
+        data = {key: base64.b64encode(value).decode() for key, value in result.items() if value}
         return list(secret_faults("Secret kv/mine", {"data": data}, [host], peer=True))
 
     assert said() == []

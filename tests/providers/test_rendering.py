@@ -61,10 +61,10 @@ def test_etcd_accepts_the_rendered_configuration(
     for member in members:
         if tls is Tls.GENERATED:
             _certificates(store, plan, member)
-        found = etcd_config.host_settings(plan, member, "lab", bootstrapped=False)
+        settings = etcd_config.host_settings(plan, member, "lab", bootstrapped=False)
         file = tmp_path / f"{member.name}.yaml"
-        file.write_text(etcd_config.as_yaml(found))
-        words = etcd_config.as_flags(found) if flags else (f"--config-file={file}",)
+        file.write_text(etcd_config.as_yaml(settings))
+        words = etcd_config.as_flags(settings) if flags else (f"--config-file={file}",)
         with (tmp_path / f"{member.name}.log").open("wb") as log:
             argv = [str(etcd_binary(version)), *words]
             running.append(subprocess.Popen(argv, stdout=log, stderr=log, stdin=subprocess.DEVNULL))
@@ -112,7 +112,7 @@ def _await_healthy(version: str, words: list[str]) -> None:
             env={"ETCDCTL_API": "3"},
         )
         if done.returncode == 0:
-            assert [each["health"] for each in json.loads(done.stdout)] == [True] * 3
+            assert [entry["health"] for entry in json.loads(done.stdout)] == [True] * 3
             return
         assert time.monotonic() < deadline, done.stdout + done.stderr
         time.sleep(0.3)
@@ -168,13 +168,13 @@ def test_render_uses_the_same_namespace_as_bootstrap(tmp_path: Path) -> None:
     first.write_text("current-context: b\ncontexts: [{name: a, context: {namespace: of-a}}]\n")
     second.write_text("current-context: a\ncontexts: [{name: b, context: {namespace: of-b}}, {name: c}]\n")
     environ = {"KUBECONFIG": f"{first}:{tmp_path}/none:{second}"}
-    found = [namespace_of(context, None, environ) for context in ("", "a", "c", "d")]
-    assert found == ["of-b", "of-a", "", ""]
+    namespaces = [namespace_of(context, None, environ) for context in ("", "a", "c", "d")]
+    assert namespaces == ["of-b", "of-a", "", ""]
     profile = load(EXAMPLE).profiles["kube"]
     assert isinstance(profile, KubeProfile)
     plain = replace(profile, namespace="", context="a", kubeconfig=first)
     objects = list(yaml.safe_load_all(render(plain)))
-    assert {each["metadata"]["namespace"] for each in objects} == {"of-a"}
+    assert {resource["metadata"]["namespace"] for resource in objects} == {"of-a"}
     assert "etcd-1.etcd.of-a.svc.cluster.local" in str(objects)
 
 

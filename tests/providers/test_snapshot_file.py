@@ -59,17 +59,17 @@ def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
                 api.compact(compacted, 5, physical=True)
             file = tmp_path / f"{part}.db"
             file.write_bytes(b"".join(api.snapshot(30)))
-            found = SnapshotFile(file)
-            assert found.revision == last
-            assert found.compacted == compacted
+            snapshot_file = SnapshotFile(file)
+            assert snapshot_file.revision == last
+            assert snapshot_file.compacted == compacted
             for revision in {last, *chance.sample(range(max(1, compacted), last + 1), min(last, 20))}:
-                found.at = revision
+                snapshot_file.at = revision
                 for prefix in PREFIXES:
                     start, end = prefix_range(prefix)
                     keys = api.read_range(start, end, 5, revision=revision).keys
-                    assert list(found.keys(prefix)) == list(keys), (revision, prefix)
-                    assert all(found.get(kv.key) == kv for kv in keys)
-            found.close()
+                    assert list(snapshot_file.keys(prefix)) == list(keys), (revision, prefix)
+                    assert all(snapshot_file.get(kv.key) == kv for kv in keys)
+            snapshot_file.close()
             for wanted in PREFIXES:
                 check_other_prefixes(file, wanted, api, chance)
         directory = cluster.procs[0].data_dir

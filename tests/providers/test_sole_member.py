@@ -15,7 +15,7 @@ TOKEN = "lab"
 URLS = tuple((f"http://10.0.0.{number}:2380",) for number in (1, 2, 3))
 PEERS = tuple((member_id(urls, TOKEN), urls) for urls in URLS)
 AS_FOUNDED = StoredData(
-    "/data", cluster_id(each for each, _ in PEERS), PEERS[0][0], 2, 9, 5, members=3, peers=PEERS
+    "/data", cluster_id(peer for peer, _ in PEERS), PEERS[0][0], 2, 9, 5, members=3, peers=PEERS
 )
 REPLACED = replace(AS_FOUNDED, peers=(*PEERS[:2], (0xBAD, URLS[2])))
 MEANS = RecoveryTools("/usr/bin/etcd", "3.6.17", "/usr/bin/etcdutl", copies=9)
@@ -28,10 +28,10 @@ def chosen(held: StoredData, means: RecoveryTools) -> SoleMember:
 
 @pytest.mark.parametrize("means", [MEANS, OLD])
 def test_cluster_with_its_original_members_keeps_its_id(means: RecoveryTools) -> None:
-    found = chosen(AS_FOUNDED, means)
-    assert (found.founds, found.token, found.tool) == (None, TOKEN, "/usr/bin/etcdutl")
-    given = found.flags[found.flags.index("--initial-cluster") + 1]
-    assert sorted(each.split("=")[1] for each in given.split(",")) == [url for (url,) in URLS]
+    result = chosen(AS_FOUNDED, means)
+    assert (result.founds, result.token, result.tool) == (None, TOKEN, "/usr/bin/etcdutl")
+    given = result.flags[result.flags.index("--initial-cluster") + 1]
+    assert sorted(part.split("=")[1] for part in given.split(",")) == [url for (url,) in URLS]
     assert "n1=http://10.0.0.1:2380" in given.split(",")
 
 

@@ -190,14 +190,14 @@ KINDS = {
 
 def fields(value: Any, path: str = "") -> dict[str, str]:
     """Return the type of each value in a JSON document by path; empty if it is always `null`."""
-    found = {path: KINDS.get(type(value).__name__, "")} if path else {}
+    types = {path: KINDS.get(type(value).__name__, "")} if path else {}
     inner = [(f"{path}[]", item) for item in value] if isinstance(value, list) else []
     if isinstance(value, dict) and not path.endswith(".args"):
         inner = [(f"{path}.{key}", item) for key, item in value.items()]
     for name, item in inner:
-        for each, kind in fields(item, name).items():
-            found[each] = found.get(each) or kind
-    return found
+        for item_path, kind in fields(item, name).items():
+            types[item_path] = types.get(item_path) or kind
+    return types
 
 
 def record(checkout: Path, folder: Path, home: Path) -> None:
@@ -243,11 +243,11 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
 
     release.start_cluster()
     try:
-        found = {}
+        result = {}
         for name, words in OUTPUTS.items():
             text = release.cluster(*words, "-o", "json")[1]
-            found[name] = fields(json.loads(text[min(text.index(c) for c in "[{" if c in text) :]))
-        write("json.json", found)
+            result[name] = fields(json.loads(text[min(text.index(c) for c in "[{" if c in text) :]))
+        write("json.json", result)
         for name, words in PLANS.items():
             release.cluster(*words, "--save", str(home / f"{name}.json"))
             write(f"plan-{name}.json", (home / f"{name}.json").read_text())

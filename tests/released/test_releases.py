@@ -56,8 +56,8 @@ LINES = {"ctl": "ctl endpoint status"}
 @pytest.fixture(params=RELEASES, ids=lambda path: path.name)
 def release(request: pytest.FixtureRequest) -> Path:
     """Return the folder with a release's recordings."""
-    found: Path = request.param
-    return found
+    folder: Path = request.param
+    return folder
 
 
 def read(file: Path) -> Any:
@@ -101,7 +101,9 @@ def test_released_commands_and_flags_are_still_accepted(release: Path, parser: P
 
 def test_released_exit_codes_are_unchanged(capsys: pytest.CaptureFixture[str]) -> None:
     """If releases disagree, the latest one applies."""
-    codes = {line: code for each in RELEASES for line, code in read(each / "exit_codes.json").items()}
+    codes = {
+        line: code for recording in RELEASES for line, code in read(recording / "exit_codes.json").items()
+    }
     assert {line: main(line.split()) for line in codes} == codes
 
 
@@ -142,12 +144,12 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     }
     wrong = []
     for name, kinds in outputs(release).items():
-        found, last = today.get(name, outcome), outputs(RELEASES[-1])[name]
+        types, last = today.get(name, outcome), outputs(RELEASES[-1])[name]
         for path, kind in kinds.items():
             # If releases disagree, the latest one applies.
             wanted = last.get(path) or kind
-            if path not in found or (wanted and found[path] not in ("", wanted)):
-                wrong.append(f"{name} {path}: {wanted or 'null'}, now {found.get(path, 'gone')}")
+            if path not in types or (wanted and types[path] not in ("", wanted)):
+                wrong.append(f"{name} {path}: {wanted or 'null'}, now {types.get(path, 'gone')}")
     assert wrong == []
 
 
@@ -182,12 +184,12 @@ def test_released_theme_files_still_load(release: Path) -> None:
 
 
 def test_released_plan_files_are_readable(release: Path) -> None:
-    found = {file.stem: read_file(file) for file in release.glob("plan-*.json")}
-    assert found["plan-stop"].action == "stop-node"
-    assert found["plan-stop"].target
-    assert found["plan-scale"].options == {"voters": 5}
-    assert found["plan-compact"].options.keys() <= {"keep", "revision", "physical"}
-    assert all(len(plan.members or ()) == 3 for plan in found.values())
+    by_name = {file.stem: read_file(file) for file in release.glob("plan-*.json")}
+    assert by_name["plan-stop"].action == "stop-node"
+    assert by_name["plan-stop"].target
+    assert by_name["plan-scale"].options == {"voters": 5}
+    assert by_name["plan-compact"].options.keys() <= {"keep", "revision", "physical"}
+    assert all(len(plan.members or ()) == 3 for plan in by_name.values())
 
 
 def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp_path: Path) -> None:

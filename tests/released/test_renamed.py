@@ -24,12 +24,12 @@ from etcdtui.errors import UsageError
 def test_old_name_works_and_prints_the_new_name(
     old: str, today: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    found = build_parser(old.split()[0]).parse_args(old.split())
-    said = capsys.readouterr().err.splitlines()
-    assert found == build_parser(today.split()[0]).parse_args(today.split())
+    args = build_parser(old.split()[0]).parse_args(old.split())
+    output = capsys.readouterr().err.splitlines()
+    assert args == build_parser(today.split()[0]).parse_args(today.split())
     assert capsys.readouterr().err == ""
     renamed = [(a, b) for a, b in zip(old.split(), today.split(), strict=True) if a != b]
-    assert said == [f"etcdtui: {a.split('=')[0]} is now called {b.split('=')[0]}" for a, b in renamed]
+    assert output == [f"etcdtui: {a.split('=')[0]} is now called {b.split('=')[0]}" for a, b in renamed]
 
 
 def test_old_names_are_hidden(capsys: pytest.CaptureFixture[str]) -> None:
@@ -44,5 +44,5 @@ def test_old_names_are_hidden(capsys: pytest.CaptureFixture[str]) -> None:
 def test_old_flag_name_applies_only_to_its_own_command() -> None:
     with pytest.raises(UsageError, match="unrecognized arguments: --founded"):
         build_parser("status").parse_args(["status", "--founded"])
-    found = build_parser("demo").parse_args(["demo"])
-    assert not found.keep_running
+    args = build_parser("demo").parse_args(["demo"])
+    assert not args.keep_running

@@ -81,10 +81,10 @@ def verdicts(report: HealthReport) -> dict[str, bool | None]:
 def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 3, version) as cluster, console(cluster) as ours:
         report = ours.check()
-        told = etcdctl_health(cluster, version)
+        reference = etcdctl_health(cluster, version)
         assert (
             verdicts(report)
-            == {url: ok for url, (ok, _) in told.items()}
+            == {url: ok for url, (ok, _) in reference.items()}
             == dict.fromkeys(cluster.urls, True)
         )
         assert report.healthy
@@ -94,8 +94,8 @@ def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) ->
         cluster.procs[0].kill()
         cluster.wait_healthy(2)
         report = ours.check()
-        told = etcdctl_health(cluster, version)
-        assert verdicts(report) == {url: ok for url, (ok, _) in told.items()}
+        reference = etcdctl_health(cluster, version)
+        assert verdicts(report) == {url: ok for url, (ok, _) in reference.items()}
         assert sorted(verdicts(report).values(), key=str) == [False, True, True]
         dead = next(e for e in report.endpoints if not e.health)
         assert "connection refused: nothing listens" in dead.error
@@ -106,13 +106,13 @@ def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) ->
         report = ours.check()
         # The endpoints are checked in parallel, so their timeouts do not add up.
         assert time.monotonic() - began < scaled_timeout(12)
-        told = etcdctl_health(cluster, version)
-        assert verdicts(report) == {url: ok for url, (ok, _) in told.items()}
+        reference = etcdctl_health(cluster, version)
+        assert verdicts(report) == {url: ok for url, (ok, _) in reference.items()}
         assert set(verdicts(report).values()) == {False}
         cut_off = next(e for e in report.endpoints if e.endpoint == cluster.urls[2])
         # etcdctl sometimes prefixes the message with "rpc error: code = Unknown desc = ".
         assert cut_off.error == "context deadline exceeded"
-        assert told[cluster.urls[2]][1].endswith(cut_off.error)
+        assert reference[cluster.urls[2]][1].endswith(cut_off.error)
 
 
 def test_alarm_makes_all_endpoints_unhealthy_since_35(tmp_path: Path, version: str) -> None:
@@ -128,14 +128,14 @@ def test_alarm_makes_all_endpoints_unhealthy_since_35(tmp_path: Path, version: s
         before = asked.alarms(20)
         while True:
             report = ours.check()
-            told = etcdctl_health(cluster, version)
+            reference = etcdctl_health(cluster, version)
             if (after := asked.alarms(20)) == before and before:
                 break
             before = after
-        assert verdicts(report) == {url: ok for url, (ok, _) in told.items()}
+        assert verdicts(report) == {url: ok for url, (ok, _) in reference.items()}
         assert set(verdicts(report).values()) == {version == "3.4"}
         for endpoint in report.endpoints:
-            assert endpoint.error == told[endpoint.endpoint][1]
+            assert endpoint.error == reference[endpoint.endpoint][1]
         if version == "3.5":
             assert "Active Alarm(s): NOSPACE " in report.endpoints[0].error
 
@@ -151,11 +151,11 @@ def test_learner_is_not_reported_as_unhealthy(tmp_path: Path, version: str) -> N
             learner = next(e for e in report.endpoints if e.endpoint == proc.client_url)
             assert (learner.health, learner.note, learner.error) == (None, LEARNER_NOTE, "")
             # etcdctl retries the learner a hundred times, for about 3 s, before it reports the error.
-            told = etcdctl_health(cluster, version, "", "--command-timeout=20s")
+            reference = etcdctl_health(cluster, version, "", "--command-timeout=20s")
             # etcdctl reports the learner as unhealthy. The verdicts for all other endpoints match.
-            assert told[proc.client_url][0] is False
-            assert "rpc not supported for learner" in told[proc.client_url][1]
-            assert verdicts(report)[cluster.urls[0]] is told[cluster.urls[0]][0] is True
+            assert reference[proc.client_url][0] is False
+            assert "rpc not supported for learner" in reference[proc.client_url][1]
+            assert verdicts(report)[cluster.urls[0]] is reference[cluster.urls[0]][0] is True
             assert report.healthy
             proc.kill()
             assert verdicts(ours.check())[proc.client_url] is False
@@ -189,15 +189,17 @@ def test_user_without_read_permission_gets_the_same_verdict_as_etcdctl(tmp_path:
         for user, expected in ((Credentials("plain", "p"), True), (Credentials("root", "r"), True)):
             with console(cluster, user) as ours:
                 report = ours.check()
-            told = etcdctl_health(cluster, version, f"{user.user}:{user.password}")
+            reference = etcdctl_health(cluster, version, f"{user.user}:{user.password}")
             assert (
-                verdicts(report) == {url: ok for url, (ok, _) in told.items()} == {cluster.urls[0]: expected}
+                verdicts(report)
+                == {url: ok for url, (ok, _) in reference.items()}
+                == {cluster.urls[0]: expected}
             )
         with console(cluster) as ours:
             report = ours.check()
-        told = etcdctl_health(cluster, version)
-        assert verdicts(report) == {url: ok for url, (ok, _) in told.items()} == {cluster.urls[0]: False}
-        assert report.endpoints[0].error == told[cluster.urls[0]][1] == "etcdserver: user name is empty"
+        reference = etcdctl_health(cluster, version)
+        assert verdicts(report) == {url: ok for url, (ok, _) in reference.items()} == {cluster.urls[0]: False}
+        assert report.endpoints[0].error == reference[cluster.urls[0]][1] == "etcdserver: user name is empty"
 
 
 def test_refused_connection_is_retried_until_the_dial_timeout(tmp_path: Path, version: str) -> None:

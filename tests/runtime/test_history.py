@@ -51,9 +51,9 @@ def test_any_point_in_time_returns_the_state_at_that_time(history: History) -> N
         (22.5, leader_killed()),
         (59.0, healthy()),
     ):
-        found = history.moment(NOW + moment)
-        assert found is not None
-        assert (found.rows, found.members, found.alarms) == (wanted.rows, wanted.members, wanted.alarms)
+        state = history.moment(NOW + moment)
+        assert state is not None
+        assert (state.rows, state.members, state.alarms) == (wanted.rows, wanted.members, wanted.alarms)
     assert history.moment(NOW - 1) is None
     # Only the two changes are stored, plus a periodic snapshot while nothing changes.
     assert count(history) <= 2 + 60 / UNCHANGED_RECORD_INTERVAL + 1
@@ -61,20 +61,20 @@ def test_any_point_in_time_returns_the_state_at_that_time(history: History) -> N
 
 def test_consoles_share_the_history_without_duplicates(history: History) -> None:
     with_others = Written(history.file, pytest.fail)
-    told = Event(NOW, "down", Severity.CRITICAL, "n1 down")
+    event = Event(NOW, "down", Severity.CRITICAL, "n1 down")
 
     def watch(one: History) -> None:
         for second in range(200):
             one.record(at(healthy(), second))
-        one.note(told)
+        one.note(event)
 
     threads = [threading.Thread(target=watch, args=(one,)) for one in (history, with_others)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    history.note(replace(told, wall_time=NOW + 1))
-    assert history.events(NOW + 10) == (told,)
+    history.note(replace(event, wall_time=NOW + 1))
+    assert history.events(NOW + 10) == (event,)
     assert count(history) <= 2 * 200 / UNCHANGED_RECORD_INTERVAL
     assert history.file.stat().st_mode & 0o077 == 0
 
@@ -106,13 +106,13 @@ def test_retention_keeps_recent_records_despite_a_clock_jump(
 
 
 def test_full_disk_stops_recording_but_not_reading(tmp_path: Path) -> None:
-    told: list[str] = []
-    history = Written(tmp_path / "a.sqlite", told.append)
+    messages: list[str] = []
+    history = Written(tmp_path / "a.sqlite", messages.append)
     history._db.execute("PRAGMA max_page_count = 8")
     for second in range(0, 20_000, 11):
         history.record(at(healthy(5), second))
-    assert len(told) == 1
-    assert "a.sqlite: database or disk is full" in told[0]
+    assert len(messages) == 1
+    assert "a.sqlite: database or disk is full" in messages[0]
     assert history.moment(NOW) is not None
 
 

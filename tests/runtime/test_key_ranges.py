@@ -49,10 +49,12 @@ class Memory(KeyReader):
     def read(self, start: bytes, end: bytes = b"", *, limit: int = 1, **options: Any) -> KeyPage:
         assert end and (end == b"\0" or start < end), "no range"
         last = len(self.stored) if end == b"\0" else bisect_left(self.stored, end)
-        found = self.stored[bisect_left(self.stored, start) : last]
-        self.answers.append(len(found))
-        some = () if options.get("count_only") else found[:limit]
-        return KeyPage(tuple(KeyValue(k, b"v", 1, 1, 1, 0) for k in some), len(found), len(found) > limit, 1)
+        entries = self.stored[bisect_left(self.stored, start) : last]
+        self.answers.append(len(entries))
+        some = () if options.get("count_only") else entries[:limit]
+        return KeyPage(
+            tuple(KeyValue(k, b"v", 1, 1, 1, 0) for k in some), len(entries), len(entries) > limit, 1
+        )
 
 
 PARTS = st.sampled_from([b"a", b"b", b"ab", b"\xff", b"0", b"-", b""])
@@ -76,25 +78,27 @@ def test_every_key_is_counted_under_its_prefix(keys: list[bytes], prefix: bytes,
         reader = Memory(keys)
         for _ in range(2):
             # The second pass uses the cached range boundaries.
-            found = list(reader.entries(prefix))
-            assert [(entry.key, entry.keys) for entry in found] == sorted(wanted.items())
+            entries = list(reader.entries(prefix))
+            assert [(entry.key, entry.keys) for entry in entries] == sorted(wanted.items())
             pages = [kv.key for page in reader.pages(prefix) for kv in page.keys]
             assert pages == sorted({key for key in keys if key.startswith(prefix)})
-        beneath = [key for entry in found if entry.is_prefix for key in _leaves(reader, entry.key)]
+        beneath = [key for entry in entries if entry.is_prefix for key in _leaves(reader, entry.key)]
         assert beneath == [key for key in pages if child_of(key, prefix)]
-        if found:
+        if entries:
             first = next(iter(reader.entries(prefix)))
             assert (
                 list(reader.entries(prefix, prefix_end(first.key) if first.is_prefix else first.key + b"\0"))
-                == found[1:]
+                == entries[1:]
             )
-        assert dict(reader.sizes(found)).keys() == wanted.keys()
+        assert dict(reader.sizes(entries)).keys() == wanted.keys()
 
 
 def _leaves(reader: KeyReader, prefix: bytes) -> list[bytes]:
     """Return all keys below a prefix by descending recursively."""
-    found = reader.entries(prefix)
-    return [key for each in found for key in (_leaves(reader, each.key) if each.is_prefix else [each.key])]
+    entries = reader.entries(prefix)
+    return [
+        key for entry in entries for key in (_leaves(reader, entry.key) if entry.is_prefix else [entry.key])
+    ]
 
 
 WORDS = ["api", "cart", "cron", "db", "default", "frontend", "ingress", "jobs", "kube-system", "web"]
@@ -107,7 +111,7 @@ def words(count: int) -> list[bytes]:
               for name in WORDS for stage in ("dev", "prod", "stage")]  # fmt: skip
     weights = [chance.paretovariate(0.8) for _ in places]
     chosen = chance.choices(places, weights, k=count)
-    return [f"{each}{chance.choice(WORDS)}-{chance.getrandbits(40):010x}".encode() for each in chosen]
+    return [f"{item}{chance.choice(WORDS)}-{chance.getrandbits(40):010x}".encode() for item in chosen]
 
 
 KINDS: dict[str, Callable[[], Iterable[bytes]]] = {
@@ -130,8 +134,8 @@ def test_search_reads_two_ranges_at_a_time(kind: str) -> None:
     """Without concurrent writes, each key is visited once and in order, for any key distribution."""
     with patch.object(Memory, "others_write", False), patch.object(runtime_keys, "_MAX_KEYS_ONLY", 1000):
         reader = Memory(kept(kind))
-        found = [entry.key for each in reader.search(b"", b"") for entry in each.entries]
-        assert found == reader.stored
+        keys = [entry.key for page in reader.search(b"", b"") for entry in page.entries]
+        assert keys == reader.stored
 
 
 @pytest.mark.parametrize("kind", KINDS)

@@ -85,14 +85,14 @@ def test_keys_and_prefixes_are_listed_together_in_order(session: Session, api: E
     ]
     for key in written:
         api.put(key, key, 20)
-    found = list(KeyReader(session).entries(b"mixed/"))
-    assert [(entry.key.removeprefix(b"mixed/"), entry.keys) for entry in found] == [
+    entries = list(KeyReader(session).entries(b"mixed/"))
+    assert [(entry.key.removeprefix(b"mixed/"), entry.keys) for entry in entries] == [
         (b"a", 1), (b"a/", 2), (b"a0", 1), (b"b/", 1), (b"c", 1), (b"\xff/", 1), (b"\xff\xff", 1),
     ]  # fmt: skip
-    sizes = dict(KeyReader(session).sizes(found))
+    sizes = dict(KeyReader(session).sizes(entries))
     assert sizes[b"mixed/a/"] == (4 * len(b"mixed/a/1"), True) and sizes[b"mixed/c"] == (14, True)
     assert [entry.key for entry in KeyReader(session).entries(b"mixed/", b"mixed/b")] == [
-        entry.key for entry in found[3:]
+        entry.key for entry in entries[3:]
     ]
 
 
@@ -110,8 +110,8 @@ def test_reader_stays_at_one_revision_until_it_is_compacted(session: Session, ap
 
 
 def test_search_and_space_report_cover_all_keys(session: Session) -> None:
-    found = list(KeyReader(session).search(b"/registry/", b"/object-000123"))
-    assert sum(len(part.entries) for part in found) == 10 and found[-1].searched == KEYS
+    entries = list(KeyReader(session).search(b"/registry/", b"/object-000123"))
+    assert sum(len(part.entries) for part in entries) == 10 and entries[-1].searched == KEYS
     *_, space = KeyReader(session).space(b"/registry/")
     assert space.read.keys == space.total == KEYS
     assert space.by_keys[0][0] == b"/registry/events/" and space.by_bytes[0][1].keys == KEYS // 2

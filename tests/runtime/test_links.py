@@ -92,9 +92,9 @@ def test_poller_recovers_from_broken_links_and_keeps_the_lock_order(
         poller.start()
         try:
             watch.until(all_answer)
-            for each in range(6):
+            for number in range(6):
                 # Break one URL of a member at a time, so that the poller switches to the other URL and back.
-                with gates[each % 3][each // 3].shut():
+                with gates[number % 3][number // 3].shut():
                     drop()
                     broken = time.monotonic()
                     watch.until(all_answer, since=broken)

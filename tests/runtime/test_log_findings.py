@@ -42,10 +42,10 @@ def old(message: str) -> str:
 def test_repeated_log_warnings_in_the_last_hour_become_a_finding(
     lines: list[str], check: str, told: str
 ) -> None:
-    (found,) = complaints("n1", lines, NOW)
-    assert found.check == check
-    assert told in found.message
-    assert found.severity is not Severity.OK
+    (finding,) = complaints("n1", lines, NOW)
+    assert finding.check == check
+    assert told in finding.message
+    assert finding.severity is not Severity.OK
 
 
 def test_old_or_rare_log_warnings_are_ignored() -> None:

@@ -114,8 +114,8 @@ def test_voters_are_counted_even_if_status_is_denied(tmp_path: Path) -> None:
             _, shot = watch.until(
                 lambda s: len(s.voters) == 3 and all(r.state is State.NOT_PERMITTED for r in s.rows)
             )
-            said = "0 of 3 voters healthy, quorum 2, status of 3 unknown"
-            assert quorum_status(shot).sentence() == said
+            message = "0 of 3 voters healthy, quorum 2, status of 3 unknown"
+            assert quorum_status(shot).sentence() == message
 
 
 def test_voters_are_unknown_with_a_wrong_password(tmp_path: Path) -> None:
@@ -151,5 +151,5 @@ def test_election_is_not_reported_as_leader_or_quorum_loss(
             cluster.wait_healthy()
             watch.until(settled(3), since=time.monotonic())
         wait_until(lambda: sum(" leads in term " in e.text for e in session.events()) > 5, "all are told")
-        told = [event.text for event in session.events()]
-        assert not [t for t in told[1:] if "no leader" in t or "lost" in t or "cut off" in t], told
+        messages = [event.text for event in session.events()]
+        assert not [t for t in messages[1:] if "no leader" in t or "lost" in t or "cut off" in t], messages

@@ -153,8 +153,8 @@ def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
 
     poller._apis[url] = cast("EtcdReader", SimpleNamespace(status=handshake))
     spawn(read, "test").join()
-    found = poller._known.readings[url]
-    assert (found.state, found.reason) == (State.UNKNOWN, TOO_BUSY)
+    reading = poller._known.readings[url]
+    assert (reading.state, reading.reason) == (State.UNKNOWN, TOO_BUSY)
 
 
 def test_hanging_request_does_not_delay_other_members(cluster: EtcdCluster) -> None:

@@ -33,7 +33,7 @@ def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
     (port,) = free_ports(1)
     # Prometheus also scrapes itself, which adds a non-member process on the members' machine.
     jobs = {"etcd": targets, "prometheus": [f"127.0.0.1:{port}"]}
-    scraped = [{"job_name": name, "static_configs": [{"targets": each}]} for name, each in jobs.items()]
+    scraped = [{"job_name": name, "static_configs": [{"targets": job}]} for name, job in jobs.items()]
     config = {"global": {"scrape_interval": "1s"}, "scrape_configs": scraped}
     (root / "prometheus.yaml").write_text(json.dumps(config))
     argv = [program, f"--config.file={root / 'prometheus.yaml'}", f"--storage.tsdb.path={root / 'tsdb'}"]
@@ -56,20 +56,20 @@ def test_member_charts_are_loaded_from_prometheus(tmp_path: Path) -> None:
         ):
             shot = ready(session)
             row = shot.rows[1]
-            found: dict[str, list[float | None]] = {}
+            result: dict[str, list[float | None]] = {}
 
             def known() -> bool:
                 try:
                     charts = session.charts(row, time.time(), 60, 30)
                 except ProviderError:
                     return False
-                found.update({key: [v for v in values if v is not None] for key, values in charts.items()})
-                return all(found[key] for key in ("fsync", "db_commit", "proposals", "size", "memory"))
+                result.update({key: [v for v in values if v is not None] for key, values in charts.items()})
+                return all(result[key] for key in ("fsync", "db_commit", "proposals", "size", "memory"))
 
             wait_until(known, "it has read the members a few times", 40)
-        assert max(value or 0 for value in found["proposals"]) > 0
-        assert 0 < (found["fsync"][-1] or 0) < 10
-        assert (found["size"][-1] or 0) > 10_000
+        assert max(value or 0 for value in result["proposals"]) > 0
+        assert 0 < (result["fsync"][-1] or 0) < 10
+        assert (result["size"][-1] or 0) > 10_000
         gone = EndpointsProvider("lab", ["http://127.0.0.9:1"])
         with (
             session_on(gone, tmp_path, prometheus=address) as session,

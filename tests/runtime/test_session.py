@@ -82,8 +82,8 @@ def row_named(shot: ClusterState, name: str) -> Any:
 
 def test_leader_can_be_stopped_but_a_second_stop_is_refused(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
-        told: list[Event] = []
-        session.subscribe_events(told.append)
+        events: list[Event] = []
+        session.subscribe_events(events.append)
         _, shot = watch.until(ready(3))
         assert [r.node.run_state.value for r in shot.rows if r.node] == ["running"] * 3
         leader = shot.leader_row
@@ -110,7 +110,7 @@ def test_leader_can_be_stopped_but_a_second_stop_is_refused(local: LocalProvider
         until_healthy(session, 3)
         # Events are published shortly after a fresh poll.
         wait_until(
-            lambda: {"down", "up", "leader", "action"} <= {e.kind for e in told}, "all events are reported"
+            lambda: {"down", "up", "leader", "action"} <= {e.kind for e in events}, "all events are reported"
         )
         lines = [json.loads(line) for line in session.audit.path.read_text().splitlines()]
         assert {line["phase"] for line in lines} >= {"plan", "begin", "end", "refused"}
@@ -245,11 +245,11 @@ def test_stop_delayed_by_a_watch_reports_the_reason(tmp_path: Path) -> None:
             _, shot = watch.until(ready(3))
             row = next(r for r in shot.rows if r.state is State.FOLLOWER)
             with watched(row.endpoint):
-                told: list[str] = []
+                messages: list[str] = []
                 plan = session.prepare("stop-node", row)
-                result = session.execute(plan, progress=lambda p: told.append(p.text))
+                result = session.execute(plan, progress=lambda p: messages.append(p.text))
             assert result.outcome is Outcome.DONE, result.message
-            assert any("etcd waits for clients with open watches" in text for text in told)
+            assert any("etcd waits for clients with open watches" in text for text in messages)
     finally:
         provider.shutdown(everything=True)
 

@@ -25,7 +25,7 @@ def test_no_node_starts_in_the_middle_of_a_restore(
     file.mark(0, StepStatus.DONE)
     file.end(Outcome.CANCELLED, "its console ended")
     cluster = OpenCluster(PlanningProvider(), lambda: "3 nodes", starts=True)
-    said = prepare(cluster)
-    assert said == "3 nodes" if starts else "no node was started" in said and "restore x.db" in said
+    result = prepare(cluster)
+    assert result == "3 nodes" if starts else "no node was started" in result and "restore x.db" in result
     # A provider that only connects is prepared anyway, because it starts no nodes.
     assert prepare(cluster._replace(starts=False)) == "3 nodes"

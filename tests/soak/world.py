@@ -55,11 +55,11 @@ class World:
     def truth(self) -> list[re.Pattern[str]]:
         """Return the patterns that a correct screen matches; empty until the members agree on a leader."""
         try:
-            said = {proc.name: self.ask(proc) for proc in self.cluster.procs}
+            answers = {proc.name: self.ask(proc) for proc in self.cluster.procs}
         except EtcdError:
             return []
-        ids = {status.member_id: name for name, status in said.items()}
-        views = {(status.cluster_id, status.raft_term, status.leader) for status in said.values()}
+        ids = {status.member_id: name for name, status in answers.items()}
+        views = {(status.cluster_id, status.raft_term, status.leader) for status in answers.values()}
         cluster_id, term, leader = next(iter(views))
         if len(views) > 1 or leader not in ids:
             return []

@@ -224,10 +224,10 @@ class EtcdCluster:
         deadline = time.monotonic() + scaled_timeout(timeout)
         while time.monotonic() < deadline:
             alive = {p.client_url: p for p in self.procs if p.alive()}
-            found = json.loads(self.etcdctl("endpoint", "status", "-w", "json", endpoints=list(alive)))
+            parsed = json.loads(self.etcdctl("endpoint", "status", "-w", "json", endpoints=list(alive)))
             leading = [
                 (item["Status"]["raftTerm"], item["Endpoint"])
-                for item in found
+                for item in parsed
                 if item["Status"].get("leader") == item["Status"]["header"]["member_id"]
             ]
             if leading:
@@ -282,7 +282,7 @@ def change_members(run: Callable[..., str], *args: str, timeout: float = 30) -> 
 
 
 def _stderr_contains(error: subprocess.CalledProcessError, *words: str) -> bool:
-    return any(each in error.stderr for each in words)
+    return any(word in error.stderr for word in words)
 
 
 def make_cluster(

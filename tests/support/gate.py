@@ -66,14 +66,14 @@ class Gate:
     def cut(self) -> None:
         """Close all open connections, but keep accepting new ones."""
         with self._lock:
-            for each in list(self._peers):
-                self._close_pair(each)
+            for sock in list(self._peers):
+                self._close_pair(sock)
 
     def forget(self) -> None:
         """Stop forwarding on open connections without closing them, like a NAT router that lost its state."""
         with self._lock:
-            for each in self._peers:
-                self._set_events(each, 0)
+            for sock in self._peers:
+                self._set_events(sock, 0)
             self._forgotten += self._peers
             self._peers.clear()
 
@@ -83,8 +83,8 @@ class Gate:
         self._thread.join(5)
         self._listener.close()
         self.cut()
-        for each in self._forgotten:
-            each.close()
+        for item in self._forgotten:
+            item.close()
         self._selector.close()
 
     def _run(self) -> None:
@@ -127,10 +127,10 @@ class Gate:
             near.close()
             raise
         self._peers |= {near: far, far: near}
-        for each in (near, far):
-            each.setblocking(False)
-            self._unsent[each] = b""
-            self._set_events(each, selectors.EVENT_READ)
+        for sock in (near, far):
+            sock.setblocking(False)
+            self._unsent[sock] = b""
+            self._set_events(sock, selectors.EVENT_READ)
 
     def _forward(self, one: socket.socket, events: int) -> None:
         """Forward data without blocking, so that a slow reader stalls only its own connection."""
@@ -140,13 +140,13 @@ class Gate:
             if not self._unsent[other]:
                 self._close_pair(one)
                 return
-        for each in (one, other):
-            if data := self._unsent[each]:
+        for item in (one, other):
+            if data := self._unsent[item]:
                 with contextlib.suppress(BlockingIOError):
-                    self._unsent[each] = data[each.send(data) :]
-        for each, its in ((one, other), (other, one)):
+                    self._unsent[item] = data[item.send(data) :]
+        for item, its in ((one, other), (other, one)):
             hears = 0 if self._unsent[its] else selectors.EVENT_READ
-            self._set_events(each, hears | (selectors.EVENT_WRITE if self._unsent[each] else 0))
+            self._set_events(item, hears | (selectors.EVENT_WRITE if self._unsent[item] else 0))
 
     def _set_events(self, one: socket.socket, events: int) -> None:
         """Set the events that the selector watches on a socket."""
@@ -160,10 +160,10 @@ class Gate:
         other = self._peers.pop(one, None)
         if other is not None:
             self._peers.pop(other, None)
-            for each in (one, other):
-                self._set_events(each, 0)
-                del self._unsent[each]
-                each.close()
+            for item in (one, other):
+                self._set_events(item, 0)
+                del self._unsent[item]
+                item.close()
 
 
 @contextlib.contextmanager

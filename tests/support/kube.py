@@ -84,8 +84,8 @@ class Place:
         self.run("apply", "-f", "-", stdin=text)
 
     def get(self, *words: str) -> dict[str, Any]:
-        found: dict[str, Any] = json.loads(self.run("get", *words, "-o", "json"))
-        return found
+        parsed: dict[str, Any] = json.loads(self.run("get", *words, "-o", "json"))
+        return parsed
 
     def manifests(self, folder: str) -> list[dict[str, Any]]:
         """Load the objects from a directory of manifests."""
@@ -181,10 +181,10 @@ class Place:
 
     def members(self, pod: str = "etcd-0") -> list[dict[str, Any]]:
         """Return the member list from etcdctl in a pod."""
-        found: list[dict[str, Any]] = json.loads(self.etcdctl("member", "list", "-w", "json", pod=pod))[
+        parsed: list[dict[str, Any]] = json.loads(self.etcdctl("member", "list", "-w", "json", pod=pod))[
             "members"
         ]
-        return found
+        return parsed
 
     def etcdctl(self, *words: str, pod: str = "etcd-0") -> str:
         """Run etcdctl in a pod and return its stdout. Long timeouts allow for elections and high load."""

@@ -20,7 +20,7 @@ _STORED = (
 )  # fmt: skip
 """API groups and their storage versions. Older versions use the same field numbers."""
 FILES = (
-    *((f"api/{each}", each.split("/")[0]) for each in _STORED),
+    *((f"api/{stored}", stored.split("/")[0]) for stored in _STORED),
     ("apimachinery/pkg/apis/meta/v1", "meta"),
     ("apimachinery/pkg/api/resource", "quantity"),
     ("apimachinery/pkg/runtime", "runtime"),
@@ -38,14 +38,14 @@ def messages(text: str, group: str) -> Iterator[tuple[str, list[str]]]:
     """Yield the name of each message and its fields as ``name number type``."""
     name, fields = "", list[str]()
     for line in text.splitlines():
-        if found := re.match(r"^message (\w+) \{", line):
-            name, fields = f"{group}.{found[1]}", []
+        if match := re.match(r"^message (\w+) \{", line):
+            name, fields = f"{group}.{match[1]}", []
         elif line == "}" and name:
             yield name, fields
             name = ""
-        elif found := _FIELD.match(line):
-            mark = "%" if found[3] else "*" if found[1] == "repeated" else ""
-            fields.append(f"{found[4]} {found[5]} {mark}{_type(found[3] or found[2], group)}")
+        elif match := _FIELD.match(line):
+            mark = "%" if match[3] else "*" if match[1] == "repeated" else ""
+            fields.append(f"{match[4]} {match[5]} {mark}{_type(match[3] or match[2], group)}")
 
 
 def _type(name: str, group: str) -> str:

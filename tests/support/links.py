@@ -49,10 +49,10 @@ class Links:
             return
         with socket.create_connection(("127.0.0.1", port)) as far:
             while link not in self._cut:
-                for each in select.select([near, far], [], [])[0]:
-                    if not (data := each.recv(65536)):
+                for sock in select.select([near, far], [], [])[0]:
+                    if not (data := sock.recv(65536)):
                         return
-                    (far if each is near else near).sendall(data)
+                    (far if sock is near else near).sendall(data)
 
     def _owner(self, near: socket.socket) -> str:
         """Return the member at the other end of a connection."""
@@ -67,8 +67,8 @@ class Links:
         """Block all traffic between two members."""
         link = frozenset((one.name, other.name))
         self._cut.add(link)
-        for each, near in self._open:
-            if each == link:
+        for client, near in self._open:
+            if client == link:
                 with contextlib.suppress(OSError):
                     near.shutdown(socket.SHUT_RDWR)
 

@@ -24,8 +24,8 @@ class Locks:
 
     def held(self) -> list[_Lock]:
         """Return the locks that this thread holds, outermost first."""
-        found: list[_Lock] = self._held.__dict__.setdefault("locks", [])
-        return found
+        locks: list[_Lock] = self._held.__dict__.setdefault("locks", [])
+        return locks
 
     def about_to_take(self, lock: _Lock) -> None:
         """Record the locks held before acquiring `lock`, so that the nesting is seen even in a deadlock."""
@@ -92,7 +92,7 @@ class _Reentrant(_Lock):
     def _release_save(self) -> Any:
         held = self._locks.held()
         count = held.count(self)
-        held[:] = [each for each in held if each is not self]
+        held[:] = [lock for lock in held if lock is not self]
         return count, self._inner._release_save()
 
     def _acquire_restore(self, state: Any) -> None:

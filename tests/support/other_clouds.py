@@ -93,8 +93,8 @@ class Azure:
         """Wait until the server is ready, and create the container."""
         url = self.environ["AZURE_STORAGE_ENDPOINT"]
         headers = {"x-ms-date": formatdate(usegmt=True), "x-ms-version": "2021-12-02"}
-        told = "".join(f"{name}:{value}\n" for name, value in headers.items())
-        text = f"PUT{chr(10) * 12}{told}/{_ACCOUNT}/{_ACCOUNT}/{BUCKET}\nrestype:container"
+        output = "".join(f"{name}:{value}\n" for name, value in headers.items())
+        text = f"PUT{chr(10) * 12}{output}/{_ACCOUNT}/{_ACCOUNT}/{BUCKET}\nrestype:container"
         digest = hmac.digest(base64.b64decode(_KEY), text.encode(), "sha256")
         headers["Authorization"] = f"SharedKey {_ACCOUNT}:{base64.b64encode(digest).decode()}"
         _send(Request(f"{url}/{BUCKET}?restype=container", method="PUT", headers=headers))

@@ -69,11 +69,11 @@ class Proxy:
             self.asked.append(f"{host}:{port}")
             near.sendall(said)
             while True:
-                for each in select.select([near, far], [], [])[0]:
-                    data = each.recv(65536)
+                for sock in select.select([near, far], [], [])[0]:
+                    data = sock.recv(65536)
                     if not data:
                         return
-                    (far if each is near else near).sendall(data)
+                    (far if sock is near else near).sendall(data)
 
 
 @contextlib.contextmanager

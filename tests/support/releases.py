@@ -54,8 +54,8 @@ def _get(version: str, needs: str, make: Callable[[str, Path], None]) -> None:
             make(version, whole)
             whole.rename(FOLDER / version)
         except (OSError, subprocess.CalledProcessError) as error:
-            said = (getattr(error, "stderr", "") or str(error)).strip().splitlines()
-            print(f"note: no etcd {version} for the tests: it {needs}; {said[-1] if said else error}")
+            output = (getattr(error, "stderr", "") or str(error)).strip().splitlines()
+            print(f"note: no etcd {version} for the tests: it {needs}; {output[-1] if output else error}")
         else:
             print(f"etcd {version} is in {FOLDER / version}")
 
@@ -78,7 +78,7 @@ def _unpack(version: str, to: Path) -> None:
 def _build(version: str, to: Path) -> None:
     _require("go")
     print(f"building etcd {version}, once: a minute or less", flush=True)
-    programs = [f"go.etcd.io/etcd/{each}/v3" for each in ("server", *TOOLS[1:])]
+    programs = [f"go.etcd.io/etcd/{binary}/v3" for binary in ("server", *TOOLS[1:])]
     module = GO / version.rpartition(".")[0]
     _run([*GO_BUILD, "-ldflags", "-s -w", "-o", f"{to}/", *programs], module, **GO_VARIABLES)
     (to / "server").rename(to / "etcd")

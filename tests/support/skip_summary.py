@@ -16,5 +16,5 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterat
         report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())
     )
     if reasons:
-        told = "; ".join(f"{reason} ({count})" for reason, count in reasons.most_common())
-        terminalreporter.write_line(f"Tests left out: {reasons.total()}. {told}", yellow=True)
+        output = "; ".join(f"{reason} ({count})" for reason, count in reasons.most_common())
+        terminalreporter.write_line(f"Tests left out: {reasons.total()}. {output}", yellow=True)

@@ -138,8 +138,8 @@ class Writer:
         try:
             while True:
                 try:
-                    found = api.read_range(*prefix_range(self._prefix), timeout).keys
-                    return {pair.key: pair.value for pair in found}
+                    entries = api.read_range(*prefix_range(self._prefix), timeout).keys
+                    return {pair.key: pair.value for pair in entries}
                 except EtcdError:
                     if time.monotonic() >= deadline:
                         raise

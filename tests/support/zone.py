@@ -32,15 +32,15 @@ class Zone:
             labels.append(query[at + 1 : at + 1 + query[at]].decode().lower())
             at += 1 + query[at]
         (kind,) = struct.unpack_from("!H", query, at + 1)
-        name, found = ".".join(labels), []
+        name, domain = ".".join(labels), []
         if kind == A and name in self.hosts:
-            found = [ipaddress.IPv4Address(self.hosts[name]).packed]
+            domain = [ipaddress.IPv4Address(self.hosts[name]).packed]
         if kind == SRV:
-            found = [struct.pack("!3H", 0, 0, p) + _name(t) for t, p in self.services.get(name, [])]
+            domain = [struct.pack("!3H", 0, 0, p) + _name(t) for t, p in self.services.get(name, [])]
         there = name in self.hosts or name in self.services
         code = 0 if there else 3
-        head = struct.pack("!6H", identity, 0x8480 | flags & 0x0100 | code, 1, len(found), 0, 0)
-        answers = b"".join(struct.pack("!HHHIH", 0xC00C, kind, 1, 1, len(d)) + d for d in found)
+        head = struct.pack("!6H", identity, 0x8480 | flags & 0x0100 | code, 1, len(domain), 0, 0)
+        answers = b"".join(struct.pack("!HHHIH", 0xC00C, kind, 1, 1, len(d)) + d for d in domain)
         return head + query[12 : at + 5] + answers
 
 

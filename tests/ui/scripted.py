@@ -168,7 +168,7 @@ def verdict(ok: bool, reason: str, overridable: bool = False) -> Verdict:
 
 def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:
     """Return a plan whose console crashed during the second of three steps."""
-    steps = tuple(Step("node.stop", {}, each, "") for each in ("stop n2", "start n2", "check"))
+    steps = tuple(Step("node.stop", {}, command, "") for command in ("stop n2", "start n2", "check"))
     plan = Plan(plan_id, "restart-node", title, "demo", CLUSTER, steps)
     states = tuple(StepState(mark) for mark in (StepStatus.DONE, StepStatus.RUNNING, StepStatus.PENDING))
     owner = Owner("host", "", 1, "")
@@ -375,7 +375,7 @@ class ScriptedSession(Session):
         return replace(self.prepare("undo"), origin=plan.id, title="undo: stop n2")
 
     def dismiss(self, plan: InterruptedPlan) -> None:
-        self.left = tuple(each for each in self.left if each.id != plan.id)
+        self.left = tuple(stored for stored in self.left if stored.id != plan.id)
 
     def verdicts(self, plan: Plan) -> tuple[Verdict, ...]:
         return self.verdict

@@ -112,7 +112,7 @@ async def test_failure_in_another_cluster_shows_a_notification(
 ) -> None:
     with running(tmp_path, 1) as other:
         urls = {"shop": clusters["shop"].urls, "other": other.urls}
-        profiles = [EndpointsProfile(name=name, endpoints=tuple(found)) for name, found in urls.items()]
+        profiles = [EndpointsProfile(name=name, endpoints=tuple(item)) for name, item in urls.items()]
         fleet = Fleet(profiles, lambda _: UiSettings(refresh=0.2))
         app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
         try:

@@ -114,11 +114,11 @@ def test_line_diff_covers_every_changed_cell(one: list[tuple[str, str]], two: li
                 out += [(ch, tone)] + [("", tone)] * (cell_len(ch) - 1)
         return out + [(" ", "")] * (40 - len(out))
 
-    found = differences(tuple(Span(*s) for s in one), tuple(Span(*s) for s in two))
+    result = differences(tuple(Span(*s) for s in one), tuple(Span(*s) for s in two))
     changed = {x for x, (a, b) in enumerate(zip(cells(one), cells(two), strict=True)) if a != b}
-    covered = {x for start, end in found for x in range(start, end)}
+    covered = {x for start, end in result for x in range(start, end)}
     assert changed <= covered
-    assert all(start in changed and end - 1 in changed for start, end in found)
+    assert all(start in changed and end - 1 in changed for start, end in result)
 
 
 def test_distant_changes_are_redrawn_separately() -> None:

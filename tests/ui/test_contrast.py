@@ -57,9 +57,9 @@ def test_all_theme_colors_have_enough_contrast(theme: str, palette: str) -> None
     named |= {f"ansi_bright_{name}": colors[n + 8] for n, name in enumerate(NAMES)}
 
     def seen(color: str | None, usual: str) -> Color:
-        found = usual if color in (None, "ansi_default") else str(color)
-        shown = named.get(found) or Color.parse(found)
-        return in_256(shown) if palette == "256 colors" and found not in named else shown
+        result = usual if color in (None, "ansi_default") else str(color)
+        shown = named.get(result) or Color.parse(result)
+        return in_256(shown) if palette == "256 colors" and result not in named else shown
 
     backs = {name: values[name] for name in ("bar", "cursor", "cursor-blurred")} | {
         "background": made.background
@@ -76,21 +76,21 @@ def test_all_theme_colors_have_enough_contrast(theme: str, palette: str) -> None
             f"on {name}": (loud, seen(getattr(made, name), "ansi_white"))
             for name in ("accent", "warning", "error")
         }
-    faint = {name: round(found, 2) for name, pair in pairs.items() if (found := contrast(*pair)) < ENOUGH}
+    faint = {name: round(result, 2) for name, pair in pairs.items() if (result := contrast(*pair)) < ENOUGH}
     assert not faint
 
 
 def faint_texts(app: EtcdtuiApp) -> dict[str, float]:
     """Return the low-contrast texts on the screen with their contrast ratios."""
-    found = {}
+    result = {}
     for text, style, _ in chain.from_iterable(app.screen._compositor.render_strips(app.size)):
         # Skip borders and charts.
         if not re.search(r"\w", text) or style is None or style.color is None or style.bgcolor is None:
             continue
         colors = (Color(*color.get_truecolor()) for color in (style.color, style.bgcolor))
         if (seen := contrast(*colors)) < ENOUGH:
-            found[text] = round(seen, 2)
-    return found
+            result[text] = round(seen, 2)
+    return result
 
 
 @pytest.mark.parametrize("theme", ["dark", "light", "high-contrast"])
@@ -156,8 +156,8 @@ def test_background_color_response_is_not_parsed_as_keys() -> None:
     parser = KeyParser()
 
     def typed(*parts: str) -> list[object]:
-        found = [event for part in parts for event in parser.feed(part)]
-        return [e.key if isinstance(e, Key) else e.light if isinstance(e, Background) else e for e in found]
+        events = [event for part in parts for event in parser.feed(part)]
+        return [e.key if isinstance(e, Key) else e.light if isinstance(e, Background) else e for e in events]
 
     assert typed("a\x1b]11;rgb:ffff/ffff/f0f0\x07b") == [True, "a", "b"]
     assert typed("\x1b]11;rgb:12/16", "/1b\x1b", "\\j") == [False, "j"]

@@ -113,9 +113,9 @@ def test_terminal_is_restored_after_a_command_is_killed(terminal: Terminal) -> N
 def test_sigterm_stops_the_console_and_the_running_command(terminal: Terminal) -> None:
     terminal.keys("\x1b[19~")
     terminal.until(b" waiting")
-    found = re.search(rb"(\d+) waiting", terminal.output)
-    assert found is not None
+    match = re.search(rb"(\d+) waiting", terminal.output)
+    assert match is not None
     terminal.process.send_signal(signal.SIGTERM)
     assert terminal.wait() == 0
     with pytest.raises(ProcessLookupError):
-        os.kill(int(found[1]), 0)
+        os.kill(int(match[1]), 0)

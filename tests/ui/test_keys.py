@@ -71,7 +71,9 @@ async def browser(
 
 
 async def type_text(pilot: Pilot[int], typed: str) -> None:
-    await pilot.press(*({"/": "slash", " ": "space", ":": "colon"}.get(each, each) for each in typed))
+    await pilot.press(
+        *({"/": "slash", " ": "space", ":": "colon"}.get(character, character) for character in typed)
+    )
 
 
 async def find(app: EtcdtuiApp, pilot: Pilot[int], typed: str) -> None:
@@ -156,8 +158,8 @@ async def test_edit_is_refused_after_a_concurrent_write(
         await shows(app, pilot, "Refused", "was changed since it was read")
         await pilot.press("escape")
         await shows(app, pilot, "my port: 80", "Ctrl+S")
-        found = api.get(b"/app/config", 20)
-        assert found is not None and found.value == b"theirs"
+        entry = api.get(b"/app/config", 20)
+        assert entry is not None and entry.value == b"theirs"
         assert not app.session.interrupted()
         await pilot.press("escape", "escape")
         await shows(app, pilot, "theirs", "version 2")
@@ -243,7 +245,7 @@ async def test_undelete_restores_only_the_marked_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     states = [
-        stored(b"v1", b"Namespace", metadata(b"a") + text(3, text(1, each))) for each in (b"old", b"new")
+        stored(b"v1", b"Namespace", metadata(b"a") + text(3, text(1, child))) for child in (b"old", b"new")
     ]
     api.put(b"/app/object", states[0], 20)
     before = api.status(20).revision

@@ -122,9 +122,9 @@ async def test_log_can_start_at_a_given_time() -> None:
         await pilot.press("up")
         await shows(app, pilot, "120 lines · not following")
         view = app.screen.query_one(LogView)
-        for turn, told in ((MouseScrollDown, "following"), (MouseScrollUp, "not following")):
+        for turn, event in ((MouseScrollDown, "following"), (MouseScrollUp, "not following")):
             view.post_message(turn(view, 1, 1, 0, 1, 0, shift=False, meta=False, ctrl=False))
-            await shows(app, pilot, f"120 lines · {told}")
+            await shows(app, pilot, f"120 lines · {event}")
         # Consecutive pages overlap by one line, so no line is skipped.
         top, page = view.scroll_offset.y, view.size.height
         await pilot.press("pageup")

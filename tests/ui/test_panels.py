@@ -287,8 +287,8 @@ async def test_data_mismatch_marks_the_health_check_unhealthy() -> None:
 
 async def test_remedy_key_targets_the_member_of_the_finding() -> None:
     session = ScriptedSession(healthy())
-    found = Finding("members", Severity.WARNING, "n3 is down", "start-node", healthy().rows[2].key)
-    session.report = HealthReport((), (found,), NOW)
+    finding = Finding("members", Severity.WARNING, "n3 is down", "start-node", healthy().rows[2].key)
+    session.report = HealthReport((), (finding,), NOW)
     async with console(session) as (app, pilot):
         await pilot.press("c")
         await shows(app, pilot, "n3 is down  → Start")

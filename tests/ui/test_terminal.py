@@ -55,10 +55,10 @@ def test_app_exits_after_terminal_hangup(driver: str) -> None:
     )  # fmt: skip
     os.close(slave)
     try:
-        told = b""
-        while b"50" not in told:
-            assert select.select([master], [], [], 20)[0], told
-            told += os.read(master, 65536)
+        output = b""
+        while b"50" not in output:
+            assert select.select([master], [], [], 20)[0], output
+            output += os.read(master, 65536)
         os.close(master)
         if driver == "robust_driver":
             assert process.wait(scaled_timeout(40)) == 7

@@ -34,8 +34,8 @@ from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
 )
 def test_palette_finds_commands_by_synonym(typed: str, title: str) -> None:
     bound = {action.id: action.key for action in ACTIONS}
-    found = list(commands(ACTIONS, bound, {key.id: key.keys for key in KEYS}, lambda _: None))
-    assert search(found, typed)[0].title == title
+    entries = list(commands(ACTIONS, bound, {key.id: key.keys for key in KEYS}, lambda _: None))
+    assert search(entries, typed)[0].title == title
 
 
 def test_palette_input_is_split_into_command_and_member() -> None:
@@ -47,8 +47,8 @@ def test_palette_input_is_split_into_command_and_member() -> None:
 def test_filter_keeps_headings_and_indented_children() -> None:
     lines = ["Nodes", "  stop n1", "  start n2", "    is running", "Views", "  log"]
     entries = [Entry(((Span(line),),)) for line in lines]
-    found = [text_of(entry.lines[0]) for entry in matching(entries, "START")]
-    assert found == ["Nodes", "  start n2", "    is running"]
+    titles = [text_of(entry.lines[0]) for entry in matching(entries, "START")]
+    assert titles == ["Nodes", "  start n2", "    is running"]
     assert len(matching(entries, "views")) == 2 and len(matching(entries, " ")) == 6
 
 

@@ -259,12 +259,12 @@ class LabCluster:
             if self.tls:
                 return False
             self.etcdctl_from_jump(urls, "endpoint", "health", *asked)
-            told = self.etcdctl_from_jump(urls[:1], "member", "list", *asked).splitlines()
+            output = self.etcdctl_from_jump(urls[:1], "member", "list", *asked).splitlines()
             spare = self.lab.spare.run("pgrep", "-x", "etcd", check=False)
         except RuntimeError:
             return False
-        names = sorted(line.split(", ")[2] for line in told)
-        return names == [m.name for m in self.lab.nodes] and "true" not in "".join(told) and not spare
+        names = sorted(line.split(", ")[2] for line in output)
+        return names == [m.name for m in self.lab.nodes] and "true" not in "".join(output) and not spare
 
     def wait_healthy(self, timeout: float = 40) -> None:
         """Wait until every member serves a linearizable read."""

@@ -109,10 +109,10 @@ class Lab:
                 return sock.recv(4) == b"SSH-"
             return False
         with contextlib.suppress(RuntimeError):
-            told = JUMP.run(
+            output = JUMP.run(
                 "timeout", "2", "bash", "-c", f"exec 3<>/dev/tcp/{machine.address}/22; head -c 4 <&3"
             )
-            return told == "SSH-"
+            return output == "SSH-"
         return False
 
     def down(self) -> None:

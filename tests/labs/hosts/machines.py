@@ -161,10 +161,10 @@ class Machine:
     def init(self) -> int:
         """Return the host PID of the machine's init process."""
         pid = self.pid
-        found = Path(f"/proc/{pid}/task/{pid}/children").read_text().split() if pid else []
-        if not found:
+        children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split() if pid else []
+        if not children:
             raise RuntimeError(f"{self.name} does not run")
-        return int(found[0])
+        return int(children[0])
 
     def run(self, *argv: str, check: bool = True, stdin: str = "") -> str:
         """Run a command in the machine as root and return its stdout.

@@ -58,10 +58,10 @@ def test_login_and_sudo_passwords_are_asked_once(lab: Lab, cluster: LabCluster, 
     kinds = [prompt.split(" of ")[0] for prompt in prompter.prompts]
     # n1 is the template for n4, so its files are read with sudo too.
     assert sorted(kinds) == ["password"] * 2 + ["sudo password"] * 3
-    told = (tmp_path / "audit.jsonl").read_text() + "".join(
+    output = (tmp_path / "audit.jsonl").read_text() + "".join(
         p.read_text() for p in (tmp_path / "plans").rglob("*") if p.is_file()
     )
-    assert "pat-secret" not in told
+    assert "pat-secret" not in output
     for name in ("n1", "n2", "n4"):
         assert "pat-secret" not in lab[name].run("journalctl", "--no-pager")
         assert lab[name].run("grep", "-rl", "pat-secret", "/etc", "/home", "/var/lib/etcd", check=False) == ""

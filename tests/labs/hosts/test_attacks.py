@@ -91,8 +91,8 @@ def test_restore_does_not_run_a_tool_that_other_users_can_replace(
     n1.write("/srv/etcd/etcdutl", "#!/bin/sh\nid -u >> /tmp/ran\nexit 1\n", 0o755)
     n1.run("chown", "-R", "nobody", "/srv/etcd")
     with n1.without("/tmp/ran"):
-        found = n1.run("sh", "-c", data_dir._TOOL + 'echo "$tool"', "sh", "/srv/etcd/etcd", check=False)
-        assert "/srv/etcd" not in found
+        output = n1.run("sh", "-c", data_dir._TOOL + 'echo "$tool"', "sh", "/srv/etcd/etcd", check=False)
+        assert "/srv/etcd" not in output
         assert n1.run("cat", "/tmp/ran", check=False) == ""
 
 
@@ -121,9 +121,9 @@ def test_user_owned_binary_is_not_offered_as_an_upgrade(lab: Lab, mixed: LabClus
         # Also test an account that needs a sudo password, since it gains root access too.
         for account in ("op", "pat"):
             with opened(lab, tmp_path, hosts=(f"{account}@n1",)) as seen:
-                found = seen.provider.hosts()["n1"].releases.find()
-            assert found.link == "/opt/etcd" and found.current in found.releases
-            assert not {"9.9.9", "9.9.8"} & set(found.releases)
+                releases = seen.provider.hosts()["n1"].releases.find()
+            assert releases.link == "/opt/etcd" and releases.current in releases.releases
+            assert not {"9.9.9", "9.9.8"} & set(releases.releases)
         assert n1.run("cat", "/tmp/ran") == ""
     finally:
         n1.run("rm", "-r", "/opt/shop", "/tmp/ran")
@@ -177,11 +177,11 @@ def test_host_cannot_choose_the_binary_that_runs_on_a_new_host(hosts: Lab, tmp_p
             seen.settled()
             seen.until(lambda s: s.provider_note == "free: n4")
             try:
-                told = seen.act("add-member").message
+                message = seen.act("add-member").message
             except EtcdtuiError as error:
-                told = error.message
+                message = error.message
         assert hosts["n4"].run("cat", "/tmp/owned", check=False) == "", "it runs on the next host"
-        assert "cannot be set up like" in told
+        assert "cannot be set up like" in message
     finally:
         hosts["n3"].run("pkill", "-9", "-x", "kv", check=False)
         for name in ("n3", "n4"):

@@ -75,8 +75,8 @@ def test_members_discover_each_other_through_dns_srv(lab: Lab, tmp_path: Path, b
     with zone(lab.nodes) as served:
         session = console(lab, tmp_path, plan)
         session.fresh(5)
-        told = session.prepare("bootstrap").consequences
-        assert "DNS must have: _etcd-server-ssl._tcp.kv.test. 300 IN SRV 0 0 2380 n1.kv.test." in told
+        messages = session.prepare("bootstrap").consequences
+        assert "DNS must have: _etcd-server-ssl._tcp.kv.test. 300 IN SRV 0 0 2380 n1.kv.test." in messages
         served.services["_etcd-server-ssl._tcp.kv.test"] = [("n1.kv.test", 2380), ("n2.kv.test", 2380)]
         result = bring_up(session)
         assert result.outcome is Outcome.FAILED

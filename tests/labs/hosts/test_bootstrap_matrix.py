@@ -174,8 +174,8 @@ def test_bootstrap_write_restart_and_destroy(
             assert session.check_health().healthy
             first, last = (session.writer(shot.members[at].id) for at in (0, -1))
             first.put(b"written", b"yes", 5)
-            found = last.get(b"written", 5)
-            assert found is not None and found.value == b"yes"
+            entry = last.get(b"written", 5)
+            assert entry is not None and entry.value == b"yes"
             # Restarting the only member causes downtime, so it needs the override.
             plan = session.prepare("restart-node", session.fresh(5).find(machines[-1].name))
             result = session.execute(plan, override="new" if way.size == 1 else None)

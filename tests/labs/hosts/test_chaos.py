@@ -25,7 +25,7 @@ BY_NAME = {operation.name: operation for operation in OPERATIONS}
 @pytest.mark.timeout(240)
 @pytest.mark.parametrize(
     ("name", "kind", "point"),
-    [pytest.param(*each, marks=pytest.mark.long if n else ()) for n, each in enumerate(SELECTED)],
+    [pytest.param(*item, marks=pytest.mark.long if n else ()) for n, item in enumerate(SELECTED)],
     ids=lambda value: str(value),
 )
 def test_no_write_is_lost_after_a_fault(

@@ -47,8 +47,8 @@ def put(session: Session, value: bytes) -> None:
 
 def colors(session: Session) -> set[str]:
     """Return the values of `color` on all members, using linearizable reads."""
-    found = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
-    return {pair.value.decode() if pair else "" for pair in found}
+    values = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
+    return {pair.value.decode() if pair else "" for pair in values}
 
 
 def grow(session: Session, further: Machine) -> None:
@@ -72,8 +72,8 @@ def end(session: Session, machines: tuple[Machine, ...], kept: str = "") -> None
     """Destroy the cluster, including the added member. Data that was archived earlier is kept."""
     plan = session.prepare("destroy", None, {"data": "delete"})
     assert any(
-        "members added later are removed too, their nodes decommissioned: n4" in said
-        for said in plan.consequences
+        "members added later are removed too, their nodes decommissioned: n4" in line
+        for line in plan.consequences
     )
     done(session.execute(plan, override="new"))
     assert session.interrupted() == ()

@@ -52,5 +52,5 @@ def test_wiped_host_cannot_form_a_quorum_with_a_lagging_host(
         seen.done("replace-member", loses.name)
         seen.settled()
         assert bootstrapping(seen) == []
-    found = cluster.etcdctl(loses, "get", "key", "--prefix", "--keys-only")
-    assert len(found.split()) == 10
+    output = cluster.etcdctl(loses, "get", "key", "--prefix", "--keys-only")
+    assert len(output.split()) == 10

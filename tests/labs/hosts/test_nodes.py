@@ -148,8 +148,8 @@ exec perl -e '$| = 1; my $x = "x" x 150; for my $r (0 .. 199) {
 
 
 def has_one_connection(machine: Machine) -> bool:
-    told = machine.run("ss", "-Htn", "state", "established", "sport", "=", ":22")
-    return len(told.splitlines()) == 1
+    output = machine.run("ss", "-Htn", "state", "established", "sport", "=", ":22")
+    return len(output.splitlines()) == 1
 
 
 def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:

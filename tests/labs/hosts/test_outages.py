@@ -41,9 +41,9 @@ EMPTY = "systemctl stop etcd; cd /var/lib/etcd && umount default && rmdir defaul
 
 
 def row_of(snapshot: ClusterState, name: str) -> EndpointRow:
-    found = snapshot.find(name)
-    assert found is not None
-    return found
+    row = snapshot.find(name)
+    assert row is not None
+    return row
 
 
 def test_lost_jump_host_makes_all_members_unknown_until_it_returns(
@@ -142,8 +142,8 @@ def test_member_partitioned_from_its_peers_is_reported(lab: Lab, cluster: LabClu
             leader = seen.session.snapshot().label(seen.session.snapshot().leader_id)
             view = f"n1, n2 follow {leader}; n3 knows no leader"
             wait_until(lambda: f"n3 cut off from the leader: {view}" in timeline(seen), "it is told")
-            said = loss_sentence(seen.session.snapshot(), seen.row("n3"))
-            assert said == f"n3 is cut off from its peers: {view}"
+            message = loss_sentence(seen.session.snapshot(), seen.row("n3"))
+            assert message == f"n3 is cut off from its peers: {view}"
             assert "quorum lost" not in timeline(seen)
         finally:
             for peer in peers:
@@ -167,7 +167,7 @@ def test_polling_tolerates_network_latency_and_stalls(lab: Lab, cluster: LabClus
         readings = [row.reading for _ in range(8) for row in seen.session.fresh(3).rows]
         rtt = [reading.rtt for reading in readings if reading.answered]
         assert len(readings) - len(rtt) <= 2, seen.told()
-        assert all(each is not None and each > 0.1 for each in rtt)
+        assert all(sample is not None and sample > 0.1 for sample in rtt)
 
 
 def told_by(snapshot: ClusterState, name: str) -> tuple[int, int]:
@@ -325,8 +325,8 @@ def test_full_disk_is_reported_before_etcd_crashes(lab: Lab, cluster: LabCluster
 def full_disks(seen: Seen) -> list[str]:
     """Return the critical disk space findings, and assert that they make the cluster unhealthy."""
     report = seen.session.check_health()
-    found = [
+    items = [
         f.message for f in report.findings if f.check == "disk space" and f.severity is Severity.CRITICAL
     ]
-    assert not (found and report.healthy)
-    return found
+    assert not (items and report.healthy)
+    return items

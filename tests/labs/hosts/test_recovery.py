@@ -42,8 +42,8 @@ def colors(seen: Seen) -> set[str]:
     for row in seen.session.fresh(3).rows:
         if row.reading.answered:
             api = seen.provider.dial(row.endpoint)
-            found = api.get(b"color", 5)
-            out.add(found.value.decode() if found else "")
+            entry = api.get(b"color", 5)
+            out.add(entry.value.decode() if entry else "")
             api.close()
     return out
 
@@ -178,8 +178,8 @@ def test_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: Pat
 
 def value(session: Session) -> set[str]:
     """Read the test key from every member with linearizable reads."""
-    found = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
-    return {pair.value.decode() if pair else "" for pair in found}
+    values = [session.writer(member.id).get(b"color", 5) for member in session.fresh(5).members]
+    return {pair.value.decode() if pair else "" for pair in values}
 
 
 def replaced(session: Session, name: str) -> None:

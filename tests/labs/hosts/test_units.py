@@ -158,13 +158,13 @@ def test_units_are_parsed_like_systemd(hosts: Lab) -> None:
             numbers = " ".join(str(number) for number in range(first, min(first + 4, every)))
             seen += machine.run("sh", "-c", _PROBE_ALL, "sh", numbers, FOLDER, PROBE + SURVEY, properties)
         for line in seen.splitlines():
-            which, said, probed = line.split(" ")
-            variables, *argv = b64decode(said).decode().split("\n")[:-1]
+            which, message, probed = line.split(" ")
+            variables, *argv = b64decode(message).decode().split("\n")[:-1]
             text = b64decode(probed).decode()
-            found = read_back(text, files)
+            result = read_back(text, files)
             about = units[f"/run/systemd/system/generated-{which}.service"] + files[f"{FOLDER}/{which}.env"]
-            assert [*found.argv] == argv, about
-            assert "|".join(found.env.get(f"ETCD_{name}", "") for name in "ABC") == variables, about
+            assert [*result.argv] == argv, about
+            assert "|".join(result.env.get(f"ETCD_{name}", "") for name in "ABC") == variables, about
             assert f"generated-{which}.service" in parse_probe(text).candidates, about
     finally:
         machine.run("sh", "-c", f"rm -rf {FOLDER} /run/systemd/system/generated-*; systemctl daemon-reload")

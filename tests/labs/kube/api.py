@@ -34,8 +34,8 @@ class Api:
 
     def get(self, path: str) -> dict[str, Any]:
         with self.open(path) as r:
-            found: dict[str, Any] = json.load(r)
-            return found
+            parsed: dict[str, Any] = json.load(r)
+            return parsed
 
     def ready(self) -> bool:
         try:

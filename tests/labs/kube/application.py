@@ -51,14 +51,14 @@ def _application(room: Path) -> dict[str, Path]:
     subprocess.run(build, cwd=CHECKOUT, capture_output=True, check=True)
     with zipfile.ZipFile(next(room.glob("*.whl"))) as wheel:
         wheel.extractall(room / "app")
-    found = {
+    result = {
         f"app/{file.relative_to(room / 'app')}": file for file in (room / "app").rglob("*") if file.is_file()
     }
     for package in _needed():
         for file in package.files or ():
             if ".." not in file.parts and "__pycache__" not in file.parts:
-                found[f"app/{file}"] = Path(str(package.locate_file(file)))
-    return found | images.libraries(path for path in found.values() if ".so" in path.suffixes)
+                result[f"app/{file}"] = Path(str(package.locate_file(file)))
+    return result | images.libraries(path for path in result.values() if ".so" in path.suffixes)
 
 
 def _needed() -> Iterator[Distribution]:
@@ -70,8 +70,8 @@ def _needed() -> Iterator[Distribution]:
         extras = (*wanted.extras, "")
         if wanted.name.lower() not in seen:
             seen.add(wanted.name.lower())
-            yield (found := distribution(wanted.name))
-            for text in found.requires or ():
+            yield (package := distribution(wanted.name))
+            for text in package.requires or ():
                 marker = Requirement(text).marker
                 if marker is None or any(marker.evaluate({"extra": extra}) for extra in extras):
                     left.append(text)

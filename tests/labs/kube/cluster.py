@@ -190,8 +190,8 @@ def _node_ready(api: Api, s: Settings, since: int) -> bool:
         return False
     for c in node["status"].get("conditions") or []:
         if c["type"] == "Ready":
-            told = calendar.timegm(time.strptime(c["lastHeartbeatTime"], "%Y-%m-%dT%H:%M:%SZ"))
-            return c["status"] == "True" and told >= since
+            heartbeat = calendar.timegm(time.strptime(c["lastHeartbeatTime"], "%Y-%m-%dT%H:%M:%SZ"))
+            return c["status"] == "True" and heartbeat >= since
     return False
 
 

@@ -42,13 +42,13 @@ def resolve(labels: list[str], kind: int) -> list[bytes] | None:
     """Return the RDATA of each answer, or None if the name does not exist."""
     if labels[-2:] == ["in-addr", "arpa"]:
         ip = ".".join(reversed(labels[:-2]))
-        found = [
+        items = [
             name_bytes([h, svc, ns, "svc", *ZONE])
             for ns, svc in endpoints
             for h, a, _ in targets(ns, svc)
             if a == ip
         ]
-        return (found if kind == PTR else []) if found else None
+        return (items if kind == PTR else []) if items else None
     if labels[-3:] != ["svc", *ZONE]:
         return [] if labels == ZONE else None
     own = labels[:-3]
@@ -67,12 +67,12 @@ def resolve(labels: list[str], kind: int) -> list[bytes] | None:
             if headless
             else [(None, p) for p in service["spec"].get("ports") or []]
         )
-        found = [
+        items = [
             struct.pack("!HHH", 0, 100, p["port"]) + name_bytes([*([h] if h else []), svc, ns, "svc", *ZONE])
             for h, p in pairs
             if (p.get("name"), p.get("protocol", "TCP").lower()) == wanted
         ]
-        return (found if kind == SRV else []) if found else None
+        return (items if kind == SRV else []) if items else None
     if len(rest) == 1:
         addresses = [a for h, a, _ in hosts if h == rest[0]]
     elif rest:
@@ -94,18 +94,18 @@ def reply(query: bytes) -> bytes:
     kind, _ = struct.unpack_from("!HH", query, at)
     question = query[12 : at + 4]
     with lock:
-        found = resolve(labels, kind)
-    answers = b"".join(struct.pack("!HHHIH", 0xC00C, kind, 1, TTL, len(d)) + d for d in found or [])
+        addresses = resolve(labels, kind)
+    answers = b"".join(struct.pack("!HHHIH", 0xC00C, kind, 1, TTL, len(d)) + d for d in addresses or [])
     authority = b""
-    if not found:
+    if not addresses:
         soa = name_bytes(["ns", *ZONE]) + name_bytes(["root", *ZONE]) + struct.pack("!5I", 1, 60, 60, 60, 1)
         authority = name_bytes(ZONE) + struct.pack("!HHIH", SOA, 1, 1, len(soa)) + soa
     header = struct.pack(
         "!HHHHHH",
         ident,
-        0x8480 | flags & 0x0100 | (3 if found is None else 0),
+        0x8480 | flags & 0x0100 | (3 if addresses is None else 0),
         1,
-        len(found or []),
+        len(addresses or []),
         bool(authority),
         0,
     )

@@ -90,7 +90,7 @@ def libraries(programs: Iterable[Path]) -> dict[str, Path]:
 def _shell() -> dict[str, Path]:
     """Return busybox and a symlink for each of its applets."""
     names = subprocess.run([BUSYBOX, "--list"], capture_output=True, text=True, check=True).stdout.split()
-    links = {f"bin/{each}": Path("busybox") for each in names if each != "busybox"}
+    links = {f"bin/{binary}": Path("busybox") for binary in names if binary != "busybox"}
     return {"bin/busybox": BUSYBOX, **links}
 
 

@@ -192,7 +192,7 @@ def setting_back(place: Place, replicas: int) -> Iterator[None]:
 def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
     """Return a CLI with a profile ``new`` that has this bootstrap section."""
     cli = Cli(root, timeout=LAB_COMMAND_TIMEOUT)
-    said = {
+    answers = {
         "image": boot.image,
         "members": boot.members,
         "run_as_user": boot.run_as_user,
@@ -201,7 +201,7 @@ def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
         "memory": boot.memory,
         "settings": dict(boot.settings),
     }
-    new = {"kind": "kube", "context": place.kube.context, "namespace": place.name, "bootstrap": said}
+    new = {"kind": "kube", "context": place.kube.context, "namespace": place.name, "bootstrap": answers}
     if place.kube.kubeconfig:
         new["kubeconfig"] = place.kube.kubeconfig
     cli.config(yaml.safe_dump({"profiles": {"new": new}}, sort_keys=False))
@@ -210,10 +210,10 @@ def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
 
 def specs(place: Place) -> dict[str, Any]:
     """Return the spec or data of each etcd object, without metadata."""
-    found = place.get("pdb,service,configmap,statefulset")["items"]
+    resources = place.get("pdb,service,configmap,statefulset")["items"]
     return {
         f"{o['kind']} {o['metadata']['name']}": o.get("spec") or o.get("data")
-        for o in found
+        for o in resources
         if o["metadata"]["name"].startswith("etcd")
     }
 
@@ -291,8 +291,8 @@ def _may_get(place: Place, mark: str) -> bool:
         "kind": "SubjectAccessReview",
         "spec": {"user": "jane", "resourceAttributes": attributes},
     }
-    said = json.loads(place.kube.run("create", "-f", "-", "-o", "json", stdin=json.dumps(review)))
-    return bool(said["status"].get("allowed"))
+    created = json.loads(place.kube.run("create", "-f", "-", "-o", "json", stdin=json.dumps(review)))
+    return bool(created["status"].get("allowed"))
 
 
 def token_of(place: Place, account: str) -> str:

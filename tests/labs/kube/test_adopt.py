@@ -27,8 +27,8 @@ def test_adopted_profile_works_without_the_original_flags(three: Place, tmp_path
     assert done.returncode == 0 and done.stdout == shown.stdout, done.stderr
     assert f"3 members, etcd {release()}" in done.stderr
     assert "open it with `etcdtui launch shop`" in done.stderr
-    told = yaml.safe_load(file.read_text())["profiles"]["shop"]
-    assert (told["kind"], told["namespace"], told["statefulset"]) == ("kube", three.name, "etcd")
+    parsed = yaml.safe_load(file.read_text())["profiles"]["shop"]
+    assert (parsed["kind"], parsed["namespace"], parsed["statefulset"]) == ("kube", three.name, "etcd")
     assert file.read_text().startswith("# mine\n")
     # From here on KUBECONFIG is not set, so the profile must contain everything.
     rows = cli.json("status", "shop", "-o", "json", "--timeout", "10s")

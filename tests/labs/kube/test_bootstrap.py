@@ -103,9 +103,9 @@ KINDS = "pdb,service,configmap,secret,statefulset,pod"
 
 
 def objects(place: Place) -> list[str]:
-    found = place.get(KINDS)["items"]
+    resources = place.get(KINDS)["items"]
     return sorted(
-        f"{o['kind']} {o['metadata']['name']}" for o in found if o["metadata"]["name"].startswith("etcd")
+        f"{o['kind']} {o['metadata']['name']}" for o in resources if o["metadata"]["name"].startswith("etcd")
     )
 
 

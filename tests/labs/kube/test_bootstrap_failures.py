@@ -83,25 +83,27 @@ CASES: dict[str, tuple[dict[str, Any], str, tuple[str, ...]]] = {
 def test_unhealthy_bootstrap_reports_the_reason(kube: Kube, tmp_path: Path) -> None:
     """The cases run in parallel in separate namespaces, because most of their time is spent waiting."""
     with ThreadPoolExecutor(len(CASES)) as pool:
-        found = pool.map(lambda case: failure_of(kube, tmp_path / case, case), CASES)
-        told = dict(zip(CASES, found, strict=True))
+        failures = pool.map(lambda case: failure_of(kube, tmp_path / case, case), CASES)
+        results = dict(zip(CASES, failures, strict=True))
     wrong = {
-        case: told[case] for case, (_, _, words) in CASES.items() if not all(w in told[case] for w in words)
+        case: results[case]
+        for case, (_, _, words) in CASES.items()
+        if not all(w in results[case] for w in words)
     }
     assert not wrong, "\n".join(wrong.values())
-    for text in told.values():
+    for text in results.values():
         print(text)
-    assert all("\n" not in text and len(text) < 900 for text in told.values())
+    assert all("\n" not in text and len(text) < 900 for text in results.values())
 
 
 def failure_of(kube: Kube, root: Path, case: str) -> str:
     """Run a case until its reason appears in the progress, then return the final failure message."""
     changes, before, words = CASES[case]
-    told = threading.Event()
+    notified = threading.Event()
 
     def watch(report: Progress) -> None:
         if report.phase is StepPhase.VERIFY and all(word in report.text for word in words):
-            told.set()
+            notified.set()
 
     root.mkdir()
     with namespace(kube) as place:
@@ -115,8 +117,8 @@ def failure_of(kube: Kube, root: Path, case: str) -> str:
         somebody = replace(place, kube=replace(kube, kubeconfig=str(file)))
         boot = replace(plan_for(place, Tls.NONE), **changes)
         with session_on(somebody, root, boot, case) as session:
-            first = session.execute(prepared(session, "bootstrap"), progress=watch, cancel=told)
-            assert told.is_set(), (case, first.message)
+            first = session.execute(prepared(session, "bootstrap"), progress=watch, cancel=notified)
+            assert notified.is_set(), (case, first.message)
             result = session.execute(hurried(prepared(session, "bootstrap")))
         assert result.outcome is Outcome.FAILED, (case, result.message)
         return result.message
@@ -126,15 +128,15 @@ def failure_of(kube: Kube, root: Path, case: str) -> str:
 @pytest.mark.usefixtures("in_the_lab")
 def test_root_owned_volume_error_suggests_run_as_user(place: Place, tmp_path: Path) -> None:
     """With that setting in the profile, the same bootstrap then succeeds."""
-    told = threading.Event()
+    notified = threading.Event()
 
     def watch(report: Progress) -> None:
         if report.phase is StepPhase.VERIFY and "permission denied" in report.text:
-            told.set()
+            notified.set()
 
     boot = plan_for(place, Tls.NONE)
     with session_on(place, tmp_path, replace(boot, run_as_user=1000)) as session:
-        result = session.execute(prepared(session, "bootstrap"), progress=watch, cancel=told)
+        result = session.execute(prepared(session, "bootstrap"), progress=watch, cancel=notified)
     assert "as user 1000: set `run_as_user: 0` where volumes belong to root" in result.message, result.message
     with session_on(place, tmp_path, replace(boot, run_as_user=0)) as session:
         result = bring_up(session)
@@ -173,9 +175,9 @@ def test_conflicts_and_missing_permissions_apply_nothing(place: Place, tmp_path:
         result = bring_up(session)
     assert result.outcome is Outcome.FAILED and result.steps_done == 0
     print(result.message)
-    said = "nothing was applied: Service etcd-client: "
+    message = "nothing was applied: Service etcd-client: "
     field = '.spec.ports[port=2379,protocol="TCP"].targetPort'
-    assert f"{said}this would change {field}, managed by argocd (set the same" in result.message
+    assert f"{message}this would change {field}, managed by argocd (set the same" in result.message
     assert objects(place) == before
     # Run the commands from the hint exactly as printed.
     etcdtui, kubectl = (

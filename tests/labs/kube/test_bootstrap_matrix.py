@@ -156,8 +156,8 @@ def test_full_cluster_lifecycle(place: Place, tmp_path: Path, way: Combination) 
         wait_until(lambda: session.check_health().healthy, "all are healthy", 60, 0.5)
         first, last = (session.writer(shot.members[at].id) for at in (0, -1))
         first.put(b"written", b"yes", 5)
-        found = last.get(b"written", 5)
-        assert found is not None and found.value == b"yes"
+        entry = last.get(b"written", 5)
+        assert entry is not None and entry.value == b"yes"
         # Restarting the only member causes downtime, so it needs an override.
         do("restart-node", f"etcd-{way.size - 1}", "new" if way.size == 1 else None)
         times.append(time.monotonic())

@@ -58,7 +58,7 @@ class Life:
             self.session.writer(m.id).get(b"color", 5, serializable=True)
             for m in self.session.fresh(5).members
         )
-        return {each.value for each in found if each is not None}
+        return {item.value for item in found if item is not None}
 
 
 def test_scale_lose_a_pvc_restore_and_tear_down(place: Place, tmp_path: Path) -> None:
@@ -80,8 +80,8 @@ def test_scale_lose_a_pvc_restore_and_tear_down(place: Place, tmp_path: Path) ->
 
         wait_until(lost, "etcd-1 came without its data", 90, 0.5)
         # The pod has not rejoined under its old ID, and the health check immediately suggests the remedy.
-        told = [f for f in session.check_health().findings if f.remedy == "replace-member"]
-        assert told and all("etcd-1" in finding.message for finding in told)
+        results = [f for f in session.check_health().findings if f.remedy == "replace-member"]
+        assert results and all("etcd-1" in finding.message for finding in results)
         life.do("replace-member", "etcd-1")
         assert life.voters() == five and life.held() == {b"blue"}
         assert place.get("pvc", "data-etcd-1")["metadata"]["uid"] != pvc

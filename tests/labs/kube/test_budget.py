@@ -27,8 +27,8 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]
 
 def kept(place: Place) -> int:
     """Return the budget's minAvailable, read with kubectl."""
-    found: int = place.get("pdb", "etcd")["spec"]["minAvailable"]
-    return found
+    minimum: int = place.get("pdb", "etcd")["spec"]["minAvailable"]
+    return minimum
 
 
 def said_by(plan: Plan) -> list[int]:
@@ -124,9 +124,9 @@ def rendered(place: Place, root: Path, boot: Any) -> None:
     done = cli("render", "new", "--existing")
     assert done.returncode == 0, done.stderr
     before = specs(place)
-    for each in yaml.safe_load_all(done.stdout):
-        there = before[f"{each['kind']} {each['metadata']['name']}"]
-        if each["kind"] == "ConfigMap":
-            assert there == each["data"]
+    for resource in yaml.safe_load_all(done.stdout):
+        there = before[f"{resource['kind']} {resource['metadata']['name']}"]
+        if resource["kind"] == "ConfigMap":
+            assert there == resource["data"]
     place.run("apply", "--server-side", "--field-manager=etcdtui", "-f", "-", stdin=done.stdout)
     assert specs(place) == before

@@ -81,9 +81,9 @@ def reached(place: Place, pod: str, port: int) -> Iterator[str]:
     with subprocess.Popen(command, env=place.kube.environ(), stdout=subprocess.PIPE, text=True) as process:
         try:
             assert process.stdout is not None
-            found = re.search(r"127\.0\.0\.1:\d+", process.stdout.readline())
-            assert found is not None
-            yield found[0]
+            match = re.search(r"127\.0\.0\.1:\d+", process.stdout.readline())
+            assert match is not None
+            yield match[0]
         finally:
             process.kill()
 
@@ -113,8 +113,8 @@ def only_snapshot(cli: Cli, address: str) -> dict[str, Any]:
     (kept,) = cli.json("snapshot", "list", f"s3://{BUCKET}/prod/", "-o", "json", **there)
     verified = cli("snapshot", "verify", kept["file"], **there)
     assert verified.returncode == 0, verified.stderr
-    found: dict[str, Any] = kept
-    return found
+    result: dict[str, Any] = kept
+    return result
 
 
 def test_snapshot_arrives_in_object_storage(

@@ -73,8 +73,8 @@ def by_flags(
     template["metadata"]["labels"] = service["spec"]["selector"] = labels
     made["spec"] |= {"replicas": replicas, "serviceName": name, "selector": {"matchLabels": labels}, **spec}
     made["spec"] |= {"ordinals": {"start": start}} if start else {}
-    for each in (service, made):
-        each["metadata"]["name"] = name
+    for item in (service, made):
+        item["metadata"]["name"] = name
     place.apply([service, made])
 
 

@@ -73,13 +73,13 @@ def test_healthy_statefulset_under_load_has_no_findings(three: Place, tmp_path: 
     writer = threading.Thread(target=write, daemon=True)
     writer.start()
     try:
-        found = cli("diagnose", *named, "--writes", "2s", "-o", "json")
+        output = cli("diagnose", *named, "--writes", "2s", "-o", "json")
     finally:
         end.set()
         writer.join(30)
     assert done
-    assert (found.returncode, found.stderr) == (0, "")
-    assert [(each["severity"], each["check"]) for each in json.loads(found.stdout)] == [("ok", "writes")]
+    assert (output.returncode, output.stderr) == (0, "")
+    assert [(entry["severity"], entry["check"]) for entry in json.loads(output.stdout)] == [("ok", "writes")]
 
 
 def test_port_forwards_use_private_sockets_and_clean_up(three: Place) -> None:

@@ -41,18 +41,18 @@ def settled(console: Console, action: str, after: str, act: Callable[[], None], 
         if (report.phase, report.step_index) == ("done", index):
             act()
 
-    result, said = console.session.execute(plan, progress=watch), []
+    result, message = console.session.execute(plan, progress=watch), []
     for _ in range(3):
-        said.append(result.message)
+        message.append(result.message)
         assert "\n" not in result.message
         if result.outcome is Outcome.DONE:
-            return said
+            return message
         assert result.outcome is Outcome.FAILED, result.message
         console.from_now()
         console.until(lambda shot: len(shot.answers) == len(shot.members) and shot.leader_id is not None, 60)
         (left,) = console.session.changes.interrupted()
         result = console.session.execute(console.session.changes.resume(left))
-    raise AssertionError(said)
+    raise AssertionError(message)
 
 
 def test_plan_survives_a_pod_eviction_without_losing_quorum(place: Place, tmp_path: Path) -> None:

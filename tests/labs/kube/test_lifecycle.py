@@ -28,8 +28,8 @@ def test_restarting_the_leader_recreates_its_pod_and_waits_for_the_member(
 ) -> None:
     leader = leader_of(console.session)
     before = three.pods()[leader]["metadata"]["uid"]
-    said = console.do("restart-node", leader)
-    assert "was restarted, is healthy and in sync: " in said
+    message = console.do("restart-node", leader)
+    assert "was restarted, is healthy and in sync: " in message
     assert three.pods()[leader]["metadata"]["uid"] != before
     console.from_now()
     assert {m["ID"] for m in three.members()} == {m.id for m in console.ready(3).members}

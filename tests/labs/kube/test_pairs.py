@@ -63,20 +63,21 @@ class Case:
 
     def world(self) -> World:
         """Wait until no object is being deleted, then return the current state."""
-        found: list[dict[str, Any]] = []
+        results: list[dict[str, Any]] = []
 
         def still() -> bool:
-            found[:] = self.place.get("pods,pvc")["items"]
-            return not any("deletionTimestamp" in each["metadata"] for each in found)
+            results[:] = self.place.get("pods,pvc")["items"]
+            return not any("deletionTimestamp" in finding["metadata"] for finding in results)
 
         wait_until(still, "nothing is being deleted", 90, 0.5)
         uids: dict[str, dict[str, str]] = {"Pod": {}, "PersistentVolumeClaim": {}}
-        for each in found:
-            uids[each["kind"]][each["metadata"]["name"]] = each["metadata"]["uid"]
+        for finding in results:
+            uids[finding["kind"]][finding["metadata"]["name"]] = finding["metadata"]["uid"]
         run = [
-            each["metadata"]["name"]
-            for each in found
-            if ("Ready", "True") in ((c["type"], c["status"]) for c in each["status"].get("conditions") or ())
+            finding["metadata"]["name"]
+            for finding in results
+            if ("Ready", "True")
+            in ((c["type"], c["status"]) for c in finding["status"].get("conditions") or ())
         ]
         return World(uids["Pod"], uids["PersistentVolumeClaim"], self.members(*run[:1]))
 
@@ -85,8 +86,8 @@ class Case:
         if not pod:
             return {}
         words = ("etcdctl", "--command-timeout=30s", "member", "list", "-w", "json")
-        found = json.loads(self.place.run("exec", pod, "-c", self.shape.container, "--", *words))
-        return {member.get("name", ""): member["ID"] for member in found["members"]}
+        parsed = json.loads(self.place.run("exec", pod, "-c", self.shape.container, "--", *words))
+        return {member.get("name", ""): member["ID"] for member in parsed["members"]}
 
     def carry_out(self, action: str, node: str = "", **options: Any) -> Result | str:
         """Run an action, overriding guards if needed. Returns its result, or the refusal message."""
@@ -105,8 +106,8 @@ class Case:
         """Run an action and check the invariants. Returns whether it succeeded."""
         what, before, began = f"{action} {node}".strip(), self.world(), time.monotonic()
         result = self.carry_out(action, node, **options)
-        told = result if isinstance(result, str) else result.message
-        print(f"{what}: {time.monotonic() - began:.0f} s: {told}")
+        output = result if isinstance(result, str) else result.message
+        print(f"{what}: {time.monotonic() - began:.0f} s: {output}")
         if isinstance(result, str):
             why = refusal(self.shape, action)
             if not why or why not in result:
@@ -155,7 +156,7 @@ class Case:
         left = before.members.keys() - now.members
         new_pvcs = {n for n, uid in now.pvcs.items() if before.pvcs.get(n) != uid}
         lost_pvcs = before.pvcs.keys() - now.pvcs
-        found = (renewed, came, went, joined, left, new_pvcs, lost_pvcs)
+        changes = (renewed, came, went, joined, left, new_pvcs, lost_pvcs)
         none: set[str] = set()
         pvc = {f"data-{node}"} if not self.shape.volume else none
         last = {f"etcd-{self.shape.start + self.shape.sets['etcd']}"}
@@ -174,8 +175,8 @@ class Case:
             "shrink": (none, none, last, none, last, none, deleted),
         }
         key = action if action != "scale" else "grow" if came else "shrink"
-        if key in wanted and found != wanted[key]:
-            self.wrong.append(f"{what}: changed {found} instead of {wanted[key]}")
+        if key in wanted and changes != wanted[key]:
+            self.wrong.append(f"{what}: changed {changes} instead of {wanted[key]}")
 
     def settle(self, count: int = SIZE) -> None:
         """Wait until all members are healthy."""

@@ -23,17 +23,17 @@ def test_exceeded_pod_quota_is_reported_and_the_scale_up_is_undone(place: Place,
     place.wait_ready(1)
     place.run("create", "quota", "few", "--hard=pods=1")
     place.wait_quota("few")
-    told = threading.Event()
+    notified = threading.Event()
 
     def watch(report: Progress) -> None:
         if report.phase is StepPhase.VERIFY and WHY in report.text:
-            told.set()
+            notified.set()
 
     with console_on(place, tmp_path) as console:
         console.ready(1)
         # Cancelling the wait shows the reason. Resuming fails for the same reason.
         plan = console.prepare("scale", voters=2)
-        first = console.session.execute(plan, progress=watch, cancel=told)
+        first = console.session.execute(plan, progress=watch, cancel=notified)
         assert first.outcome is Outcome.FAILED and WHY in first.message, first.message
         (left,) = console.session.interrupted()
         again = console.session.execute(hurried(console.session.resume(left)))

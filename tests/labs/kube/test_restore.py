@@ -88,7 +88,7 @@ def test_detected_data_dir_is_remembered_while_the_pods_are_stopped(place: Place
     """The path is set in a Secret, which etcdtui does not read, and the image has no shell."""
     made = objects(Shape(settings="variables"), place.name, place.kube.image())
     (container,) = made[-1]["spec"]["template"]["spec"]["containers"]
-    container["env"] = [each for each in container["env"] if each["name"] != "ETCD_DATA_DIR"]
+    container["env"] = [variable for variable in container["env"] if variable["name"] != "ETCD_DATA_DIR"]
     container["envFrom"] = [{"secretRef": {"name": "variables"}}]
     place.run("create", "secret", "generic", "variables", "--from-literal=ETCD_DATA_DIR=/var/lib/etcd/data")
     place.apply(made)
@@ -236,7 +236,7 @@ def test_empty_pods_do_not_bootstrap_after_a_recovery_is_undone(place: Place, tm
         (left,) = later.session.changes.interrupted()
         later.session.execute(later.session.changes.undo(left), override="test")
         settings = [yaml.safe_load(text) for text in place.get("configmap", "etcd-config")["data"].values()]
-        assert [each["initial-cluster-state"] for each in settings] == ["existing", "existing", "new"]
+        assert [setting["initial-cluster-state"] for setting in settings] == ["existing", "existing", "new"]
         plan = later.session.prepare("recover-quorum", None, options)
         carried_out(later.session, plan)
         assert place.etcdctl("get", "color", "--print-value-only", pod="etcd-0").strip() == "blue"
@@ -261,8 +261,8 @@ def test_quorum_is_recovered_with_tls_and_auth_enabled(place: Place, tmp_path: P
         done(session.execute(session.prepare("recover-quorum", None, options), override="new"))
         members = session.fresh(5).members
         assert sorted(member.name for member in members) == ["etcd-0", "etcd-1", "etcd-2"]
-        found = [session.writer(member.id).get(b"color", 5) for member in members]
-        assert [pair.value for pair in found if pair is not None] == [b"blue"] * 3
+        values = [session.writer(member.id).get(b"color", 5) for member in members]
+        assert [pair.value for pair in values if pair is not None] == [b"blue"] * 3
         assert session.writer(members[0].id).auth_is_on(5)
 
 

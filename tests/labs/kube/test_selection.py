@@ -108,8 +108,8 @@ def test_console_prompts_for_a_cluster_and_opens_the_choice(place: Place, tmp_pa
         objects[0]["spec"]["replicas"] = 0
         place.apply(objects)
     profiles, _ = in_context(place.kube.context, place.kube.environ())
-    found = {p.statefulset for p in profiles if isinstance(p, KubeProfile) and p.namespace == place.name}
-    assert found == {"one", "two"}
+    matches = {p.statefulset for p in profiles if isinstance(p, KubeProfile) and p.namespace == place.name}
+    assert matches == {"one", "two"}
     file = Path(place.kube.kubeconfig) if place.kube.kubeconfig else None
     profile = KubeProfile(name="both", context=place.kube.context, namespace=place.name, kubeconfig=file)
     fleet = Fleet([profile], lambda _: UiSettings())

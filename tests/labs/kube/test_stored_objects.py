@@ -47,9 +47,9 @@ PLACES = {"ConfigMap": "configmaps", "Secret": "secrets", "Deployment": "deploym
 def _without_empty(value: Any) -> Any:
     """Drop empty values, because protobuf does not distinguish a missing field from an empty one."""
     if isinstance(value, dict):
-        found = {key: _without_empty(each) for key, each in value.items()}
-        return {key: each for key, each in found.items() if each not in (None, "", 0, False, {}, [])}
-    return [_without_empty(each) for each in value] if isinstance(value, list) else value
+        child = {key: _without_empty(item) for key, item in value.items()}
+        return {key: item for key, item in child.items() if item not in (None, "", 0, False, {}, [])}
+    return [_without_empty(item) for item in value] if isinstance(value, list) else value
 
 
 def test_objects_are_decoded_as_kubectl_shows_them(place: Place) -> None:
@@ -66,14 +66,14 @@ def test_objects_are_decoded_as_kubectl_shows_them(place: Place) -> None:
             }
             stored = etcd.get(f"/registry/{plural}/{place.name}/written".encode(), 5)
             assert stored is not None
-            found = decode(stored.value)
-            assert found is not None
-            assert (found.kind, found.name, found.namespace) == (kind, "written", place.name)
-            assert found.writes[0].manager.startswith(("kubectl", "kube-controller-manager"))
+            decoded = decode(stored.value)
+            assert decoded is not None
+            assert (decoded.kind, decoded.name, decoded.namespace) == (kind, "written", place.name)
+            assert decoded.writes[0].manager.startswith(("kubectl", "kube-controller-manager"))
             shown = yaml.safe_load("\n".join(describe(stored.value).lines))
             assert _without_empty(shown) == _without_empty(expected)
         everything = etcd.read_range(*prefix_range(b"/registry/"), 20).keys
-        unnamed = {kv.key for kv in everything if (found := decode(kv.value)) and _unnamed(found.body)}
+        unnamed = {kv.key for kv in everything if (decoded := decode(kv.value)) and _unnamed(decoded.body)}
         assert not unnamed, "the schema is too old: see tests/support/kubernetes_schema.py"
     finally:
         etcd.close()

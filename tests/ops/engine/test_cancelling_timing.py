@@ -81,9 +81,9 @@ def test_cancelled_plan_continues_to_the_next_safe_step(what: str) -> None:
     verbs = [step.split(" ") for step in text.split(", ")]
     steps = tuple(Step(verb, {"node": node[0]} if node else {}, verb, verb) for verb, *node in verbs)
     plan = Plan("p", what, what, "demo", None, steps)
-    found = [end_if_cancelled(plan, begun, {"idle"}) for begun in range(len(steps) + 1)]
-    assert [end.steps for end in found] == ends
-    assert next((end.down for end in found if end.down), "") == down
+    decisions = [end_if_cancelled(plan, begun, {"idle"}) for begun in range(len(steps) + 1)]
+    assert [end.steps for end in decisions] == ends
+    assert next((end.down for end in decisions if end.down), "") == down
 
 
 @pytest.mark.parametrize(

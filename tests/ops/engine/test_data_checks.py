@@ -49,9 +49,9 @@ class Disks(PlanningProvider):
 
     def inspect_data(self, node: str) -> StoredData:
         self.asked.append(node)
-        if (found := self.held[node]) is None:
+        if (data := self.held[node]) is None:
             raise NodeError(f"{node}: damaged")
-        return found
+        return data
 
 
 @pytest.fixture(autouse=True)
@@ -109,14 +109,14 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
 def test_voter_that_lost_its_data_does_not_start(
     snapshot: ClusterState, site: Disks, problem: str, asked: list[str] | None
 ) -> None:
-    found = check_start(site, snapshot, "n3")
-    assert found.problem.startswith(problem) and bool(found.problem) == bool(problem), found.problem
+    check = check_start(site, snapshot, "n3")
+    assert check.problem.startswith(problem) and bool(check.problem) == bool(problem), check.problem
     assert asked is None or site.asked == asked
     if problem:
         with pytest.raises(GuardRefused, match=r"\((replace it once the others|start the others first)"):
-            found.guards()
+            check.guards()
     else:
-        assert found.guards() == ()
+        assert check.guards() == ()
 
 
 def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
@@ -126,13 +126,13 @@ def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
     away = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n1" else n for n in ALL_DOWN.nodes)
     shot = replace(unlisted(ALL_DOWN), nodes=away)
     assert "n2 has some" in check_start(Disks(n2=full(2), n3=EMPTY), shot, "n3").problem
-    found = check_start(Disks(n2=None, n3=EMPTY), shot, "n3")
-    assert found.problem == "n3 holds no data, and the data on n1, n2 is unknown"
-    (guard,) = found.guards()
+    check = check_start(Disks(n2=None, n3=EMPTY), shot, "n3")
+    assert check.problem == "n3 holds no data, and the data on n1, n2 is unknown"
+    (guard,) = check.guards()
     verdict = evaluate(guard, ONE_DOWN)
     assert (verdict.ok, verdict.overridable) == (False, True)
-    assert verdict.reason == f"{found.problem}; {START_OTHERS}"
-    assert found.accepted() == {"raft_index": 0}
+    assert verdict.reason == f"{check.problem}; {START_OTHERS}"
+    assert check.accepted() == {"raft_index": 0}
 
 
 def test_data_older_than_last_seen_needs_override() -> None:
@@ -140,15 +140,15 @@ def test_data_older_than_last_seen_needs_override() -> None:
     # The console has seen n3 at index 99.
     last_seen.remember(simple(3))
     assert check_start(Disks(n3=full(3, 99)), ONE_DOWN, "n3").problem == ""
-    found = check_start(Disks(n3=full(3, 98)), ONE_DOWN, "n3")
-    assert found.problem.startswith("n3 holds older data than before: revision 10, raft index 98 in term 5")
-    assert "it was at revision 10, raft index 99" in found.problem
-    (guard,) = found.guards()
+    check = check_start(Disks(n3=full(3, 98)), ONE_DOWN, "n3")
+    assert check.problem.startswith("n3 holds older data than before: revision 10, raft index 98 in term 5")
+    assert "it was at revision 10, raft index 99" in check.problem
+    (guard,) = check.guards()
     verdict = evaluate(guard, ONE_DOWN)
     assert (verdict.ok, verdict.overridable) == (False, True)
-    assert verdict.reason == f"{found.problem}; {REPLACE}"
-    assert found.accepted() == {"raft_index": 98}
-    assert found.sentence().startswith("n3: revision 10")
+    assert verdict.reason == f"{check.problem}; {REPLACE}"
+    assert check.accepted() == {"raft_index": 98}
+    assert check.sentence().startswith("n3: revision 10")
     well = check_start(Disks(n3=full(3)), ONE_DOWN, "n3")
     assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").sentence()) == ({}, {}, "")
 
@@ -218,15 +218,15 @@ def test_removing_a_member_that_had_newer_data_needs_override(
     row = snapshot.row_of_node("n3")
     assert row is not None and check_removal(snapshot, row) == ()
     last_seen.accept("n3", full(3, had))
-    found = check_removal(snapshot, row)
-    assert len(found) == asked
-    if found:
-        verdict = evaluate(found[0], snapshot)
+    check = check_removal(snapshot, row)
+    assert len(check) == asked
+    if check:
+        verdict = evaluate(check[0], snapshot)
         assert (verdict.ok, verdict.overridable) == (False, True)
         assert "n3 was at revision 10, and the cluster is at 10 now: if the others" in verdict.reason
         # The cluster has caught up since planning.
-        assert evaluate(found[0], says(snapshot, raft_index=had)).ok
-        assert not evaluate(found[0], ALL_DOWN).ok
+        assert evaluate(check[0], says(snapshot, raft_index=had)).ok
+        assert not evaluate(check[0], ALL_DOWN).ok
 
 
 def test_accepted_older_data_is_not_reported_again() -> None:
@@ -302,5 +302,5 @@ def test_data_of_another_cluster_or_member_is_not_moved(
     verb: str, held: StoredData | None, snapshot: ClusterState, fields: dict[str, Any], problem: str
 ) -> None:
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)
-    said = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), snapshot)
-    assert said.startswith(problem) and bool(said) == bool(problem), said
+    result = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), snapshot)
+    assert result.startswith(problem) and bool(result) == bool(problem), result

@@ -23,10 +23,10 @@ def changed(snapshot: ClusterState, **fields: Any) -> ClusterState:
 
 def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None) -> ClusterState:
     """Return voters with these statuses. Their nodes are running unless `states` overrides that."""
-    found = states or {}
+    result = states or {}
     return picture(
         tuple(member(n) for n in readings),
-        tuple(node(n, found.get(n, RunState.RUNNING)) for n in readings),
+        tuple(node(n, result.get(n, RunState.RUNNING)) for n in readings),
         {url(n): reading for n, reading in readings.items()},
     )
 

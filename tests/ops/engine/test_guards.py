@@ -304,7 +304,7 @@ def test_outdated_member_list_is_not_trusted() -> None:
 
 def test_teardown_names_the_members_it_would_leave_behind() -> None:
     three = [build.member(number) for number in (1, 2, 3)]
-    peers = [each.peer_urls[0] for each in three]
+    peers = [item.peer_urls[0] for item in three]
     running = [build.node(1), build.node(2)]
 
     def said(args: dict[str, list[str]], nodes: list[Node]) -> tuple[bool, bool, str]:

@@ -25,8 +25,8 @@ def test_file_from_an_older_version_has_no_accepted_time() -> None:
     remember(simple(3))
     file = paths.state_dir() / FILE
     kept = json.loads(file.read_text())
-    for each in kept.values():
-        del each["accepted"]
+    for item in kept.values():
+        del item["accepted"]
     file.write_text(json.dumps(kept))
     # Polled in the first second after this machine booted.
     early = says(simple(3), raft_index=120)

@@ -59,29 +59,29 @@ Script = Callable[[Cluster], object]
 
 MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
     "no other console": (lambda c: None, DONE, ALL, HELD),
-    "another console has it": (taken, REFUSED, [], "ops@bastion has locked the cluster: restart n3, since"),
-    "another console takes it first": (
-        lambda c: c.on("put_if", lambda: taken(c)), REFUSED, ["revoke lease 1"], "ops@bastion holds",
+    "the lock is held": (taken, REFUSED, [], "ops@bastion has locked the cluster: restart n3, since"),
+    "another console takes the lock first": (
+        lambda c: c.on("put_if", lambda: taken(c)), REFUSED, ["revoke lease 1"], "has locked",
     ),
-    "another console takes and leaves it five times": (
+    "another console takes and releases the lock five times": (
         lambda c: [c.on("put_if", lambda: taken(c, replace(HERE, started="0")), n) for n in range(1, 6)],
         DONE, ["revoke lease 1", "lock with lease 2", *ALL[1:3], "revoke lease 2"], HELD,
     ),
-    "another console on this machine has it": (lambda c: taken(c, PARENT), REFUSED, [], "ops@bastion holds"),
-    "a strange key is there": (
+    "the lock is held on this machine": (lambda c: taken(c, PARENT), REFUSED, [], "has locked"),
+    "the lock key was not written by etcdtui": (
         lambda c: taken(c, None), REFUSED, [],
         f"a key that etcdtui did not write has locked the cluster "
         f"(inspect the key {KEY}, or set change_lock.key",
     ),
-    "it has no lease": (
+    "the lock has no lease": (
         lambda c: taken(c).write(KEY, c.keys[KEY].value), REFUSED, [], f"(inspect the key {KEY}, or set",
     ),
-    "its console on this machine is dead": (lambda c: taken(c, replace(HERE, started="0")), DONE, ALL, ""),
-    "it expires in mid-step and is free": (
+    "the holder on this machine has exited": (lambda c: taken(c, replace(HERE, started="0")), DONE, ALL, ""),
+    "the lock expires during a step and stays free": (
         lambda c: c.on("node.stop", lambda: expired(c).wait(2)),
         DONE, ["lock with lease 1", "stop n2", "lock with lease 2", "start n2", "revoke lease 2"], "",
     ),
-    "it expires in mid-step and another console takes it": (
+    "the lock expires during a step and another console takes it": (
         lambda c: c.on("node.stop", lambda: taken(expired(c).wait(2))),
         FAILED, ["lock with lease 1", "stop n2"],
         "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion has locked the cluster",
@@ -91,21 +91,21 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
         FAILED, ["lock with lease 1", "stop n2"],
         "stopped before step 2 of 2 (start n2): the change lock was lost: ops@bastion has locked the cluster",
     ),
-    "its owner is unknown during the plan": (
+    "the owner is unknown during the plan": (
         lambda c: c.on("node.stop", lambda: c.wait(3 * TTL).fail("get", BUSY, times=999)), DONE, ALL, HELD,
     ),
-    "its owner is unknown, and renewals fail": (
+    "the owner is unknown and renewals fail": (
         lambda c: c.fail("lease_keep_alive", SILENCE, times=999).on(
             "node.stop", lambda: c.wait(2 * TTL).fail("get", BUSY, times=999)
         ),
         FAILED, [*ALL[:2], ALL[3]],
         "stopped before step 2 of 2 (start n2): status of the change lock unknown: too many requests",
     ),
-    "its owner is unknown, and it has expired": (
+    "the owner is unknown and the lock has expired": (
         lambda c: c.on("node.stop", lambda: expired(c).wait(2 * TTL).fail("get", BUSY, times=999)),
         FAILED, [*ALL[:2], ALL[3]], "stopped before step 2 of 2 (start n2): status of the change lock unknow",
     ),
-    "etcd's user may not read it any more": (
+    "the user loses read permission": (
         lambda c: c.on("node.stop", lambda: c.wait(2).fail("get", DENIED, times=999)), DONE, ALL[:3],
         f"other consoles can make changes meanwhile: the lock {KEY} cannot be written",
     ),
@@ -119,18 +119,18 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
         lambda c: c.fail("lease_keep_alive", SILENCE, 2, 15).on("node.stop", lambda: c.wait(3 * TTL)),
         DONE, ALL, "",
     ),
-    "an election while it is taken": (lambda c: c.fail("lease_grant", ELECTION), DONE, ALL, HELD),
-    "silence while it is asked for": (lambda c: c.fail("get", SILENCE, 1, 6), DONE, ALL, HELD),
-    "an election while it is confirmed": (
+    "an election while taking the lock": (lambda c: c.fail("lease_grant", ELECTION), DONE, ALL, HELD),
+    "a timeout while requesting the lock": (lambda c: c.fail("get", SILENCE, 1, 6), DONE, ALL, HELD),
+    "an election while confirming the lock": (
         lambda c: c.on("node.stop", lambda: c.wait(2)).fail("get", ELECTION, 2, 9), DONE, ALL, "",
     ),
-    "the answer to the taking is lost": (
+    "the response to the lock request is lost": (
         lambda c: c.fail("put_if done", SILENCE), DONE, [ALL[0], *ALL], HELD,
     ),
-    "its owner is unknown": (
+    "the owner is unknown": (
         lambda c: c.fail("get", BUSY, times=99), REFUSED, [], "status of the change lock unknown",
     ),
-    "etcd's user may not write it": (
+    "the user has no write permission": (
         lambda c: c.fail("get", DENIED, times=99), DONE, ["stop n2", "start n2"],
         f"{UNPROTECTED}: the lock {KEY} cannot be written: permission denied",
     ),
@@ -140,12 +140,12 @@ MOMENTS: dict[str, tuple[Script, Outcome, list[str], str]] = {
 
 @pytest.mark.parametrize("what", MOMENTS)
 def test_plan_outcome_for_each_lock_scenario(cluster: Cluster, what: str) -> None:
-    script, outcome, sent, said = MOMENTS[what]
+    script, outcome, sent, message = MOMENTS[what]
     script(cluster)
     result = run(planned(cluster), cluster, lock=LOCK)
     assert (result.outcome, cluster.sent) == (outcome, sent), result.message
     notes = [record["result"] for record in cluster.audit.read() if record["phase"] == "lock"]
-    assert any(said in text for text in (result.message, *notes)), (result.message, notes)
+    assert any(message in text for text in (result.message, *notes)), (result.message, notes)
     assert not any(thread.name == "etcdtui-lock" for thread in threading.enumerate())
 
 

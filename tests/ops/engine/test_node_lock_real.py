@@ -55,7 +55,7 @@ def test_node_lock_blocks_plans_without_quorum_until_its_holder_exits(tmp_path: 
             other.wait(scaled_timeout(10))
         done(session.execute(plan))
         notes = [line["result"] for line in session.audit.read() if line["phase"] == "lock"]
-        assert any("the nodes are locked until the plan ends; no endpoint answers" in each for each in notes)
+        assert any("the nodes are locked until the plan ends; no endpoint answers" in note for note in notes)
 
 
 @pytest.mark.timeout(60)

@@ -89,22 +89,22 @@ NO_QUORUM = (
 FULL = NodeError("no permission")
 
 MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
-    "nobody else": ("restart-node", lambda n: None, None, DONE, BOTH, "/etcdtui/lock is held until"),
-    "another console has them": ("restart-node", taken, None, REFUSED, [], "ops@bastion holds"),
-    "another console has them for good": ("restart-node", taken, "lab", REFUSED, [], "ops@bastion holds"),
-    "another console may have lost them": (
+    "no other console": ("restart-node", lambda n: None, None, DONE, BOTH, "/etcdtui/lock is held until"),
+    "another console holds the node lock": ("restart-node", taken, None, REFUSED, [], "has locked"),
+    "the node lock cannot be taken over": ("restart-node", taken, "lab", REFUSED, [], "has locked"),
+    "the holder may have disconnected": (
         "restart-node", lambda n: taken(n, True), None, REFUSED, [], "ops@bastion has locked the cluster",
     ),
-    "they are taken over": (
+    "the node lock is taken over": (
         "restart-node", lambda n: taken(n, True), "lab", DONE, ["take the nodes over", *BOTH[1:]], "",
     ),
-    "they cannot be locked": (
+    "locking fails": (
         "restart-node", lambda n: n.fail("nodes_locked", FULL), None, DONE, [*BOTH[1:4], BOTH[5]], "",
     ),
-    "they cannot be unlocked": (
+    "unlocking fails": (
         "restart-node", lambda n: n.fail("unlock_nodes done", FULL), None, DONE, BOTH, "",
     ),
-    "another console has the cluster, and not the nodes": (
+    "another console holds only the change lock": (
         "restart-node", lambda n: takes_the_key(n, since=n.clock.time() - 60), None, REFUSED,
         ["lock the nodes", "unlock the nodes"], "ops@bastion has locked the cluster",
     ),
@@ -122,13 +122,13 @@ MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
 
 @pytest.mark.parametrize("what", MOMENTS)
 def test_node_lock_scenario(nodes: Nodes, what: str) -> None:
-    action, script, typed, outcome, sent, said = MOMENTS[what]
+    action, script, typed, outcome, sent, message = MOMENTS[what]
     script(nodes)
     result = run(planned(nodes, action), nodes, lock=LOCK, override=typed)
     assert (result.outcome, nodes.sent) == (outcome, sent), result.message
     notes = [record["result"] for record in nodes.audit.read() if record["phase"] == "lock"]
-    assert any(text.startswith(said) for text in (result.message, *notes)), (result.message, notes)
-    assert result.overridable is (what == "another console may have lost them")
+    assert any(text.startswith(message) for text in (result.message, *notes)), (result.message, notes)
+    assert result.overridable is (what == "the holder may have disconnected")
 
 
 def test_review_shows_the_node_lock_holder_without_a_quorum(nodes: Nodes) -> None:
@@ -148,4 +148,4 @@ def test_plan_fails_if_the_node_lock_is_taken_over(nodes: Nodes) -> None:
     nodes.on("node.start done", lambda: (nodes.wait(2), taken(nodes), nodes.crash(2)))
     result = run(again, nodes, lock=LOCK)
     assert (result.outcome, nodes.sent[:2]) == (FAILED, ALONE[:2])
-    assert "another console has locked the nodes: ops@bastion holds" in result.message
+    assert "another console has locked the nodes: ops@bastion has" in result.message

@@ -99,7 +99,7 @@ def test_plans_of_another_cluster_with_the_same_name_are_not_offered(tmp_path: P
                 assert later.interrupted() == ()
                 with pytest.raises(PlanStale, match="the plan is for another cluster named demo"):
                     later.execute(undo)
-        assert [each.id for each in session.interrupted()] == [left.id]
+        assert [stored.id for stored in session.interrupted()] == [left.id]
 
 
 @pytest.mark.timeout(60)

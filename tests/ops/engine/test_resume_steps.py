@@ -96,8 +96,8 @@ def test_resume_runs_the_remaining_steps(
 
 def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
     guards = (Check("node-running", {}), Check("quorum-after-loss", {}), Check("node-stopped", {}))
-    found = left("dr-", member("remove", 3), replace(STOP, guards=guards), START, undone_before=3)
-    plan = resume.finish_plan(found, DOWN, "p2")
+    interrupted = left("dr-", member("remove", 3), replace(STOP, guards=guards), START, undone_before=3)
+    plan = resume.finish_plan(interrupted, DOWN, "p2")
     assert (plan.id, plan.origin, plan.title, plan.undoes) == ("p2", "p1", "finish: test", False)
     assert (plan.member_ids, plan.members, plan.undone_before) == ((1,), (1, 2, 3), 2)
     assert plan.consequences[0] == "1 step was done before; why"
@@ -143,12 +143,12 @@ def test_added_member_with_unknown_id_is_found_by_its_peer_url(
     mark: str, unstarted: int, known: int | None
 ) -> None:
     start = node("start", 20, member=None, peer_urls=[peer(20)])
-    found = left(f"{mark}-", member("add", 20, known=False), start)
-    steps = resume.with_member_id(found, seen(3, unstarted=unstarted)).entry.plan.steps
+    interrupted = left(f"{mark}-", member("add", 20, known=False), start)
+    steps = resume.with_member_id(interrupted, seen(3, unstarted=unstarted)).entry.plan.steps
     assert [step.args["member"] for step in steps] == [known, known]
     # A member that has already started must have been added by another client.
-    found = left(f"{mark}-", member("add", 3, known=False), START)
-    assert resume.with_member_id(found, UP).entry.plan.steps[0].args["member"] is None
+    interrupted = left(f"{mark}-", member("add", 3, known=False), START)
+    assert resume.with_member_id(interrupted, UP).entry.plan.steps[0].args["member"] is None
 
 
 UNHEARD = member("add", 7, known=False, undo=member("remove", 7, known=False))
@@ -197,8 +197,8 @@ def test_undo_of_an_add_that_never_took_effect_is_already_complete() -> None:
 
 
 def test_undo_reports_the_steps_it_cannot_revert() -> None:
-    found = left("dddr", STOP, ASIDE, Step("wait", {}, "wait", "wait"), START, undone_before=4)
-    plan = resume.undo_plan(found, UP, "p2")
+    interrupted = left("dddr", STOP, ASIDE, Step("wait", {}, "wait", "wait"), START, undone_before=4)
+    plan = resume.undo_plan(interrupted, UP, "p2")
     assert plan.undone_before == 0
     assert (plan.title, plan.origin, plan.undoes, plan.member_ids) == ("undo: test", "p1", True, ())
     assert plan.consequences[1:] == ("undoes: stop n3, start n3", "cannot be undone: set-aside n3")
@@ -252,8 +252,8 @@ def test_only_plans_of_this_cluster_are_listed(
     kept = stored(tmp_path, **fields)
     assert interrupted_plans(kept, snapshot) == ()
     monkeypatch.setattr(store, "_start_time", lambda pid: None)
-    found = interrupted_plans(kept, snapshot)
-    assert [each.why for each in found] == ["its console exited during step 2 of 2 (start n3)"] * offered
+    plans = interrupted_plans(kept, snapshot)
+    assert [each.why for each in plans] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
 
 def test_interruption_reason_names_the_step() -> None:
@@ -317,8 +317,8 @@ ALONE = Check("alone", {"node": "n1"})
 def test_serves_again_detects_the_old_cluster(
     plan: dict[str, Any], snapshot: ClusterState, serves: bool
 ) -> None:
-    found = left("dd", STOP, FORCE, **plan).entry.plan
-    assert resume.serves_again(found, snapshot) == serves
+    interrupted = left("dd", STOP, FORCE, **plan).entry.plan
+    assert resume.serves_again(interrupted, snapshot) == serves
     if len(snapshot.members) == 1:
         assert resume.serves_again(left("d", STOP, **plan).entry.plan, snapshot)
 
@@ -343,9 +343,9 @@ def test_undo_of_an_upgrade_skips_members_that_joined_later() -> None:
 
 def test_resume_does_not_recreate_a_cluster_that_is_already_serving() -> None:
     wait = Step("wait", {}, "wait", "wait", verify=FOUNDED)
-    found = left("dr--", STOP, START, wait, node("stop", 2))
-    assert rest(found, UP) == ["wait", "stop n2"]
-    assert rest(found, DOWN) == ["start n3", "wait", "stop n2"]
+    interrupted = left("dr--", STOP, START, wait, node("stop", 2))
+    assert rest(interrupted, UP) == ["wait", "stop n2"]
+    assert rest(interrupted, DOWN) == ["start n3", "wait", "stop n2"]
 
 
 def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Path) -> None:

@@ -45,8 +45,8 @@ Script = Callable[[Cluster, Cancel], object]
 # A restart polls the cluster four times: before and after the stop, and before and after the start.
 MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
     "nothing": (lambda c, stop: None, DONE, "", [STOP, START], "agrees on the leader"),
-    "cancelled before": (lambda c, stop: stop.set(), CANCELLED, "", [], "before step 1 of 2: stop n2"),
-    "cancelled while the guards look": (
+    "cancelled at once": (lambda c, stop: stop.set(), CANCELLED, "", [], "before step 1 of 2: stop n2"),
+    "cancelled while the guards run": (
         lambda c, stop: c.on("fresh", stop.set), CANCELLED, "", [], "before step 1 of 2",
     ),
     "cancelled while a guard refuses": (
@@ -63,46 +63,46 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
         lambda c, stop: c.on("node.stop done", lambda: c.recover(2)).on("node.stop done", stop.set),
         FAILED, "failed pending", [STOP], "15 s later: n2 is still running",
     ),
-    "another voter fails before": (
+    "another voter fails before the plan": (
         lambda c, stop: c.on("fresh", lambda: c.crash(3)), REFUSED, "", [], "would leave 1 of 3 voters",
     ),
-    "the member list gets old": (
+    "the member list becomes stale": (
         lambda c, stop: c.fields.update(members_error="no leader"),
         REFUSED, "", [], "the member list is outdated",
     ),
-    "the answers are those of a while ago": (
+    "the statuses are stale": (
         lambda c, stop: c.fields.update(rows=c.wait(1).snapshot().rows),
         REFUSED, "", [], "would leave 0 of 3 voters",
     ),
-    "nothing can be read before": (
+    "polls fail before the plan": (
         lambda c, stop: c.fail("fresh", NodeError("no route")),
         REFUSED, "", [], "could not be read: no route",
     ),
-    "nothing can be read in between": (
+    "polls fail between steps": (
         lambda c, stop: c.fail("fresh", NodeError("no route"), 3),
         FAILED, "done pending", [STOP],
         "stopped before step 2 of 2 (start n2): the cluster could not be read",
     ),
-    "nothing can be read for a moment after": (
+    "polls fail briefly after a step": (
         lambda c, stop: c.fail("fresh", NodeError("no route"), 2), DONE, "", [STOP, START], "",
     ),
-    "another cluster answers in between": (
+    "another cluster responds between steps": (
         lambda c, stop: c.on("fresh", lambda: other_cluster(c), 3),
         FAILED, "done pending", [STOP], "cluster ID mismatch",
     ),
-    "the member is removed in between": (
+    "the member is removed between steps": (
         lambda c, stop: c.on("fresh", lambda: c.world.seats.remove(c.seat(2)), 3),
         FAILED, "done pending", [STOP], "member 2 is no longer in the member list",
     ),
-    "the call does not come through": (
+    "the request is lost": (
         lambda c, stop: c.fail("node.stop", NodeError("n2: no sudo")),
         FAILED, "failed pending", [], "stop n2: n2: no sudo; n2 is running now",
     ),
-    "the answer is lost": (
+    "the response is lost": (
         lambda c, stop: c.fail("node.stop done", OutcomeUnknown("the connection ended")),
         UNKNOWN, "begun pending", [STOP], "check the cluster before trying again",
     ),
-    "the answer is late": (
+    "the response is late": (
         lambda c, stop: c.fail("node.start done", DeadlineExceeded("no answer in 5 s")),
         UNKNOWN, "done begun", [STOP, START], "done before: stop n2; to undo: start n2",
     ),
@@ -110,7 +110,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
         lambda c, stop: c.on("node.start done", lambda: c.crash(2)),
         FAILED, "done failed", [STOP, START], "n2 is failed",
     ),
-    "the node stays silent": (
+    "the node never responds": (
         lambda c, stop: c.on("node.start done", lambda: c.crash(2, RunState.RUNNING)),
         FAILED, "done failed", [STOP, START], "60 s later: n2 does not answer yet",
     ),
@@ -146,7 +146,7 @@ def test_restart_scenario(cluster: Cluster, clock: Clock, tmp_path: Path, what: 
     # The result message includes the reason that was written to the audit log.
     assert lines[-1]["result"] in result.message
     assert (lines[0]["phase"], lines[0]["call"]) == ("plan", "restart n2")
-    if what == "cancelled before":
+    if what == "cancelled before the first step":
         assert cluster.count("fresh") == 0
 
 
@@ -306,7 +306,7 @@ def test_verification_result_must_be_stable(
     began = clock.now
 
     def look(_args: Any, _snapshot: Any) -> CheckResult:
-        _, done, lost, hold = [each for each in seen if each[0] <= clock.now - began + 0.001][-1]
+        _, done, lost, hold = [request for request in seen if request[0] <= clock.now - began + 0.001][-1]
         return CheckResult(done, "", lost, hold)
 
     monkeypatch.setitem(VERIFICATIONS, "scripted", look)

@@ -32,16 +32,16 @@ UP, OFF, BAD = RunState.RUNNING, RunState.STOPPED, RunState.FAILED
 
 
 def test_member_healthy_passes_for_a_healthy_member() -> None:
-    found = see("member-healthy", simple(3), node="n2", member=2)
-    assert found.done
-    assert found.stable_for == 0
+    progress = see("member-healthy", simple(3), node="n2", member=2)
+    assert progress.done
+    assert progress.stable_for == 0
 
 
 def test_first_started_node_only_has_to_stay_running() -> None:
-    found = see("member-healthy", three((UP, OFF, OFF), {}), node="n1", member=1)
-    assert found.done
-    assert found.stable_for > 0
-    assert "n1 is running and waits for its peers: 1 running, quorum is 2" in found.text
+    progress = see("member-healthy", three((UP, OFF, OFF), {}), node="n1", member=1)
+    assert progress.done
+    assert progress.stable_for > 0
+    assert "n1 is running and waits for its peers: 1 running, quorum is 2" in progress.text
 
 
 def test_first_started_node_is_judged_by_node_states_without_a_member_list() -> None:
@@ -53,17 +53,17 @@ def test_first_started_node_is_judged_by_node_states_without_a_member_list() -> 
 
 def test_node_that_completes_the_quorum_must_become_healthy() -> None:
     assert not see("member-healthy", three((UP, UP, OFF), {}), node="n2", member=2).done
-    found = see("member-healthy", three((UP, UP, OFF), {1: 0, 2: 0}), node="n2", member=2)
-    assert not found.done
-    assert "does not follow the current leader yet" in found.text
+    progress = see("member-healthy", three((UP, UP, OFF), {1: 0, 2: 0}), node="n2", member=2)
+    assert not progress.done
+    assert "does not follow the current leader yet" in progress.text
     assert see("member-healthy", three((UP, UP, OFF), {1: 1, 2: 1}), node="n2", member=2).done
 
 
 @pytest.mark.parametrize("state", [OFF, BAD])
 def test_verification_gives_up_if_the_process_has_exited(state: RunState) -> None:
-    found = see("member-healthy", three((UP, state, UP), {1: 1, 3: 1}), node="n2", member=2)
-    assert (found.done, found.lost) == (False, True)
-    assert found.stable_for > 0
+    progress = see("member-healthy", three((UP, state, UP), {1: 1, 3: 1}), node="n2", member=2)
+    assert (progress.done, progress.lost) == (False, True)
+    assert progress.stable_for > 0
 
 
 def test_learner_is_healthy_when_it_knows_the_leader() -> None:
@@ -89,8 +89,8 @@ def test_stop_verification_gives_up_if_another_controller_reverts_it() -> None:
     nodes = tuple(replace(n, set_back="set to 3 by Argo" if n.name == "n2" else "") for n in up.nodes)
     for snapshot in (replace(up, nodes=nodes), replace(simple(3, down=(2,)), nodes=nodes)):
         for name, args in (("member-down", {"node": "n2", "member": 2, "pid": None}), ("nodes-down", {})):
-            found = see(name, snapshot, **args)
-            assert (found.done, found.lost) == (False, True) and "n2: set to 3 by Argo" in found.text
+            progress = see(name, snapshot, **args)
+            assert (progress.done, progress.lost) == (False, True) and "n2: set to 3 by Argo" in progress.text
     # After a kill, a restart by the controller is expected.
     killed = see("member-down", replace(up, nodes=nodes), node="n2", member=2, pid=None, run="a")
     assert not killed.lost
@@ -99,9 +99,9 @@ def test_stop_verification_gives_up_if_another_controller_reverts_it() -> None:
 def test_kill_is_verified_if_the_service_manager_restarted_the_process() -> None:
     snapshot = simple(3)
     again = replace(snapshot, nodes=tuple(replace(n, pid=9999) for n in snapshot.nodes))
-    found = see("member-down", again, node="n2", member=2, pid=4702)
-    assert found.done
-    assert "service manager has restarted it" in found.text
+    progress = see("member-down", again, node="n2", member=2, pid=4702)
+    assert progress.done
+    assert "service manager has restarted it" in progress.text
 
 
 def test_member_that_denies_access_is_not_down() -> None:
@@ -122,9 +122,9 @@ def test_quorum_and_cluster_healthy_verifications() -> None:
     assert see("quorum", simple(3, down=(2,))).done
     assert not see("quorum", simple(3, down=(2, 3))).done
     assert see("cluster-healthy", simple(3)).done
-    found = see("cluster-healthy", simple(3, down=(2,)))
-    assert not found.done
-    assert "n2 is down" in found.text
+    progress = see("cluster-healthy", simple(3, down=(2,)))
+    assert not progress.done
+    assert "n2 is down" in progress.text
     assert not see("cluster-healthy", ClusterState("lab", members_error="refused")).done
 
 

@@ -36,10 +36,10 @@ class Member:
 
     def read_range(self, _start: bytes, _end: bytes, _timeout: float, **more: Any) -> Any:
         assert more["count_only"]
-        found = self.keys.get(more["revision"], Refused("mvcc: required revision is a future revision"))
-        if isinstance(found, EtcdError):
-            raise found
-        return SimpleNamespace(count=found)
+        entries = self.keys.get(more["revision"], Refused("mvcc: required revision is a future revision"))
+        if isinstance(entries, EtcdError):
+            raise entries
+        return SimpleNamespace(count=entries)
 
 
 def do(snapshot: ClusterState, step: Any, *members: Member) -> str:
@@ -60,8 +60,8 @@ def paused(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 def test_hashes_are_compared_at_the_lowest_common_revision() -> None:
     members = Member((7, 1)), Member((7, 1)), Member((7, 1))
     # One member has applied fewer revisions than the others.
-    found = do(says(ALL, 2, revision=8), compare_step(), *members)
-    assert found == "3 members hold the same data up to revision 8"
+    result = do(says(ALL, 2, revision=8), compare_step(), *members)
+    assert result == "3 members hold the same data up to revision 8"
     assert [member.asked for member in members] == [[8]] * 3
     with pytest.raises(Refused, match="differs at revision 10: n1 7, n2 7, n3 8"):
         do(ALL, compare_step(), Member((7, 1)), Member((7, 1)), Member((8, 1)))

@@ -35,8 +35,8 @@ def test_compacting_member_is_detected_by_its_bytes_in_use() -> None:
     """
 
     def used(*megabytes: float | None) -> ClusterState:
-        sizes = [None if each is None else int(each * 1e6) for each in megabytes]
-        return snapshot([up(n, db_size=40_000_000, db_size_in_use=each) for n, each in enumerate(sizes, 1)])
+        sizes = [None if size is None else int(size * 1e6) for size in megabytes]
+        return snapshot([up(n, db_size=40_000_000, db_size_in_use=size) for n, size in enumerate(sizes, 1)])
 
     assert still_compacts(used(2, 39, 2.1), 2) == (39_000_000, 2_000_000)
     assert still_compacts(used(2, 39, 2.1), 3) is None

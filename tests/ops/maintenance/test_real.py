@@ -65,7 +65,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
     with cluster(tmp_path / "c", version=version) as provider, console(provider, tmp_path) as session:
         ready(session)
         fill(provider, 16)
-        told: list[str] = []
+        messages: list[str] = []
         with Writer(provider.seeds()) as writer:
             compacted = do(session, "compact", keep=5, physical=True)
             assert compacted.outcome is Outcome.DONE, compacted.message
@@ -80,10 +80,10 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
             assert target in [step.args["member"] for step in plan.steps[:2]]
             leader = plan.steps[3].args["member"]
             assert leader == session.snapshot().leader_id
-            result = session.execute(plan, progress=lambda report: told.append(report.text))
+            result = session.execute(plan, progress=lambda report: messages.append(report.text))
             assert result.outcome is Outcome.DONE, result.message
             assert result.message.count("MB reclaimed") >= 4, result.message
-            assert any("reclaimed in " in text for text in told)
+            assert any("reclaimed in " in text for text in messages)
             tally = writer.verify()
         assert max(s.db_size for s in session.fresh(3).answers) < 8_000_000
         lines = {(line["phase"], line["step"]): line for line in session.audit.read()}
@@ -268,10 +268,10 @@ def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: 
         plan = prepare(session, "defrag", options={"min_free_percent": 0, "min_free_bytes": 0, "pause": 0.0})
         first = session.snapshot().label(plan.steps[0].args["member"])
         assert do(session, "move-leader", first).outcome is Outcome.DONE
-        told: list[str] = []
-        done = session.execute(plan, progress=lambda report: told.append(report.text))
+        messages: list[str] = []
+        done = session.execute(plan, progress=lambda report: messages.append(report.text))
         assert done.outcome is Outcome.DONE, done.message
-        assert any(f"{first} is now the leader: moving leadership to n" in text for text in told)
+        assert any(f"{first} is now the leader: moving leadership to n" in text for text in messages)
 
 
 @pytest.mark.timeout(150)
@@ -294,11 +294,13 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
         assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
         if nodes == 1:
             assert session.execute(plan).overridable
-        told: list[str] = []
+        messages: list[str] = []
         override = name if nodes == 1 else None
-        result = session.execute(plan, override=override, progress=lambda report: told.append(report.text))
+        result = session.execute(
+            plan, override=override, progress=lambda report: messages.append(report.text)
+        )
         assert result.outcome is Outcome.DONE, result.message
-        assert any("a write was acknowledged at revision" in text for text in told)
+        assert any("a write was acknowledged at revision" in text for text in messages)
         assert session.fresh(3).alarms == ()
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         assert etcdctl(provider, "get", "--prefix", "/etcdtui/probe") == ""
@@ -335,10 +337,10 @@ def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, vers
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")
         plan = prepare(session, "disarm-alarm")
         assert "CORRUPT" in plan.consequences[0]
-        told: list[str] = []
-        result = session.execute(plan, progress=lambda report: told.append(report.text))
+        messages: list[str] = []
+        result = session.execute(plan, progress=lambda report: messages.append(report.text))
         assert result.outcome is Outcome.DONE, result.message
-        assert any("3 members hold the same data up to revision" in text for text in told)
+        assert any("3 members hold the same data up to revision" in text for text in messages)
         assert session.fresh(3).alarms == ()
 
 
@@ -386,10 +388,10 @@ def test_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, version:
         ready(session)
         fill(provider, 4)
         with Writer(provider.seeds()) as writer:
-            told: list[str] = []
-            result = do(session, "snapshot-save", told=told, directory=str(where), keep=1)
+            messages: list[str] = []
+            result = do(session, "snapshot-save", told=messages, directory=str(where), keep=1)
             assert result.outcome is Outcome.DONE, result.message
-            assert any(" of about " in text for text in told), told
+            assert any(" of about " in text for text in messages), messages
             again = do(session, "snapshot-save", directory=str(where), keep=1)
             assert "deleted, beyond the last 1" in again.message
             tally = writer.verify()

@@ -70,9 +70,9 @@ def test_snapshot_of_another_cluster_requires_an_override(saved: Path) -> None:
 
 
 def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_path: Path) -> None:
-    found = snapshot_status(saved)
-    assert found.database is not None
-    ((member, urls),) = found.database.peers
+    status = snapshot_status(saved)
+    assert status.database is not None
+    ((member, urls),) = status.database.peers
     here = simple(3)
     moved = replace(here, members=(replace(here.members[0], id=member), *here.members[1:]))
     ours = Origin("lab", f"{CLUSTER:x}", "n1", "", 0, 0, "")
@@ -95,9 +95,9 @@ def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_
         # Only the snapshot has a known cluster ID, so there is nothing to compare it with.
         (theirs, nothing, {}, Lineage.UNKNOWN),
     ):
-        assert lineage(found, origin, snapshot, held) is related, (origin, held, related)
+        assert lineage(status, origin, snapshot, held) is related, (origin, held, related)
     # The members in the snapshot cannot be read.
-    unread = replace(found, database=None)
+    unread = replace(status, database=None)
     for origin, related in (
         (None, Lineage.UNKNOWN),
         (replace(ours, cluster_id=""), Lineage.UNKNOWN),
@@ -168,8 +168,8 @@ class TwoDisks(PlanningProvider):
     [(1128, 1000, ""), (1127, 1000, "n1: /0 has 1.1 GB free"), (1128, 999, "n1: /1 has 999 MB free")],
 )
 def test_restore_needs_space_for_the_snapshot_plus_the_wal(data: int, copy: int, missing: str) -> None:
-    found = missing_space(TwoDisks(data, copy), ["n1"], 10**9)
-    assert found.startswith(missing) and bool(found) == bool(missing), found
+    result = missing_space(TwoDisks(data, copy), ["n1"], 10**9)
+    assert result.startswith(missing) and bool(result) == bool(missing), result
 
 
 class Provided:

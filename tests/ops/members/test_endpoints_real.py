@@ -95,9 +95,9 @@ def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version:
         assert members(session) == ["? learner", "n1"]
 
         other = prepare(session, "add-member", options={"peer_urls": "http://127.0.0.1:1"})
-        said = said_by_etcd(cluster, version, "add", "n3", "--learner", "--peer-urls=http://127.0.0.1:1")
+        result = said_by_etcd(cluster, version, "add", "n3", "--learner", "--peer-urls=http://127.0.0.1:1")
         if version < "3.6":
-            agree(refusals(session, other)[0], said)
+            agree(refusals(session, other)[0], result)
         else:
             # etcd 3.6 may allow more learners (--max-learners). Endpoints do not reveal that, so etcd
             # decides.

@@ -56,5 +56,5 @@ def test_learner_limit_follows_max_learners(flag: str, version: str, allowed: bo
     provider, snapshot = ReleasesProvider(), world(3, version=version, learner=4)
     provider.settings = of_command(["etcd", flag], "x")
     plan = make("add-member", snapshot, provider=provider, peer_urls="http://h:2380")
-    found = [evaluate(guard, snapshot).ok for step in plan.steps for guard in step.guards[:1]]
-    assert found == [allowed] * 2
+    verdicts = [evaluate(guard, snapshot).ok for step in plan.steps for guard in step.guards[:1]]
+    assert verdicts == [allowed] * 2

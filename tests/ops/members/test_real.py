@@ -26,7 +26,7 @@ from tests.support.timeouts import scaled_timeout
 from tests.support.tools import BOTH, CURRENT, etcd
 from tests.support.writer import ELECTIONS, Tally, Writer
 
-OLD_LATER = [pytest.param(each, marks=pytest.mark.long if each == "3.4" else ()) for each in BOTH]
+OLD_LATER = [pytest.param(item, marks=pytest.mark.long if item == "3.4" else ()) for item in BOTH]
 """The 3.4 cases are marked `long`, because the endpoint tests already cover its differences."""
 
 
@@ -58,7 +58,7 @@ def nothing_lost(tally: Tally) -> None:
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize(
     ("version", "sizes"),
-    [(CURRENT, (3, 1)), *(pytest.param(each, (3, 5, 3, 1), marks=pytest.mark.long) for each in BOTH)],
+    [(CURRENT, (3, 1)), *(pytest.param(item, (3, 5, 3, 1), marks=pytest.mark.long) for item in BOTH)],
 )
 @pytest.mark.slow
 def test_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: tuple[int, ...]) -> None:
@@ -180,7 +180,7 @@ def test_killed_leader_is_removed_after_the_election(tmp_path: Path) -> None:
     ("version", "undone", "resumed"),
     [
         (CURRENT, (3, 6), (4,)),
-        *(pytest.param(each, (2, 3, 4, 6), (2, 4), marks=pytest.mark.long) for each in BOTH),
+        *(pytest.param(item, (2, 3, 4, 6), (2, 4), marks=pytest.mark.long) for item in BOTH),
     ],
 )
 @pytest.mark.slow

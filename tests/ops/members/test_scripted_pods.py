@@ -52,15 +52,15 @@ def planned(provider: Told, start: int, end: int) -> list[Step]:
 def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> None:
     kept, voters, running = quorum_of(start), start, start
     undone: list[int] = []
-    for each in planned(Told(kept), start, end):
-        if each.verb == KEEP:
-            assert each.args["keep"] != kept, "a step that changes nothing"
-            if each.undo is not None:
-                undone.append(each.undo.args["keep"])
+    for event in planned(Told(kept), start, end):
+        if event.verb == KEEP:
+            assert event.args["keep"] != kept, "a step that changes nothing"
+            if event.undo is not None:
+                undone.append(event.undo.args["keep"])
                 assert undone[-1] == kept
-            kept = each.args["keep"]
-        running += {"runs": 1, "gone": -1}.get(each.verb, 0)
-        voters += {"votes": 1, "removed": -1}.get(each.verb, 0)
+            kept = event.args["keep"]
+        running += {"runs": 1, "gone": -1}.get(event.verb, 0)
+        voters += {"votes": 1, "removed": -1}.get(event.verb, 0)
         # The pods that survive a drain may include members that do not vote.
         assert kept - (running - voters) >= quorum_of(voters)
         assert kept <= quorum_of(voters) + 1, "stricter than the change asks for"

@@ -53,10 +53,10 @@ REMOVE = ["n1: remove n3", "stop n3", "stop n3", "retire n3"]
 SAME = "4 members hold the same data"
 MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
     "a member joins": ("add-member", "", lambda c: None, DONE, ADD, SAME),
-    "the answer to the addition is lost": (
+    "the MemberAdd response is lost": (
         "add-member", "", lambda c: c.fail("member.add done", LOST), DONE, ADD, SAME,
     ),
-    "the addition never arrives": (
+    "the MemberAdd request is lost": (
         "add-member", "", lambda c: c.fail("member.add", Unreachable("reset")),
         UNKNOWN, [], "sent, but the result is unknown: reset",
     ),
@@ -67,14 +67,14 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "add-member", "", lambda c: c.fail("member.add", Refused("gone", details=NOT_FOUND), times=2),
         DONE, ADD, SAME,
     ),
-    "the members never are": (
+    "the members never connect": (
         "add-member", "", lambda c: c.fail("member.add", BUSY, times=99), FAILED, [], "unhealthy cluster",
     ),
     "etcd refuses the addition": (
         "add-member", "", lambda c: c.fail("member.add", Refused("no", details="etcdserver: too many")),
         FAILED, [], "add n51 as a learner: no",
     ),
-    "an election meets the addition": (
+    "an election during MemberAdd": (
         "add-member", "", lambda c: c.fail("member.add", Refused("no", details="etcdserver: leader changed")),
         UNKNOWN, [], "sent, but the result is unknown: no",
     ),
@@ -82,25 +82,25 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "add-member", "", lambda c: c.on("fresh", lambda: stranger(c), 4),
         FAILED, [], "another console has added n51 as member 4d",
     ),
-    "it is removed before its node is prepared": (
+    "the member is removed before its node is prepared": (
         "add-member", "", lambda c: c.on("member.add done", lambda: c.world.seats.pop()),
         FAILED, ADD[:1], "n51 is not in the member list yet",
     ),
-    "the answer to the promotion is lost": (
+    "the MemberPromote response is lost": (
         "add-member", "", lambda c: c.fail("member.promote done", LOST), DONE, ADD, SAME,
     ),
-    "the promotion never arrives": (
+    "the MemberPromote request is lost": (
         "add-member", "", lambda c: c.fail("member.promote", LOST), UNKNOWN, ADD[:3], "check the cluster",
     ),
     "another console promotes it first": (
         "add-member", "", lambda c: c.on("node.start done", lambda: setattr(c.seat(51), "learner", False)),
         DONE, ADD[:3], SAME,
     ),
-    "its node fails before it votes": (
+    "the node fails before the promotion": (
         "add-member", "", lambda c: c.on("node.start done", lambda: c.crash(51)),
         FAILED, ADD[:3], "n51 is failed",
     ),
-    "it has just come up": (
+    "the member has just started": (
         "add-member", "", lambda c: c.crash(3).wait(1).recover(3), DONE, ADD, SAME,
     ),
     "another voter fails before": (
@@ -112,16 +112,16 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         FAILED, [], "removing n3 would leave 1 of 2 voters healthy",
     ),
     "a member leaves": ("remove-member", "n3", lambda c: None, DONE, REMOVE, "n3 is no longer in the node"),
-    "the answer to the removal is lost": (
+    "the MemberRemove response is lost": (
         "remove-member", "n3", lambda c: c.fail("member.remove done", LOST), DONE, REMOVE, "",
     ),
-    "the removal never arrives": (
+    "the MemberRemove request is lost": (
         "remove-member", "n3", lambda c: c.fail("member.remove", LOST), UNKNOWN, [], "check the cluster",
     ),
-    "one has not applied the removal yet": (
+    "a member has not applied the removal yet": (
         "remove-member", "n3", lambda c: lagging(c).on("member_list", c.lists.clear, 5), DONE, REMOVE, "",
     ),
-    "one never applies it": (
+    "a member never applies the removal": (
         "remove-member", "n3", lambda c: lagging(c),
         FAILED, REMOVE[:1], "the removal was sent, but n2 still lists the member",
     ),
@@ -135,11 +135,11 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
     "another console removes it first": (
         "remove-member", "n3", lambda c: c.on("fresh", lambda: c.remove(3), 4), DONE, REMOVE[1:], "",
     ),
-    "another console removes it first, and one has not applied that": (
+    "another console removes it first, and a member lags": (
         "remove-member", "n3", lambda c: lagging(c).on("fresh", lambda: c.remove(3), 4),
         FAILED, [], "the removal was sent, but n2 still lists the member",
     ),
-    "neither answer nor member list comes": (
+    "the response is lost and the member list cannot be read": (
         "remove-member", "n3",
         lambda c: c.on("member.remove done", lambda: c.fields.update(members_error="no answer")).fail(
             "member.remove done", LOST
@@ -150,15 +150,15 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "remove-member", "n1", lambda c: None,
         DONE, ["n1: move leadership to n2", "n2: remove n1", *["stop n1"] * 2, "retire n1"], "",
     ),
-    "it is elected again before it leaves": (
+    "the leader is re-elected before its removal": (
         "remove-member", "n1", lambda c: c.on("move_leader done", lambda: again(c, 1)),
         DONE, [*["n1: move leadership to n2"] * 2, "n2: remove n1", *["stop n1"] * 2, "retire n1"],
         "",
     ),
-    "a dead one is removed": (
+    "a dead member is removed": (
         "remove-member", "n3", lambda c: c.crash(3), DONE, REMOVE, "",
     ),
-    "another fails before it leaves": (
+    "another member fails before the removal": (
         "remove-member", "n3", lambda c: c.on("fresh", lambda: c.crash(2), 3),
         FAILED, [], "removing n3 would leave 1 of 2 voters healthy, quorum is 2",
     ),
@@ -179,10 +179,10 @@ def again(cluster: Cluster, leader: int) -> None:
 @pytest.mark.parametrize("what", MOMENTS)
 def test_plan_outcome_for_each_timing_scenario(cluster: Cluster, what: str) -> None:
     action, node, script, outcome, sent, message = MOMENTS[what]
-    if what in ("a dead one is removed", "it has just come up"):
+    if what in ("a dead member is removed", "the member has just started"):
         script(cluster)
     plan = planned(cluster, action, node)
-    if what not in ("a dead one is removed", "it has just come up"):
+    if what not in ("a dead member is removed", "the member has just started"):
         script(cluster)
     result = run(plan, cluster)
     assert (result.outcome, cluster.sent) == (outcome, sent), result.message
@@ -213,13 +213,13 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "the answer is lost": (
         "member.add", new(51), lambda c: c.fail("member.add done", LOST), ADD[:1], "added n51", 0,
     ),
-    "one has just come up": (
+    "a member has just started": (
         "member.add", new(51), just_up, ADD[:1], "added n51 as a learner", 5,
     ),
-    "one comes up again and again": (
+    "a member keeps restarting": (
         "member.add", new(51), lambda c: changing(c, "fresh", just_up), ADD[:1], "", 7,
     ),
-    "etcd never takes them for connected": (
+    "etcd never considers the members connected": (
         "member.add", new(51), lambda c: c.fail("member.add", BUSY, times=99), [], BUSY, 35,
     ),
     "it was added and removed since": (
@@ -229,22 +229,22 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "it was added and has not started": (
         "member.add", new(3), lambda c: setattr(c.seat(3), "started", False), [], "3 is already a member", 0,
     ),
-    "another one is there": (
+    "another member has the peer URL": (
         "member.add", new(3), lambda c: None, [], Refused("another console has added n3 as member 3"), 0,
     ),
-    "it is gone before it may vote": (
+    "the learner is removed before its promotion": (
         "member.promote", new(51), lambda c: None, [], Refused("n51 is not a member"), 0,
     ),
-    "it votes already": ("member.promote", new(3, 3), lambda c: None, [], "n3 is already a voter", 0),
+    "already a voter": ("member.promote", new(3, 3), lambda c: None, [], "n3 is already a voter", 0),
     "its peer URL is changed": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]}, lambda c: None,
         ["n1: n3 is at http://b"], "n3 has the peer URLs http://b", 0,
     ),
-    "the answer to that is lost": (
+    "the MemberUpdate response is lost": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]},
         lambda c: c.fail("member.update done", LOST), ["n1: n3 is at http://b"], "n3 has the peer URLs", 0,
     ),
-    "it never arrives": (
+    "the MemberUpdate request is lost": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]}, lambda c: c.fail("member.update", LOST),
         [], OutcomeUnknown("no answer in 8 s"), 0,
     ),
@@ -269,15 +269,15 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "no other member can lead": (
         "member.remove", new(1, 1), lambda c: silent(c, 2, 3), [], Refused("n1 is the leader"), 0,
     ),
-    "the leader goes on to lead": (
+    "the leadership transfer has no effect": (
         "member.remove", new(1, 1), lambda c: changing(c, "fresh", lambda c: setattr(c.world, "leader", 1)),
         ["n1: move leadership to n2"], Refused("n1 is still the leader"), 8,
     ),
-    "it cannot be reached to hand over": (
+    "the leader is unreachable for the transfer": (
         "member.remove", new(1, 1), lambda c: c.fail("move_leader", LOST), [],
         OutcomeUnknown("no answer in 8 s"), 8,
     ),
-    "it leads again, and no other member can": (
+    "the leader is re-elected and no other member can lead": (
         "member.remove", new(1, 1), lambda c: c.on("fresh", lambda: leads_alone(c), 3),
         ["n1: move leadership to n2"], Refused("no other healthy voter"), 0,
     ),
@@ -288,19 +288,19 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
 @pytest.mark.parametrize("what", ALONE)
 def test_executor_checks_the_cluster_before_acting(cluster: Cluster, what: str) -> None:
     """The cluster may have changed since the guards passed."""
-    verb, args, script, sent, said, seconds = ALONE[what]
+    verb, args, script, sent, message, seconds = ALONE[what]
     script(cluster)
     began, heard = cluster.clock.now, list[int]()
     with reporting_to(lambda text: None, lambda urls, member: heard.append(member)):
-        if isinstance(said, Exception):
-            with pytest.raises(type(said), match=str(said)):
+        if isinstance(message, Exception):
+            with pytest.raises(type(message), match=str(message)):
                 EXECUTORS[verb](args, cluster)
         else:
-            assert said in EXECUTORS[verb](args, cluster)
+            assert message in EXECUTORS[verb](args, cluster)
     assert cluster.sent == sent
     assert cluster.clock.now - began == pytest.approx(seconds, abs=0.3)
     known = {seat.id for seat in cluster.world.seats if peer(seat.number) in args.get("peer_urls", ())}
-    assert set(heard) == (known if verb == "member.add" and not isinstance(said, Exception) else set())
+    assert set(heard) == (known if verb == "member.add" and not isinstance(message, Exception) else set())
 
 
 @pytest.mark.parametrize(

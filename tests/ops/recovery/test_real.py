@@ -32,8 +32,8 @@ def value(provider: LocalProvider, name: str, key: bytes = b"color") -> str:
     """Return a key's value from this node's member, using a linearizable read."""
     api = provider.dial(node(provider, name).client_urls[0])
     try:
-        found = api.get(key, 20)
-        return found.value.decode() if found is not None else ""
+        entry = api.get(key, 20)
+        return entry.value.decode() if entry is not None else ""
     finally:
         api.close()
 
@@ -149,7 +149,7 @@ def test_cluster_with_no_responding_member_is_restored(tmp_path: Path) -> None:
         with console(provider, tmp_path) as session:
             plan = prepare(session, "restore", options={"snapshot": file, "revision_bump": 0})
             assert "the cluster is at" in plan.consequences[0]
-            held = {said.partition(": ")[0]: said for said in plan.consequences[1:4]}
+            held = {line.partition(": ")[0]: line for line in plan.consequences[1:4]}
             assert held["n2"].endswith("holds no data") and held["n1"].startswith("n1: revision"), held
             assert "the member list could not be read" in session.execute(plan).message
             result = session.execute(plan, override=NAME)
@@ -453,9 +453,9 @@ def test_damaged_survivor_database_leaves_the_others_intact(tmp_path: Path, seen
             provider.stop_node(name, 10)
         wait_until(lambda: not session.fresh(3).answers, "all are down")
         file = tmp_path / "c/n1/member/snap/db"
-        found = [0] if seen else [at.start() // 4096 for at in re.finditer(b"key5", file.read_bytes())]
+        pages = [0] if seen else [at.start() // 4096 for at in re.finditer(b"key5", file.read_bytes())]
         with file.open("r+b") as stream:
-            for page in found:
+            for page in pages:
                 stream.seek(page * 4096)
                 stream.write(b"\x55" * (200 * 4096 if seen else 16))
         if seen:

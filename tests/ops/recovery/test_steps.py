@@ -260,7 +260,7 @@ def test_executors_pass_their_arguments_to_the_provider(
     assert steps.archive_step(site, seen(3).nodes[0], "p1", undo=False).undo is None
     assert (steps.can_recover(site), steps.can_recover(PlanningProvider())) == (True, False)
     able = (site, TogetherProvider(), OrchestratedProvider())
-    assert [steps.can_force_new_cluster(each) for each in able] == [False, True, False]
+    assert [steps.can_force_new_cluster(capable) for capable in able] == [False, True, False]
 
 
 class Pods(Archives, OrchestratedProvider):

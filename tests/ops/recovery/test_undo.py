@@ -50,9 +50,9 @@ def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
     snapshot: ClusterState, args: dict[str, object], reason: str
 ) -> None:
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, **args}
-    found = guards.evaluate(Check(UNUSED, asked), snapshot)
-    assert (found.ok, found.overridable) == (not reason, bool(reason))
-    assert reason in found.reason
+    verdict = guards.evaluate(Check(UNUSED, asked), snapshot)
+    assert (verdict.ok, verdict.overridable) == (not reason, bool(reason))
+    assert reason in verdict.reason
 
 
 @pytest.mark.parametrize(
@@ -204,10 +204,10 @@ def test_guard_uses_the_new_cluster_id_or_else_the_old_one() -> None:
     """A recovery can keep the cluster ID, in which case the plan has no new ID."""
     unshelve = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK, replace(BACK, verb="node.start")))
     for founds, expected in ((None, CLUSTER), (7, 7)):
-        found = resume_guards.guard_undo(
+        plan = resume_guards.guard_undo(
             unshelve, left("dd", RESTORE, START, founds=founds), UP, PlanningProvider(), "lock"
         )
-        assert found.steps[0].guards[0].args["cluster_id"] == expected
+        assert plan.steps[0].guards[0].args["cluster_id"] == expected
 
 
 def test_guard_uses_the_highest_revision_of_all_members() -> None:
@@ -229,10 +229,10 @@ def test_write_count_is_unknown_without_an_initial_revision() -> None:
     """Plans from older etcdtui versions do not record it."""
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     for snapshot in (UP, DOWN):
-        found = resume_guards.guard_undo(
+        guarded = resume_guards.guard_undo(
             plan, left("dd", RESTORE, START, founds=CLUSTER), snapshot, Disks(n1=full(1)), "lock"
         )
-        assert found.steps[0].guards[0].args["changes"] is None
+        assert guarded.steps[0].guards[0].args["changes"] is None
 
 
 @pytest.mark.parametrize(

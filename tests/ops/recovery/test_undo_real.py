@@ -101,7 +101,9 @@ def test_resume_requires_an_override_if_the_old_cluster_accepted_writes(tmp_path
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
             (interrupted,) = later.changes.interrupted()
-            assert not any(each.overridable for each in later.verdicts(later.changes.resume(interrupted)))
+            assert not any(
+                verdict.overridable for verdict in later.verdicts(later.changes.resume(interrupted))
+            )
             for name in others:
                 provider.start_node(name)
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")

@@ -81,9 +81,9 @@ def test_frozen_node_is_restarted_first(tmp_path: Path) -> None:
         context = context_of(provider, tmp_path)
         victim = next(r.node for r in context.fresh(5).rows if r.state != "leader")
         assert victim is not None
-        found = provider._cluster.node(victim.name).process()
-        assert found is not None
-        freeze(found.pid)
+        process = provider._cluster.node(victim.name).process()
+        assert process is not None
+        freeze(process.pid)
         context.read_timeout = 0.7
         plan = ROLLING_RESTART.plan(Request(context.fresh(5), provider, plan_id="p2"))
         assert verbs(plan)[:2] == [f"stop {victim.name}", f"start {victim.name}"]

@@ -72,9 +72,9 @@ def verbs(found: tuple[Step, ...]) -> list[str]:
 
 
 def test_pods_are_restarted_by_one_call_each() -> None:
-    found = made(runs(seen(3)), Pods())
-    assert verbs(found) == ["node.restart n2", "node.restart n3", "leader.move 2", "node.restart n1"]
-    first = found[0]
+    plan = made(runs(seen(3)), Pods())
+    assert verbs(plan) == ["node.restart n2", "node.restart n3", "leader.move 2", "node.restart n1"]
+    first = plan[0]
     assert first.verify == Check(
         "settled", {"node": "n2", "member": 2, "apart": [], "hold": 5.0, "version": None, "run": "run 2"}
     )
@@ -85,9 +85,9 @@ def test_pods_are_restarted_by_one_call_each() -> None:
 
 
 def test_pods_are_upgraded_by_one_undoable_call_each() -> None:
-    found = made(runs(seen(3)), Pods(), "3.5.9")
-    assert verbs(found) == ["node.renew n2", "node.renew n3", "leader.move 2", "node.renew n1"]
-    step = found[0]
+    plan = made(runs(seen(3)), Pods(), "3.5.9")
+    assert verbs(plan) == ["node.renew n2", "node.renew n3", "leader.move 2", "node.renew n1"]
+    step = plan[0]
     # The step records the member ID, because another member may run on the node when it is undone.
     args = {"node": "n2", "member": 2}
     assert (step.call, step.args) == ("restart n2 with 3.5.9", {**args, "version": "3.5.9"})
@@ -114,11 +114,11 @@ def test_unmanaged_and_pending_unhealthy_members_are_excluded_from_health_checks
     rolling = plan_order(replace(away, rows=rows))
     assert (set(rolling.exclude), set(rolling.broken)) == ({5}, {4})
     assert [node.name for _, node in rolling.pairs] == ["n4", "n2", "n3", "n1"]
-    found = steps(PlanningProvider(), rolling)
-    assert verbs(found)[:3] == ["node.start n4", "node.stop n2", "node.start n2"]
-    starts = [step.verify.args["apart"] for step in found if step.verb == "node.start" and step.verify]
+    planned = steps(PlanningProvider(), rolling)
+    assert verbs(planned)[:3] == ["node.start n4", "node.stop n2", "node.start n2"]
+    starts = [step.verify.args["apart"] for step in planned if step.verb == "node.start" and step.verify]
     assert starts == [[4, 5], [5], [5], [5]]
-    assert found[1].guards[1] == Check("others-well", {"apart": [2, 5]})
+    assert planned[1].guards[1] == Check("others-well", {"apart": [2, 5]})
 
 
 def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:

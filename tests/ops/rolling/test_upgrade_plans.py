@@ -235,8 +235,8 @@ def test_downgrade_to_an_old_34_is_only_possible_during_a_partial_upgrade() -> N
 def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
     provider = ReleasesProvider("3.4.45", "3.5.36")
     all_new, one_is_back = versions(*("3.5.36",) * 3), versions("3.4.45", "3.5.36", "3.5.36", leader=2)
-    told = r"without ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true: n1, n2, n3 \(set .* 3\.5 ignores both\)"
-    with pytest.raises(GuardRefused, match=told):
+    message = r"without ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true: n1, n2, n3 \(set .* 3\.5 ignores both\)"
+    with pytest.raises(GuardRefused, match=message):
         actions.plan_downgrade(Request(all_new, provider))
     provider.settings = of_environment({"ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE": "true"}, "etcd.env")
     plan = actions.plan_downgrade(Request(all_new, provider))

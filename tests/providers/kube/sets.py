@@ -88,9 +88,9 @@ def refusal(shape: Shape, action: str) -> str:
 def pairs(seed: int = 30) -> list[tuple[str, str]]:
     """Return all compatible pairs of deviations, shuffled with the seed."""
     every = itertools.combinations(DEVIATIONS, 2)
-    found = [(one, two) for one, two in every if DEVIATIONS[one].keys().isdisjoint(DEVIATIONS[two])]
-    random.Random(seed).shuffle(found)
-    return found
+    items = [(one, two) for one, two in every if DEVIATIONS[one].keys().isdisjoint(DEVIATIONS[two])]
+    random.Random(seed).shuffle(items)
+    return items
 
 
 def shape_of(*deviations: str) -> Shape:
@@ -106,10 +106,12 @@ def objects(shape: Shape, namespace: str, image: str) -> list[Json]:
         for pod in shape.pods(name)
     }
     cluster = ",".join(f"{pod}=http://{host}:2380" for pod, host in hosts.items())
-    found = [each for name in shape.sets for each in _one_set(shape, name, namespace, image, cluster)]
+    resources = [
+        resource for name in shape.sets for resource in _one_set(shape, name, namespace, image, cluster)
+    ]
     if shape.budget is not None:
         budget = {"maxUnavailable": 1, "selector": shape.budget}
-        found.append(_object("policy/v1", "PodDisruptionBudget", "pdb", spec=budget))
+        resources.append(_object("policy/v1", "PodDisruptionBudget", "pdb", spec=budget))
     if shape.autoscaler is not None:
         least, most = shape.autoscaler
         target = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd"}
@@ -120,8 +122,8 @@ def objects(shape: Shape, namespace: str, image: str) -> list[Json]:
             "maxReplicas": most,
             "metrics": [{"type": "Resource", "resource": usage}],
         }
-        found.append(_object("autoscaling/v2", "HorizontalPodAutoscaler", "hpa", spec=spec))
-    return found
+        resources.append(_object("autoscaling/v2", "HorizontalPodAutoscaler", "hpa", spec=spec))
+    return resources
 
 
 def _object(version: str, kind: str, name: str, **rest: Any) -> Json:

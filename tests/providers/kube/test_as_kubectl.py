@@ -152,22 +152,22 @@ FLAGS = ("insecure-skip-tls-verify", "disable-compression")
 
 def as_read(stanza: Stanza) -> dict[str, Any]:
     """Return the settings as `kubectl config view --raw --flatten` prints them, without empty values."""
-    found: dict[str, Any] = {}
+    result: dict[str, Any] = {}
     for key, value in plain(stanza.settings).items():
         if key.endswith("-data"):
-            found[key] = "".join(value.split())
+            result[key] = "".join(value.split())
         elif key in ("certificate-authority", "client-certificate", "client-key"):
-            found.setdefault(f"{key}-data", base64.b64encode(Path(stanza.path(key)).read_bytes()).decode())
+            result.setdefault(f"{key}-data", base64.b64encode(Path(stanza.path(key)).read_bytes()).decode())
         else:
-            found[key] = value
-    return without_empty(found)
+            result[key] = value
+    return without_empty(result)
 
 
 def without_empty(settings: Mapping[str, Any]) -> dict[str, Any]:
-    found = {key: value for key, value in settings.items() if value and key != "unknown"}
-    if "exec" in found:
-        found["exec"] = {key: value for key, value in found["exec"].items() if value}
-    return found
+    values = {key: value for key, value in settings.items() if value and key != "unknown"}
+    if "exec" in values:
+        values["exec"] = {key: value for key, value in values["exec"].items() if value}
+    return values
 
 
 def test_generated_files_are_read_as_kubectl_reads_them(tmp_path: Path, kubectl: Kubectl) -> None:
@@ -177,7 +177,7 @@ def test_generated_files_are_read_as_kubectl_reads_them(tmp_path: Path, kubectl:
         names = os.pathsep.join(map(str, files.paths))
         judged = kubectl(names, "config", "view", "--raw", "--flatten", "-o", "json")
         try:
-            found = read_stanzas(files.paths)
+            stanzas = read_stanzas(files.paths)
         except ProviderError as error:
             assert judged.returncode, f"{names}: {error}"
             continue
@@ -185,9 +185,13 @@ def test_generated_files_are_read_as_kubectl_reads_them(tmp_path: Path, kubectl:
             continue
         read += 1
         wanted = json.loads(judged.stdout)
-        assert found.current == wanted["current-context"], names
-        for ours, kind in ((found.clusters, "cluster"), (found.users, "user"), (found.contexts, "context")):
-            theirs = {each["name"]: without_empty(each[kind]) for each in wanted[f"{kind}s"] or ()}
+        assert stanzas.current == wanted["current-context"], names
+        for ours, kind in (
+            (stanzas.clusters, "cluster"),
+            (stanzas.users, "user"),
+            (stanzas.contexts, "context"),
+        ):
+            theirs = {item["name"]: without_empty(item[kind]) for item in wanted[f"{kind}s"] or ()}
             assert {name: as_read(stanza) for name, stanza in ours.items()} == theirs, names
     assert read > 6
 
@@ -260,7 +264,7 @@ echo '{json.dumps({**answer, "status": {"token": "TOKEN"}})}' | sed "s/TOKEN/$TO
             Api(access).get("/version")
             with pytest.raises(ProviderError):
                 open_websocket(access, "/version", ())
-            assert [each["headers"] for each in seen] == [theirs] * 2, name
+            assert [request["headers"] for request in seen] == [theirs] * 2, name
             seen.clear()
-    told = [json.loads(line) for line in (tmp_path / "told").read_text().split("\n") if line]
-    assert len(told) == 2 and told[0] == told[1]
+    requests = [json.loads(line) for line in (tmp_path / "told").read_text().split("\n") if line]
+    assert len(requests) == 2 and requests[0] == requests[1]

@@ -283,8 +283,8 @@ def test_common_charts_are_parsed_correctly(name: str) -> None:
     assert etcd.client_url(etcd.pod(0)) == client_url
     assert etcd.pod_at(client_url.split("://")[1].split(":")[0]) == etcd.pod(0)
     assert peer_url_of(made, {}, etcd).replace("{pod}", etcd.pod(3)) == peer_url
-    told = StatefulSetState(etcd, {}).loss_with_pod(etcd.pod(0))
-    assert (lost in told) if lost else told == ""
+    output = StatefulSetState(etcd, {}).loss_with_pod(etcd.pod(0))
+    assert (lost in output) if lost else output == ""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(etcd, {})
     assert provider.manages_members() is (name == "bitnami")
@@ -405,5 +405,5 @@ def test_member_that_advertises_an_ip_address_is_matched_to_its_pod() -> None:
     made["spec"]["replicas"] = 1
     urls = (("http://10.0.0.7:32380",), ("http://10.0.0.7:32379",))
     snapshot = ClusterState("t", members=(Member(1, "cilium-etcd-10.0.0.7", *urls),), members_known=True)
-    found = drift(StatefulSetState(read_set(made), {"etcd-cilium-0": pod}), snapshot)
-    assert not [each for each in found if "member" in each.message]
+    results = drift(StatefulSetState(read_set(made), {"etcd-cilium-0": pod}), snapshot)
+    assert not [finding for finding in results if "member" in finding.message]

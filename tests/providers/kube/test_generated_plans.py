@@ -40,12 +40,15 @@ class Objects:
     def __init__(self, shape: Shape, stopped: int = 0) -> None:
         self.shape = shape
         self.objects: dict[str, Json] = {}
-        for each in objects(shape, SPACE, f"localhost/etcd:v{BUILT['3.5']}"):
-            each["metadata"] |= {"namespace": SPACE, "uid": f"{each['kind']}-{each['metadata']['name']}"}
-            group = each["apiVersion"] if "/" in each["apiVersion"] else ""
+        for resource in objects(shape, SPACE, f"localhost/etcd:v{BUILT['3.5']}"):
+            resource["metadata"] |= {
+                "namespace": SPACE,
+                "uid": f"{resource['kind']}-{resource['metadata']['name']}",
+            }
+            group = resource["apiVersion"] if "/" in resource["apiVersion"] else ""
             root = f"/apis/{group}" if group else "/api/v1"
-            kind = f"{each['kind'].lower()}s"
-            self.objects[f"{root}/namespaces/{SPACE}/{kind}/{each['metadata']['name']}"] = each
+            kind = f"{resource['kind'].lower()}s"
+            self.objects[f"{root}/namespaces/{SPACE}/{kind}/{resource['metadata']['name']}"] = resource
         for name in shape.sets:
             self._run(name, stopped if name == "etcd" else 0)
 
@@ -82,8 +85,8 @@ class Objects:
 
     def get(self, path: str, query: object = None, timeout: float = 0) -> Json:
         del query, timeout
-        if (found := self.find(path)) is not None:
-            return found
+        if (resource := self.find(path)) is not None:
+            return resource
         return {"items": [each for at, each in self.objects.items() if at.rpartition("/")[0] == path]}
 
     def find(self, path: str) -> Json | None:
@@ -200,7 +203,7 @@ class Controller:
             if kind == "persistentvolumeclaims" or self.shape.volume:
                 self.lose(step, name.removeprefix("data-"))
         for kind, name in DELETE.findall(step.call):
-            if kind == "pods" and any(name in self.pods(each) for each in self.shape.sets):
+            if kind == "pods" and any(name in self.pods(statefulset) for statefulset in self.shape.sets):
                 self.begin(step, name)
         for name, body in PATCH.findall(step.call):
             if "replicas" in (spec := json.loads(body).get("spec") or {}):
@@ -230,8 +233,8 @@ class Controller:
         """Record that a pod is created."""
         if pod in self.joining and pod in self.data:
             self.wrong.append(f"{step.title}: {pod} starts with the data of a removed member")
-        told = self.refused or "an empty database" in step.call
-        if pod in self.members - self.joining and pod not in self.data and not told:
+        warned = self.refused or "an empty database" in step.call
+        if pod in self.members - self.joining and pod not in self.data and not warned:
             self.wrong.append(f"{step.title}: {pod} votes without its data")
         if pod not in self.members:
             self.wrong.append(f"{step.title}: {pod} has no member")
@@ -264,7 +267,7 @@ def said(plan: Plan | str, snapshot: ClusterState) -> str:
     if isinstance(plan, str):
         return plan
     refused = [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok]
-    return "; ".join(each for each in refused if "voters healthy, quorum is" not in each)
+    return "; ".join(reason for reason in refused if "voters healthy, quorum is" not in reason)
 
 
 @pytest.mark.parametrize("stopped", [0, 1, SIZE])
@@ -275,18 +278,20 @@ def test_no_plan_is_harmful_for_any_pair_of_deviations(
     wrong, count = [], None if request.config.getoption("--matrix") else 20
     for pair in [(), *((name,) for name in DEVIATIONS), *pairs()[:count]]:
         shape = shape_of(*pair)
-        found = Objects(shape, min(stopped, shape.sets["etcd"]))
-        provider = offline(found)
+        objects = Objects(shape, min(stopped, shape.sets["etcd"]))
+        provider = offline(objects)
         snapshot = seen(provider, shape)
         last = shape.pods("etcd")[-1]
         for what, plan in plans(provider, snapshot):
             where, action = f"{'+'.join(pair) or 'plain'}, {stopped} stopped: {what}", what.split()[0]
             if isinstance(plan, Plan):
-                wrong += [f"{where}: {each}" for each in Controller(found, snapshot, plan).wrong]
-            told, why = said(plan, snapshot), refusal(shape, action)
+                wrong += [
+                    f"{where}: {controller}" for controller in Controller(objects, snapshot, plan).wrong
+                ]
+            text, why = said(plan, snapshot), refusal(shape, action)
             tried = action in TRIED or what == f"stop-node {last}" or what == f"scale  {SIZE + 1}"
-            if tried and not stopped and (why not in told if why else told):
-                wrong.append(f"{where}: {told or 'planned'}, instead of: {why or 'planned'}")
+            if tried and not stopped and (why not in text if why else text):
+                wrong.append(f"{where}: {text or 'planned'}, instead of: {why or 'planned'}")
     assert not wrong, "\n".join(wrong)
 
 

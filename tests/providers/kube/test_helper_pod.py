@@ -23,9 +23,9 @@ FILE = "name: etcd-1\ndata-dir: /var/lib/etcd/data\n"
 
 def the_set(folder: str) -> dict[str, Any]:
     texts = "\n---\n".join(file.read_text() for file in sorted((MANIFESTS / folder).glob("*.yaml")))
-    found = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
-    found["metadata"] |= {"namespace": "shop", "uid": "u-1"}
-    return dict(found)
+    resource = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
+    resource["metadata"] |= {"namespace": "shop", "uid": "u-1"}
+    return dict(resource)
 
 
 def place(data: dict[str, Any], text: str = FILE) -> DataPlace:
@@ -95,8 +95,8 @@ def test_helper_pod_failure_reason_is_reported() -> None:
     assert failure_reason(seen({"waiting": {"reason": "ImagePullBackOff", "message": "no such image"}})) == (
         "etcd: ImagePullBackOff: no such image"
     )
-    said = 'exec: "sh": executable file not found in $PATH'
-    assert said in failure_reason(seen({"terminated": {"reason": "StartError", "message": said}}))
+    message = 'exec: "sh": executable file not found in $PATH'
+    assert message in failure_reason(seen({"terminated": {"reason": "StartError", "message": message}}))
 
 
 # -- the scripts -------------------------------------------------------------------------------

@@ -62,7 +62,7 @@ def test_variables_are_changed_or_added() -> None:
     """The container's own `env` takes precedence over `envFrom`."""
     given = [{"name": "ETCD_INITIAL_CLUSTER", "value": OLD}]
     change = change_settings(template(env=given, command=["/usr/local/bin/etcd"]), {}, WANTED)
-    names = {each["name"]: each["value"] for each in change.container["env"]}
+    names = {variable["name"]: variable["value"] for variable in change.container["env"]}
     assert names == {"ETCD_INITIAL_CLUSTER": NEW, "ETCD_INITIAL_CLUSTER_STATE": "existing"}
 
 

@@ -79,9 +79,9 @@ def test_files_are_merged_and_the_first_current_context_wins(tmp_path: Path) -> 
     first = kubeconfig(tmp_path / "one", "one", namespace="etcd")
     second = kubeconfig(tmp_path / "two", "two")
     files = os.pathsep.join(map(str, (first, tmp_path / "absent", second)))
-    found = opened(tmp_path, files)
-    assert (found.context, found.namespace) == ("one", "etcd")
-    assert found.shown().headers == [("authorization", "Bearer token-of-one")]
+    connection = opened(tmp_path, files)
+    assert (connection.context, connection.namespace) == ("one", "etcd")
+    assert connection.shown().headers == [("authorization", "Bearer token-of-one")]
     other = opened(tmp_path, files, "two")
     assert (other.configuration.host, other.namespace) == ("https://two.example:6443", "")
 
@@ -104,12 +104,12 @@ def test_each_console_writes_its_own_copy_of_the_client_key(tmp_path: Path) -> N
     cert, key = pki.client_cert.read_text(), pki.client_key.read_text()
     user = {"client-certificate-data": _base64(cert), "client-key-data": _base64(key)}
     file = kubeconfig(tmp_path / "c", "c", user)
-    found = []
+    items = []
     for name in ("one", "other"):
         (tmp_path / name).mkdir()
-        found.append(opened(tmp_path / name, file).configuration.key_file)
-    assert [Path(path).parent for path in found] == [tmp_path / "one" / "keys", tmp_path / "other" / "keys"]
-    assert {Path(path).read_text() for path in found} == {key}
+        items.append(opened(tmp_path / name, file).configuration.key_file)
+    assert [Path(path).parent for path in items] == [tmp_path / "one" / "keys", tmp_path / "other" / "keys"]
+    assert {Path(path).read_text() for path in items} == {key}
 
 
 def _base64(text: str) -> str:
@@ -156,8 +156,8 @@ def test_no_proxy_applies_only_to_a_proxy_from_the_environment(
 
 
 def test_socks_proxy_resolves_hostnames_like_kubectl(tmp_path: Path) -> None:
-    found = opened(tmp_path, with_proxy(tmp_path, "socks5://127.0.0.1:1080"))
-    assert found.configuration.proxy == "socks5h://127.0.0.1:1080"
+    connection = opened(tmp_path, with_proxy(tmp_path, "socks5://127.0.0.1:1080"))
+    assert connection.configuration.proxy == "socks5h://127.0.0.1:1080"
 
 
 def test_exec_plugin_is_rerun_when_its_token_has_expired(tmp_path: Path) -> None:
@@ -167,8 +167,8 @@ def test_exec_plugin_is_rerun_when_its_token_has_expired(tmp_path: Path) -> None
         'echo "{\\"kind\\": \\"ExecCredential\\", \\"status\\": {\\"token\\": \\"$WHO-$n\\",'
         ' \\"expirationTimestamp\\": \\"2020-01-01T00:00:00Z\\"}}"'
     )
-    found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
-    tokens = {dict(found.shown().headers)["authorization"] for _ in range(2)}
+    connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
+    tokens = {dict(connection.shown().headers)["authorization"] for _ in range(2)}
     assert len(tokens) == 2 and all(token.startswith("Bearer me-") for token in tokens)
 
 
@@ -179,8 +179,8 @@ def test_exec_plugin_runs_once_while_its_token_is_valid(tmp_path: Path) -> None:
         f'echo x >> "$0.calls"\necho \'{{"status": {{"token": "t", "expirationTimestamp": "{expires}"}}}}\''
     )
     file = kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body))
-    for found in (opened(tmp_path, file), opened(tmp_path, file)):
-        assert [found.shown().headers for _ in range(5)] == [[("authorization", "Bearer t")]] * 5
+    for connection in (opened(tmp_path, file), opened(tmp_path, file)):
+        assert [connection.shown().headers for _ in range(5)] == [[("authorization", "Bearer t")]] * 5
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"]
 
 
@@ -189,11 +189,11 @@ def test_failing_exec_plugin_is_not_rerun_for_every_request(tmp_path: Path) -> N
         'echo x >> "$0.calls"\n[ -e "$0.fail" ] && exit 1\n'
         'echo \'{"status": {"token": "t", "expirationTimestamp": "2020-01-01T00:00:00Z"}}\''
     )
-    found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
+    connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
     (tmp_path / "plugin.fail").touch()
     for _ in range(3):
         with pytest.raises(ProviderError, match="exited with code 1"):
-            found.shown()
+            connection.shown()
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"] * 2
 
 
@@ -203,11 +203,11 @@ def test_token_file_is_reread_and_last_token_is_kept_if_it_disappears(
     monkeypatch.setattr(login, "TOKEN_REREAD_INTERVAL", 0)
     token = tmp_path / "token"
     token.write_text("one\n")
-    found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", {"tokenFile": "token"}))
+    connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", {"tokenFile": "token"}))
     token.write_text("two\n")
-    assert found.shown().headers == [("authorization", "Bearer two")]
+    assert connection.shown().headers == [("authorization", "Bearer two")]
     token.unlink()
-    assert found.shown().headers == [("authorization", "Bearer two")]
+    assert connection.shown().headers == [("authorization", "Bearer two")]
 
 
 def test_exec_plugin_key_is_written_with_mode_0600(tmp_path: Path) -> None:
@@ -218,8 +218,8 @@ def test_exec_plugin_key_is_written_with_mode_0600(tmp_path: Path) -> None:
     }
     (tmp_path / "given").write_text(json.dumps({"status": given}))
     body = 'cat "${0%/*}/given"'
-    found = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
-    key = Path(found.configuration.key_file)
+    connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
+    key = Path(connection.configuration.key_file)
     assert (key.read_text(), stat.S_IMODE(key.stat().st_mode), key.parent) == (
         pki.client_key.read_text(),
         0o600,
@@ -374,9 +374,13 @@ def test_numeric_names_keep_their_original_spelling(tmp_path: Path) -> None:
         "contexts: [{context: {}}, {name: 0x10, context: {cluster: 1.10, user: 007, namespace: 12}}]\n"
         "users: [{name: 007, user: {token: 12345678901234567890}}]\ncurrent-context: 0x10\n"
     )
-    found = opened(tmp_path, file)
-    assert (found.context, found.namespace, found.configuration.host) == ("0x10", "12", "https://a")
-    assert found.shown().headers == [("authorization", "Bearer 12345678901234567890")]
+    connection = opened(tmp_path, file)
+    assert (connection.context, connection.namespace, connection.configuration.host) == (
+        "0x10",
+        "12",
+        "https://a",
+    )
+    assert connection.shown().headers == [("authorization", "Bearer 12345678901234567890")]
 
 
 def test_service_account_of_a_pod_is_used_without_a_kubeconfig(
@@ -389,10 +393,10 @@ def test_service_account_of_a_pod_is_used_without_a_kubeconfig(
     pki.ca.rename(tmp_path / "ca.crt")
     place = {"KUBERNETES_SERVICE_HOST": "fd00::1", "KUBERNETES_SERVICE_PORT": "6443"}
     for files in (tmp_path / "absent", Path(os.devnull)):
-        found = opened(tmp_path, files, **place)
-        assert (found.context, found.namespace) == ("in-cluster", "etcd")
-        assert found.configuration.host == "https://[fd00::1]:6443"
-        assert found.shown().headers == [("authorization", "Bearer of-the-pod")]
+        connection = opened(tmp_path, files, **place)
+        assert (connection.context, connection.namespace) == ("in-cluster", "etcd")
+        assert connection.configuration.host == "https://[fd00::1]:6443"
+        assert connection.shown().headers == [("authorization", "Bearer of-the-pod")]
 
 
 # -- OIDC --------------------------------------------------------------------------------------

@@ -78,8 +78,8 @@ def user(settings: Json) -> Callable[[Json], None]:
 
 def ca(change: Callable[[str], str]) -> Callable[[Json], None]:
     def edit(made: Json) -> None:
-        found = made["clusters"][0]["cluster"]
-        found["certificate-authority-data"] = change(found["certificate-authority-data"])
+        cluster = made["clusters"][0]["cluster"]
+        cluster["certificate-authority-data"] = change(cluster["certificate-authority-data"])
 
     return edit
 
@@ -155,7 +155,7 @@ def test_requests_match_kubectl(place: Path, tmp_path: Path) -> None:
             done = kubectl(str(file), "get", "--raw", "/livez")
             # Some kubectl versions request /version first, and older ones omit the server URL's path.
             path = re.sub("/+", "/", f"{urlsplit(made['clusters'][0]['cluster']['server']).path}/livez")
-            theirs = [{**each, "path": path} for each in seen if each["path"].endswith("/livez")]
+            theirs = [{**request, "path": path} for request in seen if request["path"].endswith("/livez")]
             seen.clear()
             assert (done.returncode != 0) == (name in REFUSED), f"{name}: {done.stderr}"
             try:

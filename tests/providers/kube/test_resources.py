@@ -37,39 +37,39 @@ from tests.support.kube import MANIFESTS
 def parsed(folder: str) -> dict[str, Any]:
     """Return the StatefulSet in a manifest directory. Cached, because parsing is slower than most tests."""
     texts = "\n---\n".join(file.read_text() for file in sorted((MANIFESTS / folder).glob("*.yaml")))
-    found: dict[str, Any] = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
-    return found
+    resource: dict[str, Any] = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
+    return resource
 
 
 def manifest(folder: str, **changes: Any) -> dict[str, Any]:
-    found = copy.deepcopy(parsed(folder))
-    found["metadata"] = {**found["metadata"], "namespace": "shop", **changes.pop("metadata", {})}
-    found["spec"].update(changes)
-    return dict(found)
+    objects = copy.deepcopy(parsed(folder))
+    objects["metadata"] = {**objects["metadata"], "namespace": "shop", **changes.pop("metadata", {})}
+    objects["spec"].update(changes)
+    return dict(objects)
 
 
 def test_self_managed_statefulset_is_detected_with_its_initial_size() -> None:
-    found = read_set(manifest("self-managed"))
-    assert (found.scripted, found.initial_size, found.container) == (True, 3, "etcd")
-    assert (found.client_port, found.peer_port, found.service) == (2379, 2380, "etcd")
-    assert found.host("etcd-3") == "etcd-3.etcd.shop.svc.cluster.local"
-    assert found.pvc_names("etcd-3") == ("datadir-etcd-3",)
-    assert found.config_map == ""
+    spec = read_set(manifest("self-managed"))
+    assert (spec.scripted, spec.initial_size, spec.container) == (True, 3, "etcd")
+    assert (spec.client_port, spec.peer_port, spec.service) == (2379, 2380, "etcd")
+    assert spec.host("etcd-3") == "etcd-3.etcd.shop.svc.cluster.local"
+    assert spec.pvc_names("etcd-3") == ("datadir-etcd-3",)
+    assert spec.config_map == ""
 
 
 def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stopped() -> None:
     """If the scripts define no initial size, as in Bitnami's charts, this applies to every pod."""
-    found = manifest("self-managed")
-    assert read_set(found).moves_from == 3
-    container = found["spec"]["template"]["spec"]["containers"][0]
+    resource = manifest("self-managed")
+    assert read_set(resource).moves_from == 3
+    container = resource["spec"]["template"]["spec"]["containers"][0]
     container["env"] = []
-    assert read_set(found).moves_from == 0
+    assert read_set(resource).moves_from == 0
     container["command"], hook = ["/opt/bitnami/scripts/etcd/run.sh"], container.pop("lifecycle")
-    assert (read_set(found).scripted, read_set(found).moves_from) == (False, None)
+    assert (read_set(resource).scripted, read_set(resource).moves_from) == (False, None)
     hook["preStop"]["exec"]["command"] = ["/opt/bitnami/scripts/etcd/prestop.sh"]
     container["lifecycle"] = hook
     provider = KubeProvider(KubeProfile(name="test"))
-    provider._state = StatefulSetState(read_set(found), {"etcd-0": pod()})
+    provider._state = StatefulSetState(read_set(resource), {"etcd-0": pod()})
     assert "its preStop script removes its member: stopping is refused" in provider.stop_blocked_reason(
         "etcd-2"
     )
@@ -112,8 +112,8 @@ class _Read:
 
 
 def test_per_pod_config_files_are_detected() -> None:
-    found = read_set(manifest("config-files"))
-    assert (found.config_map, found.config_file, found.scripted) == ("etcd-config", "{pod}.yaml", False)
+    spec = read_set(manifest("config-files"))
+    assert (spec.config_map, spec.config_file, spec.scripted) == ("etcd-config", "{pod}.yaml", False)
 
 
 def test_peer_urls_come_from_scripts_and_config_files() -> None:
@@ -134,11 +134,11 @@ def test_stop_is_refused_if_when_scaled_policy_is_delete() -> None:
 
 
 def test_stopped_nodes_are_remembered_by_the_annotation() -> None:
-    found = read_set(
+    spec = read_set(
         manifest("config-files", replicas=1, metadata={"annotations": {"etcdtui/stopped-from": "3"}})
     )
-    assert (found.replicas, found.size) == (1, 3)
-    names = [(n.name, n.run_state) for n in StatefulSetState(found, {}).nodes(tls=False)]
+    assert (spec.replicas, spec.size) == (1, 3)
+    names = [(n.name, n.run_state) for n in StatefulSetState(spec, {}).nodes(tls=False)]
     assert names == [(f"etcd-{i}", RunState.STOPPED) for i in range(3)]
 
 
@@ -268,14 +268,14 @@ def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
         f"datadir-etcd-{i}": {"metadata": {"creationTimestamp": f"{day}T00:00:00Z"}}
         for i, day in enumerate(days)
     }
-    found = replace(picture(3, pods, []), pvcs=pvcs)
+    state = replace(picture(3, pods, []), pvcs=pvcs)
     rows = tuple(EndpointRow(m.client_urls[0], member=m) for m in members)
     shot = ClusterState("t", members=tuple(members), members_known=True, rows=rows)
     then = datetime(2026, 3, 1, 0, 3, tzinfo=UTC).timestamp()
-    (only,) = drift(found, shot, now=then)
+    (only,) = drift(state, shot, now=then)
     assert "PVC datadir-etcd-1 was created 3m" in only.message and only.remedy == "replace-member"
     # Much later, the recreated PVC is no longer blamed for the failure.
-    assert "agree" in drift(found, shot, now=then + 1e6)[0].message
+    assert "agree" in drift(state, shot, now=then + 1e6)[0].message
 
 
 @pytest.mark.parametrize(
@@ -292,9 +292,9 @@ def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
 )
 def test_missing_lost_pending_or_terminating_pvc_is_reported(pvc: dict[str, Any] | None, said: str) -> None:
     pods, names = [pod(f"etcd-{i}") for i in range(3)], ("datadir-etcd-0", "datadir-etcd-2")
-    found = picture(3, pods, list(names))
-    pvcs = {**(found.pvcs or {}), **({"datadir-etcd-1": pvc} if pvc is not None else {})}
-    (text,) = drifts(replace(found, pvcs=pvcs), [member(i) for i in range(3)])
+    state = picture(3, pods, list(names))
+    pvcs = {**(state.pvcs or {}), **({"datadir-etcd-1": pvc} if pvc is not None else {})}
+    (text,) = drifts(replace(state, pvcs=pvcs), [member(i) for i in range(3)])
     assert said in text
 
 
@@ -329,9 +329,9 @@ def test_pod_start_failure_finding_has_a_remedy(made: dict[str, str], why: str, 
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     restarts = 3 if why else 0
     broken = pod("etcd-2", container={"restartCount": restarts, "state": {"waiting": made}})
-    found = picture(3, [pod("etcd-0"), pod("etcd-1"), broken], pvcs)
+    state = picture(3, [pod("etcd-0"), pod("etcd-1"), broken], pvcs)
     shot = ClusterState("t", members=tuple(members), members_known=True)
-    (finding,) = drift(found, shot, {"etcd-2": why})
+    (finding,) = drift(state, shot, {"etcd-2": why})
     remedy = f" ({finding.remedy})" if finding.remedy else ""
     assert finding.message.startswith("etcd-2 ") and said in finding.message + remedy, finding
 
@@ -339,12 +339,12 @@ def test_pod_start_failure_finding_has_a_remedy(made: dict[str, str], why: str, 
 def test_unschedulable_and_stuck_terminating_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
     homeless = pod("etcd-1", phase="Pending", containerStatuses=[], conditions=[UNSCHEDULED])
-    found = picture(3, [pod("etcd-0"), homeless, pod("etcd-2", deleted=True)], pvcs)
+    state = picture(3, [pod("etcd-0"), homeless, pod("etcd-2", deleted=True)], pvcs)
     shot = ClusterState("t", members=tuple(members), members_known=True)
     ended = 1704067200.0
-    (only,) = drift(found, shot, now=ended + 30)
+    (only,) = drift(state, shot, now=ended + 30)
     assert only.message.startswith("etcd-1 is Pending ")
-    _, hung = drift(found, shot, now=ended + 600)
+    _, hung = drift(state, shot, now=ended + 600)
     assert hung.message.startswith("etcd-2 should have terminated 10m00s ago") and hung.remedy == "kill-node"
 
 
@@ -359,17 +359,17 @@ def test_pod_status_has_a_short_form_for_the_table() -> None:
         pod("etcd-4", container=crashing),
     ]
     bound = {"datadir-etcd-4": {"status": {"phase": "Bound", "capacity": {"storage": "1Gi"}}}}
-    found = replace(picture(5, pods, []), pvcs=bound)
-    nodes = found.nodes(tls=False)
+    state = replace(picture(5, pods, []), pvcs=bound)
+    nodes = state.nodes(tls=False)
     briefs = ["ready", "not ready", "terminating", "Unschedulable", "CrashLoopBackOff ↻3"]
     assert [node.brief for node in nodes] == briefs
     cells = dict(nodes[4].cells)
     assert (cells["restarts"], cells["PVC"]) == ("3 (OOMKilled 137)", "datadir-etcd-4 1Gi")
-    assert found.note() == "shop/etcd 0/5 ready, 0 updated, PDB allows 0"
+    assert state.note() == "shop/etcd 0/5 ready, 0 updated, PDB allows 0"
 
 
 def test_events_are_limited_to_the_statefulset_and_its_objects() -> None:
-    found = picture(3, [pod()], [])
+    state = picture(3, [pod()], [])
     ours = [
         ("Pod", "etcd-0"),
         ("Pod", "etcd-4"),
@@ -384,16 +384,16 @@ def test_events_are_limited_to_the_statefulset_and_its_objects() -> None:
         ("Deployment", "etcd"),
     ]
     others += [("PersistentVolumeClaim", "old-etcd-1"), ("PersistentVolumeClaim", "datadir-my-etcd-1")]
-    assert [found.owns(*one) for one in (*ours, *others)] == [True] * len(ours) + [False] * len(others)
+    assert [state.owns(*one) for one in (*ours, *others)] == [True] * len(ours) + [False] * len(others)
 
 
 def test_failed_create_reason_is_cleared_once_the_pod_is_created() -> None:
-    found, chronicle = picture(3, [pod()], []), KubernetesEvents()
+    state, chronicle = picture(3, [pod()], []), KubernetesEvents()
 
     def told(uid: str, reason: str, message: str, minute: int, name: str = "etcd") -> str:
         about = {"kind": "StatefulSet", "name": name}
         item = {"metadata": {"uid": uid}, "involvedObject": about, "reason": reason, "message": message}
-        chronicle.take_in({**item, "lastTimestamp": f"2024-01-01T00:0{minute}:00Z"}, found)
+        chronicle.take_in({**item, "lastTimestamp": f"2024-01-01T00:0{minute}:00Z"}, state)
         return chronicle.not_created_reason("etcd-2")
 
     failed = "create Pod etcd-2 in StatefulSet etcd failed error: exceeded quota: few"
@@ -408,16 +408,16 @@ def test_failed_create_reason_is_cleared_once_the_pod_is_created() -> None:
 
 def test_missing_and_outdated_pods_are_reported() -> None:
     pvcs, members = [f"datadir-etcd-{i}" for i in range(3)], [member(i) for i in range(3)]
-    found, shot = picture(3, [pod("etcd-0"), pod("etcd-1")], pvcs), ClusterState("t", members_known=True)
+    state, shot = picture(3, [pod("etcd-0"), pod("etcd-1")], pvcs), ClusterState("t", members_known=True)
     shot = replace(shot, members=tuple(members))
-    (absent,) = [f.message for f in drift(found, shot, {"etcd-2": "exceeded quota: few"})]
+    (absent,) = [f.message for f in drift(state, shot, {"etcd-2": "exceeded quota: few"})]
     assert absent.startswith("etcd-2 has no pod (exceeded quota: few)")
     old, new = pod("etcd-0"), pod("etcd-1")
     old["metadata"]["labels"], new["metadata"]["labels"] = (
         {"controller-revision-hash": f"etcd-{word}"} for word in ("1", "2")
     )
-    found = picture(3, [old, new, pod("etcd-2")], pvcs)
-    (outdated,) = drift(replace(found, etcd=replace(found.etcd, revision="etcd-2")), shot)
+    state = picture(3, [old, new, pod("etcd-2")], pvcs)
+    (outdated,) = drift(replace(state, etcd=replace(state.etcd, revision="etcd-2")), shot)
     assert outdated.message.startswith("etcd-0 runs an older template of StatefulSet etcd")
     assert "rolling-restart" in str(outdated)
 
@@ -434,10 +434,10 @@ def test_missing_and_outdated_pods_are_reported() -> None:
     ],
 )
 def test_budget_that_lets_a_drain_break_quorum_is_reported(spec: dict[str, Any], kept: str) -> None:
-    found = picture(3, [pod(f"etcd-{i}") for i in range(3)], [f"datadir-etcd-{i}" for i in range(3)])
-    found = replace(found, budgets=({"metadata": {"name": "etcd-pdb"}, "spec": spec},))
-    told = [text for text in drifts(found, [member(i) for i in range(3)]) if "keeps" in text]
-    assert [kept in text for text in told] == ([True] if kept else [])
+    state = picture(3, [pod(f"etcd-{i}") for i in range(3)], [f"datadir-etcd-{i}" for i in range(3)])
+    state = replace(state, budgets=({"metadata": {"name": "etcd-pdb"}, "spec": spec},))
+    messages = [text for text in drifts(state, [member(i) for i in range(3)]) if "keeps" in text]
+    assert [kept in text for text in messages] == ([True] if kept else [])
 
 
 @pytest.mark.parametrize(
@@ -451,9 +451,9 @@ def test_budget_that_lets_a_drain_break_quorum_is_reported(spec: dict[str, Any],
 def test_conflict_error_names_object_field_manager_and_fix(kind: str, manager: str, way: str) -> None:
     causes = ((".spec.replicas", f'conflict with "{manager}" using apps/v1'),)
     error = ApiError("Apply failed with 1 conflict", "", 409, causes)
-    told = explain_apply_error({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
-    assert told.message == f"{kind} etcd: this would change .spec.replicas, managed by {manager}"
-    assert way in told.hint and ("force" in told.hint) is (kind == "Service")
+    explained = explain_apply_error({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
+    assert explained.message == f"{kind} etcd: this would change .spec.replicas, managed by {manager}"
+    assert way in explained.hint and ("force" in explained.hint) is (kind == "Service")
 
 
 def test_budget_selector_is_matched_against_pod_labels() -> None:
@@ -491,7 +491,7 @@ def test_documented_roles_match_the_permissions_used() -> None:
         }
 
     def used(*lists: Sequence[permissions.Permission]) -> set[tuple[str, str, str]]:
-        return {(right.verb, right.group, right.resource) for each in lists for right in each}
+        return {(right.verb, right.group, right.resource) for members in lists for right in members}
 
     reading, acting = documented_rules()
     files = {("get", "", "configmaps")}
@@ -510,14 +510,14 @@ class _Objects:
 
 def test_settings_are_read_from_the_template_and_the_pod_config_file() -> None:
     """This is how settings that the next version rejects are found before an upgrade."""
-    found = manifest("config-files")
-    container = found["spec"]["template"]["spec"]["containers"][0]
+    resource = manifest("config-files")
+    container = resource["spec"]["template"]["spec"]["containers"][0]
     container["command"].append("--experimental-memory-mlock")
-    etcd = read_set(found)
+    etcd = read_set(resource)
     files = {"data": {etcd.config_file.format(pod="etcd-1"): "name: etcd-1\ndiscovery: x\n"}}
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(etcd, {})
-    provider._reader = _Objects({"set": found, f"core/configmaps/{etcd.config_map}": files})  # type: ignore[assignment]
+    provider._reader = _Objects({"set": resource, f"core/configmaps/{etcd.config_map}": files})  # type: ignore[assignment]
     settings = provider.node_settings("etcd-1")
     assert refused(settings, (3, 7)) == ("--experimental-memory-mlock (StatefulSet etcd)",)
     assert ignored(settings, (3, 7)) == (f"discovery (ConfigMap {etcd.config_map})",)

@@ -16,15 +16,15 @@ from tests.support.pki import make_pki
 def parts(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """Base64-encoded PEM files of two PKIs: one for etcd and an unrelated one."""
     root = tmp_path_factory.mktemp("pki")
-    found: dict[str, str] = {}
+    result: dict[str, str] = {}
     for name in ("etcd", "other"):
         pki = make_pki(root / name)
         files: dict[str, Path] = {
             "ca": pki.ca, "client": pki.client_cert, "client-key": pki.client_key,
             "server": pki.server_cert, "server-key": pki.server_key,
         }  # fmt: skip
-        found |= {f"{name}/{part}": base64.b64encode(p.read_bytes()).decode() for part, p in files.items()}
-    return found
+        result |= {f"{name}/{part}": base64.b64encode(p.read_bytes()).decode() for part, p in files.items()}
+    return result
 
 
 @pytest.mark.parametrize(

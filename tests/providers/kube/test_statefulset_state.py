@@ -35,15 +35,15 @@ def test_desired_pods_match_the_controller() -> None:
         start, replicas = chance.choice((0, 0, 1, 3, 10)), chance.randrange(0, 8)
         changes: dict[str, Any] = {"replicas": replicas, **({"ordinals": {"start": start}} if start else {})}
         stopped = {"annotations": {"etcdtui/stopped-from": str(replicas + chance.randrange(3))}}
-        found = read_set(manifest("config-files", metadata=stopped, **changes))
+        spec = read_set(manifest("config-files", metadata=stopped, **changes))
         wanted = [f"etcd-{ordinal}" for ordinal in controller_wants(changes)]
-        assert list(found.wanted) == wanted
-        nodes = StatefulSetState(found, {}).node_names
-        assert list(nodes[:replicas]) == wanted and nodes[replicas:] == found.stopped
-        assert [found.count_with(name) for name in nodes] == list(range(1, len(nodes) + 1))
+        assert list(spec.wanted) == wanted
+        nodes = StatefulSetState(spec, {}).node_names
+        assert list(nodes[:replicas]) == wanted and nodes[replicas:] == spec.stopped
+        assert [spec.count_with(name) for name in nodes] == list(range(1, len(nodes) + 1))
         # Scaling up by one creates this pod.
         more = read_set(manifest("config-files", **{**changes, "replicas": replicas + 1}))
-        assert more.wanted[-1] == found.pod(found.end)
+        assert more.wanted[-1] == spec.pod(spec.end)
 
 
 @pytest.fixture
@@ -95,8 +95,8 @@ def test_non_persistent_data_volume_is_reported(
 ) -> None:
     state = seen(provider, read_set(made), config=config, budgets=({"metadata": {"name": "b"}},))
     assert lost in state.loss_with_pod("etcd-0") and bool(lost) is bool(provider.loss_reason("etcd-0"))
-    told = [f.message for f in drift(state, ClusterState("t")) if "the data" in f.message]
-    assert len(told) == bool(lost)
+    messages = [f.message for f in drift(state, ClusterState("t")) if "the data" in f.message]
+    assert len(messages) == bool(lost)
     if lost:
         with pytest.raises(ProviderError, match="etcd-0: "):
             provider.describe_stop_all()
@@ -156,10 +156,10 @@ def test_immutable_config_map_is_refused_before_the_first_step(provider: KubePro
 def test_pods_of_another_owner_or_namespace_are_excluded() -> None:
     etcd = read_set(manifest("config-files", metadata={"uid": "u1"}))
     mine, other = ({"controller": True, "uid": uid} for uid in ("u1", "u2"))
-    found = [pod("etcd-0"), pod("etcd-0"), pod("etcd-0"), pod("etcd-00"), pod("etcd-0-0")]
-    found[1]["metadata"]["ownerReferences"] = [mine]
-    found[2]["metadata"]["ownerReferences"] = [other]
-    assert [etcd.owns(each) for each in found] == [True, True, False, False, False]
+    pods = [pod("etcd-0"), pod("etcd-0"), pod("etcd-0"), pod("etcd-00"), pod("etcd-0-0")]
+    pods[1]["metadata"]["ownerReferences"] = [mine]
+    pods[2]["metadata"]["ownerReferences"] = [other]
+    assert [etcd.owns(verdict) for verdict in pods] == [True, True, False, False, False]
     hosts = ("etcd-1", "etcd-1.etcd", "etcd-1.etcd.shop", "etcd-1.etcd.shop.svc.cluster.local")
     assert {etcd.pod_at(host) for host in hosts} == {"etcd-1"}
     others = ("etcd-1.etcd.other.svc.cluster.local", "etcd-1.web", "web-1.etcd", "", "etcd")
@@ -173,8 +173,8 @@ def test_partition_keeps_pods_on_the_old_template() -> None:
     pods = {name: pod(name) for name in ("etcd-0", "etcd-1", "etcd-2")}
     for each in pods.values():
         each["metadata"]["labels"] = {"controller-revision-hash": "old"}
-    found = drift(StatefulSetState(read_set(made), pods), ClusterState("t"))
-    kept, renewed = (f for f in found if "older template" in f.message)
+    results = drift(StatefulSetState(read_set(made), pods), ClusterState("t"))
+    kept, renewed = (f for f in results if "older template" in f.message)
     assert kept.message.startswith("etcd-0, etcd-1 run ") and "partition 2" in kept.message
     assert kept.remedy == "" and renewed.message.startswith("etcd-2 runs") and renewed.remedy
 
@@ -246,20 +246,20 @@ def test_other_managers_are_named_with_advice(
     provider: KubeProvider, meta: dict[str, Any], owner: str, way: str
 ) -> None:
     seen(provider, read_set(manifest("config-files", metadata=meta)))
-    told = " ".join(provider.owner_remarks())
-    assert (owner in told and way in told) if owner else told == ""
-    assert provider.resize_remark(5) == told
+    output = " ".join(provider.owner_remarks())
+    assert (owner in output and way in output) if owner else output == ""
+    assert provider.resize_remark(5) == output
 
 
 def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider) -> None:
     target = {"kind": "StatefulSet", "name": "etcd"}
-    found: dict[str, Any] = {
+    result: dict[str, Any] = {
         "metadata": {"name": "hpa", "namespace": "shop"},
         "spec": {"scaleTargetRef": target, "minReplicas": 3, "maxReplicas": 4},
     }
-    other = {**found, "spec": {"scaleTargetRef": {**target, "kind": "Deployment"}}}
+    other = {**result, "spec": {"scaleTargetRef": {**target, "kind": "Deployment"}}}
     assert autoscaler_of([other], "etcd") is None
-    scaler = autoscaler_of([other, found], "etcd")
+    scaler = autoscaler_of([other, result], "etcd")
     state = seen(provider, read_set(manifest("config-files")), autoscaler=scaler)
     for replicas in (2, 5):
         with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):
@@ -293,13 +293,13 @@ def test_peers_in_another_statefulset_are_found_from_pod_settings() -> None:
 def test_peers_are_remembered_when_each_config_lists_only_its_own_member() -> None:
     """The config files look like this after a restore."""
     others = "b-0=http://b-0.b.elsewhere.svc:2380"
-    for more, found in ((others, ["b-0.b.elsewhere.svc"]), ("etcd-1=http://etcd-1.etcd.shop.svc:2380", [])):
+    for more, item in ((others, ["b-0.b.elsewhere.svc"]), ("etcd-1=http://etcd-1.etcd.shop.svc:2380", [])):
         own = "etcd-0=http://etcd-0.etcd.shop.svc:2380"
         text = f"name: etcd-0\ninitial-cluster: {own},{more}\n"
         for _ in range(2):
             text = changed_file("etcd-0", text, {"initial-cluster": own})
         state = StatefulSetState(read_set(manifest("config-files")), {}, config={"etcd-0.yaml": text})
-        assert state.peers == ("etcd-0.etcd.shop.svc", *found)
+        assert state.peers == ("etcd-0.etcd.shop.svc", *item)
 
 
 def test_budgets_of_several_statefulsets_are_evaluated_together() -> None:

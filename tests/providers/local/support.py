@@ -63,14 +63,14 @@ def left_over(directory: Path) -> list[int]:
     Other processes may mention the nodes too, because the SSH tests use this machine as a host and probe
     every etcd on it.
     """
-    found = []
+    items = []
     for process in psutil.process_iter():
         with contextlib.suppress(psutil.Error):
             if process.name().startswith("etcd") and any(
                 f"{directory.resolve()}/n" in part for part in process.cmdline()
             ):
-                found.append(process.pid)
-    return found
+                items.append(process.pid)
+    return items
 
 
 @contextlib.contextmanager

@@ -34,11 +34,11 @@ def serving(body: bytes, hang: threading.Event | None = None) -> Iterator[str]:
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            found = self.path == f"/v{download.RELEASE}/{NAME}.tar.gz"
-            self.send_response(200 if found else 404)
-            self.send_header("Content-Length", str(len(body) if found else 0))
+            exists = self.path == f"/v{download.RELEASE}/{NAME}.tar.gz"
+            self.send_response(200 if exists else 404)
+            self.send_header("Content-Length", str(len(body) if exists else 0))
             self.end_headers()
-            if found:
+            if exists:
                 self.wfile.write(body[: len(body) // 2])
                 if hang is not None:
                     hang.wait(scaled_timeout(30))
@@ -62,8 +62,8 @@ def archive(program: Path) -> bytes:
     """Pack a binary into a tarball with the layout of an etcd release."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz", compresslevel=0) as tar:
-        for each in download.ETCD_BINARIES:
-            tar.add(program if each == "etcd" else __file__, f"{NAME}/{each}")
+        for binary in download.ETCD_BINARIES:
+            tar.add(program if binary == "etcd" else __file__, f"{NAME}/{binary}")
     return packed.getvalue()
 
 
@@ -81,7 +81,7 @@ def test_downloaded_release_is_verified_and_found_by_the_demo(
     monkeypatch.setitem(download.SHA256, "x86_64", ("amd64", hashlib.sha256(packed).hexdigest()))
     with serving(packed) as url:
         where = download.fetch(url, "x86_64")
-    assert where == cache / download.RELEASE and [each.name for each in cache.iterdir()] == [download.RELEASE]
+    assert where == cache / download.RELEASE and [path.name for path in cache.iterdir()] == [download.RELEASE]
     assert find_etcd(tmp_path, "").version == release("3.6") and download.has_current(tmp_path)
 
 

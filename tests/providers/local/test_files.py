@@ -76,9 +76,9 @@ def test_newest_binary_is_chosen_and_launcher_scripts_are_ignored(tmp_path: Path
     launcher.parent.mkdir()
     launcher.write_text("#!/bin/sh\necho etcd Version: 99.1.2\n")
     launcher.chmod(0o755)
-    found = find_etcd(tmp_path, os.pathsep.join([str(launcher.parent), str(old.parent), str(old.parent)]))
+    binary = find_etcd(tmp_path, os.pathsep.join([str(launcher.parent), str(old.parent), str(old.parent)]))
     newest = max(binaries("etcd"), key=version_key)
-    assert found.version.startswith(newest)
+    assert binary.version.startswith(newest)
     cached = json.loads((tmp_path / "etcd-versions.json").read_text())
     assert str(old) in cached
     assert str(launcher) not in cached

@@ -33,14 +33,12 @@ def test_rolled_back_nodes_are_not_started_as_a_quorum(
     left: dict[str, str],
 ) -> None:
     def inspect(name: str, _files: object) -> StoredData:
-        if (found := held[name]) is None:
+        if (data := held[name]) is None:
             raise NodeError(f"{name}: damaged")
-        return found
+        return data
 
     monkeypatch.setattr(cluster, "inspect", inspect)
     open_demo(tmp_path, launch=False)
-    found = cluster.LocalCluster(tmp_path, None)._old_data((), run.split())
-    assert {name: error.hint for name, error in found.items()} == left
-    assert all(
-        "could elect a leader that lacks acknowledged writes" in str(error) for error in found.values()
-    )
+    data = cluster.LocalCluster(tmp_path, None)._old_data((), run.split())
+    assert {name: error.hint for name, error in data.items()} == left
+    assert all("could elect a leader that lacks acknowledged writes" in str(error) for error in data.values())

@@ -72,8 +72,8 @@ def test_node_is_added_and_decommissioned(tmp_path: Path, version: str) -> None:
         gone = identity(provider, "n2")
         change_members(partial(etcdctl, provider), "remove", gone)
         provider.stop_node("n2", 10)
-        said = provider.decommission_node("n2")
-        place_of_data = Path(said.split(" are in ")[1])
+        message = provider.decommission_node("n2")
+        place_of_data = Path(message.split(" are in ")[1])
         assert place_of_data.parent == tmp_path / "aside"
         assert (place_of_data / "n2" / "member").is_dir()
         assert (place_of_data / "n2.log").read_text()

@@ -46,10 +46,10 @@ def test_restart_and_restore_keep_the_etcd_version(tmp_path: Path) -> None:
         for name in members:
             LocalProvider(tmp_path / "c").archive(name, "before")
         for name in members:
-            said = LocalProvider(tmp_path / "c").restore_node(
+            message = LocalProvider(tmp_path / "c").restore_node(
                 name, str(tmp_path / "saved.db"), members, "anew"
             )
-            assert said.endswith(f"with etcdutl {old}")
+            assert message.endswith(f"with etcdutl {old}")
         for name in members:
             LocalProvider(tmp_path / "c").start_node(name)
         wait_healthy(provider)
@@ -65,8 +65,8 @@ def test_demo_created_by_an_older_etcdtui_still_starts(tmp_path: Path) -> None:
         provider.shutdown()
         file = tmp_path / "cluster.json"
         spec = json.loads(file.read_text())
-        for each in spec["nodes"]:
-            del each["etcd_version"]
+        for entry in spec["nodes"]:
+            del entry["etcd_version"]
         file.write_text(json.dumps({**spec, "etcd_path": "/gone/etcd"}))
         again = open_demo(tmp_path)
         wait_healthy(again)
@@ -174,13 +174,13 @@ def test_version_with_known_defects_gets_an_upgrade_hint(
         fault = "etcd 3.5.1 can corrupt its data when killed under load (fixed in 3.5.3): "
         # Only the health check reports the defect, so that the demo can start with its tour.
         assert provider.notes == ()
-        (found,) = provider.findings(ClusterState(""))
-        assert found.message.startswith(f"{fault}{release('3.5')}, ") and found.remedy == "upgrade"
+        (finding,) = provider.findings(ClusterState(""))
+        assert finding.message.startswith(f"{fault}{release('3.5')}, ") and finding.remedy == "upgrade"
         # Simulate a machine that only has the etcd installed by pip.
         monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
         monkeypatch.setattr(paths, "find_binaries", lambda *_: iter([old]))
         monkeypatch.setattr(paths, "CHECKOUT", None)
-        (found,) = LocalProvider(tmp_path / "old").findings(ClusterState(""))
-        assert found.message.startswith(
+        (finding,) = LocalProvider(tmp_path / "old").findings(ClusterState(""))
+        assert finding.message.startswith(
             f"{fault}unpack a newer version from https://github.com/etcd-io/etcd/releases into {tmp_path}"
         )

@@ -77,8 +77,8 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
         _read_from(provider, "n1")
         for name in ("n3", "n2", "n1"):
             provider.kill_node(name)
-        found = provider.check_force_new("n1", "a")
-        assert found.undoable and found.founds is None
+        result = provider.check_force_new("n1", "a")
+        assert result.undoable and result.founds is None
         provider.archive("n1", "a")
         archived = tmp_path / "aside/n1-a/n1"
         before = _content(archived)
@@ -151,8 +151,8 @@ def test_installed_versions_are_listed_oldest_first(tmp_path: Path) -> None:
     old, new = etcd("3.4"), etcd("3.6")
     open_demo(tmp_path, nodes=1, launch=False)
     provider = LocalProvider(tmp_path, binary=old, offered=(str(tmp_path / "gone"),))
-    found = [release.version for release in provider.releases()]
-    assert found.index(version_of(old)) < found.index(version_of(new))
+    versions = [release.version for release in provider.releases()]
+    assert versions.index(version_of(old)) < versions.index(version_of(new))
     assert provider.node_release("n1") == version_of(old)
     with pytest.raises(ProviderError, match=r"no etcd 9\.9\.9 on this machine \(put it on PATH; found: "):
         provider.switch_release("n1", "9.9.9")

@@ -71,7 +71,7 @@ def until(process: subprocess.Popen[str], word: str) -> None:
     "number",
     [
         signal.SIGHUP,
-        *(pytest.param(each, marks=pytest.mark.long) for each in (signal.SIGTERM, signal.SIGINT)),
+        *(pytest.param(signum, marks=pytest.mark.long) for signum in (signal.SIGTERM, signal.SIGINT)),
     ],
 )
 def test_termination_signals_leave_no_process(tmp_path: Path, number: signal.Signals) -> None:

@@ -128,8 +128,8 @@ class Stage:
 
     def running(self) -> list[int]:
         """Return the pids of all running members, regardless of who started them."""
-        found = psutil.process_iter(["pid", "name", "cmdline", "status"])
-        etcds = [p.info for p in found if p.info["name"] == "etcd" and p.info["status"] != "zombie"]
+        processes = psutil.process_iter(["pid", "name", "cmdline", "status"])
+        etcds = [p.info for p in processes if p.info["name"] == "etcd" and p.info["status"] != "zombie"]
         return [i["pid"] for i in etcds if any(str(self.root) in word for word in i["cmdline"] or ())]
 
     def end(self) -> None:

@@ -78,8 +78,8 @@ def test_teardown_includes_an_added_member_or_is_refused(stage: Stage) -> None:
         seen(session)
         plan = session.prepare("destroy")
         assert any(
-            "members added later are removed too, their nodes decommissioned: n3" in said
-            for said in plan.consequences
+            "members added later are removed too, their nodes decommissioned: n3" in line
+            for line in plan.consequences
         )
         assert [step.args["piece"].partition(" also ")[2] for step in plan.steps] == ["n3"] * 3
         assert f"n3: {etcd_config.data_dir(stage.boot, later)}" in plan.steps[1].call

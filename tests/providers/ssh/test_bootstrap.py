@@ -105,8 +105,8 @@ def test_bootstrap_completes_after_being_killed_in_every_step(stage: Stage) -> N
     other = stage.session(replace(boot, settings={"heartbeat-interval": 200}))
     run_to_its_end(other)
     other.close()
-    found = [path.read_text() for path in files if path.suffix == ".yaml"]
-    assert found == [text.replace("heartbeat-interval: 100", "heartbeat-interval: 200") for text in configs]
+    texts = [path.read_text() for path in files if path.suffix == ".yaml"]
+    assert texts == [text.replace("heartbeat-interval: 100", "heartbeat-interval: 200") for text in configs]
     settled = [path.stat().st_mtime_ns for path in files]
     # An undo does not remove anything from an already running cluster either.
     assert bring_up(session, stop_after=3).outcome is Outcome.CANCELLED
@@ -129,8 +129,8 @@ def test_undo_reverts_only_the_bootstrap_from_any_step(stage: Stage) -> None:
     (stage.root / "etc/tls").mkdir(parents=True)
 
     def there() -> list[str]:
-        found = [*(stage.root / "etc").rglob("*"), *(stage.root / "data").rglob("*")]
-        rest = [str(p) for p in found if ".undone." not in str(p) and p.suffix != ".log"]
+        items = [*(stage.root / "etc").rglob("*"), *(stage.root / "data").rglob("*")]
+        rest = [str(p) for p in items if ".undone." not in str(p) and p.suffix != ".log"]
         return sorted([*rest, str((opt / "current").readlink())])
 
     before = there()
@@ -241,7 +241,7 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
     )
     assert [(s.place, s.wrong, s.advice) for s in well] == [(h, (), ()) for h in "abc"]
     slow = sight(*(f"fsync 0.0{n % 4}5" for n in range(100)))
-    found = preflight.evaluate_host_reports(
+    results = preflight.evaluate_host_reports(
         {
             "a": sight("taken 2379", ahead=3),
             "b": sight("data full", "config 1", "set initial-cluster-token: t", "taken 2379", "closed /x"),
@@ -255,7 +255,7 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
         "t",
         "etcd-v3.5.1-linux-amd64.tar.gz",
     )
-    assert tuple(text for s in found for text in s.sentences(s.wrong)) == (
+    assert tuple(text for s in results for text in s.sentences(s.wrong)) == (
         "a: port 2379 is in use",
         "c: the data directory is not empty: it is not overwritten; archive it, or set another `data_dir`",
         "c: a member of another cluster (other) already exists on this host",
@@ -269,7 +269,7 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
         "h: /etc cannot be written to: set other directories",
         "the clocks differ: a is 3.0 s ahead of b; leases and certificates need synchronized clocks",
     )
-    assert tuple(text for s in found for text in s.sentences(s.advice)) == (
+    assert tuple(text for s in results for text in s.sentences(s.advice)) == (
         "f: p99 fsync latency is 35 ms, etcd recommends at most 10 ms: a slow disk causes leader elections",
     )
 
@@ -280,7 +280,7 @@ def test_installed_version_is_checked_against_the_plan() -> None:
         return preflight.parse(f"{text}\n", 1000.0, 1000.2)
 
     there = HostsBootstrap(members=(MemberPlan("a", "m", "10.0.0.1"),), runner=Runner.PROCESS)
-    said = replace(there, release=ReleasePlan("3.6.17"))
+    changed = replace(there, release=ReleasePlan("3.6.17"))
     discovery = replace(there, discovery=DiscoveryConfig(Discovery.SERVICE, endpoints=("http://d:2379",)))
     corrupts = tuple(map(sentence, problems(replace(there, release=ReleasePlan("3.5.1")))))[-1]
     assert "can corrupt its data when killed under load (fixed in 3.5.3)" in corrupts
@@ -288,9 +288,9 @@ def test_installed_version_is_checked_against_the_plan() -> None:
         (there, look("3.5.36"), (), ()),
         (there, look("3.5.1"), (), (corrupts,)),
         (there, look("3.3.10"), ("release.version: etcd 3.3.10: expected 3.4 or newer",), ()),
-        (said, look("3.5.36"), ("etcd 3.5.36 is installed, but the plan specifies 3.6.17",), ()),
-        (said, look("3.5.36", "config 1", "set initial-cluster-token: t"), (), ()),
-        (said, look("3.6.17"), (), ()),
+        (changed, look("3.5.36"), ("etcd 3.5.36 is installed, but the plan specifies 3.6.17",), ()),
+        (changed, look("3.5.36", "config 1", "set initial-cluster-token: t"), (), ()),
+        (changed, look("3.6.17"), (), ()),
         (
             discovery,
             look("3.5.36"),
@@ -368,8 +368,8 @@ def test_wizard_backend_checks_hosts_and_saves_the_profile(stage: Stage, tmp_pat
         assert [(s.place, s.wrong) for s in behind.preflight(draft)] == [("n0", ()), ("n1", ()), ("n2", ())]
         with socket.create_server(("127.0.0.1", stage.members[1].peer_port)):
             draft.rows[2]["host"] = "127.0.0.1:1"
-            found = {s.place: s.wrong for s in behind.preflight(draft)}
-            assert found["n0"] == () and "in use" in found["n1"][0] and found["127.0.0.1"]
+            errors = {s.place: s.wrong for s in behind.preflight(draft)}
+            assert errors["n0"] == () and "in use" in errors["n1"][0] and errors["127.0.0.1"]
         draft.rows[2]["host"] = "n2"
         shown = "\n".join(text for _, text in behind.preview(draft))
     finally:

@@ -78,15 +78,15 @@ def known(path: Path, *servers: Sshd) -> Path:
 def linked(*hops: Hop, prompter: Prompter | None = None, secrets: Secrets | None = None) -> Connection:
     secrets = secrets or Secrets(prompter or NoPrompter())
     link: Connection | None = None
-    for each in hops:
-        link = Connection(each, link, secrets)
+    for hop in hops:
+        link = Connection(hop, link, secrets)
     assert link is not None
     return link
 
 
 def close(link: Connection) -> None:
-    for each in link.chain():
-        each.close()
+    for hop in link.chain():
+        hop.close()
 
 
 @pytest.mark.parametrize(
@@ -181,8 +181,8 @@ def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(servers: list[S
         assert shell.run(["printf", "%s", "a b'c\n$HOME"]).text == "a b'c\n$HOME"
         assert len(person.asked) == 1
         assert SECRET not in repr(secrets) + repr(link.__dict__) + repr(link.via.__dict__ if link.via else "")
-        told = subprocess.run(["ps", "-eo", "args"], capture_output=True, text=True, check=True).stdout
-        assert SECRET not in told
+        output = subprocess.run(["ps", "-eo", "args"], capture_output=True, text=True, check=True).stdout
+        assert SECRET not in output
     finally:
         close(link)
 
@@ -384,7 +384,7 @@ def proxies() -> list[psutil.Process]:
             return process.name() != "sshd" and Path(slow.__file__).name in str(process.cmdline())
         return False
 
-    return [each for each in psutil.Process().children(recursive=True) if carries(each)]
+    return [child for child in psutil.Process().children(recursive=True) if carries(child)]
 
 
 def test_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_path: Path) -> None:
@@ -533,10 +533,10 @@ def test_late_message_for_a_closed_channel_does_not_break_the_connection(
     """Simulates a channel closing after `shutdown_write` has built its message but before it is sent."""
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
-    told: list[str] = []
+    messages: list[str] = []
 
     def changed(link: Connection, _old: Status, _new: Status) -> None:
-        told.append(link.reason)
+        messages.append(link.reason)
 
     way = hop(servers[0], key, known(tmp_path / "known", servers[0]))
     link = Connection(way, None, Secrets(NoPrompter()), changed)
@@ -554,7 +554,7 @@ def test_late_message_for_a_closed_channel_does_not_break_the_connection(
         # If the same message bypasses the channel, sshd disconnects.
         link.transport(WAIT)._send_user_message(Message(late.asbytes()))
         until(lambda: link.reconnects == 1)
-        assert "the server disconnected: " in told[1] and "nonexistent channel" in told[1]
+        assert "the server disconnected: " in messages[1] and "nonexistent channel" in messages[1]
     finally:
         close(link)
 

@@ -66,16 +66,16 @@ def test_process_of_an_untrusted_user_is_not_the_member(
 def test_argument_may_be_empty() -> None:
     """For example, a unit has `--discovery-srv "${SRV}"` and the variable is empty."""
     text = "/proc/9/cmdline:--discovery-srv\n/proc/9/cmdline:\n/proc/9/cmdline:--name\n/proc/9/cmdline:a\n"
-    (found,) = parse_probe(process(9, 0) + text).processes
-    assert parse_flags(found.argv) == {"discovery-srv": "", "name": "a"}
+    (member,) = parse_probe(process(9, 0) + text).processes
+    assert parse_flags(member.argv) == {"discovery-srv": "", "name": "a"}
 
 
 def test_ambiguous_member_processes_are_listed() -> None:
     probe = parse_probe(process(9, 1000) + process(20, 105))
     probe = detect.exclude_unrelated_processes(probe, SshHost(), UNKNOWN, login=77)
-    found = detect.detect(probe, SshHost(), UNKNOWN, lambda _: "")
-    assert found.manager is ServiceManager.UNKNOWN
-    assert "pid 9 of uid 1000, pid 20 of uid 105" in found.why
+    detected = detect.detect(probe, SshHost(), UNKNOWN, lambda _: "")
+    assert detected.manager is ServiceManager.UNKNOWN
+    assert "pid 9 of uid 1000, pid 20 of uid 105" in detected.why
 
 
 def test_member_of_another_cluster_is_not_mistaken_for_the_stopped_member() -> None:
@@ -109,8 +109,8 @@ def test_cluster_on_the_default_port_is_preferred() -> None:
         f"/proc/{pid}/cgroup:{STATIC_POD.partition(' ')[2]}\n"
         for pid, port in ((7, 2381), (8, 2379))
     )
-    found = detect.member_process(parse_probe(pods), SshHost())
-    assert found is not None and found.pid == 8
+    process = detect.member_process(parse_probe(pods), SshHost())
+    assert process is not None and process.pid == 8
 
 
 def test_binary_is_trusted_only_if_other_users_cannot_replace_it(tmp_path: Path) -> None:
@@ -137,6 +137,6 @@ def test_binary_is_trusted_only_if_other_users_cannot_replace_it(tmp_path: Path)
 @pytest.mark.parametrize("character", ["\x0b", "\x0c", "\x1c", "\x85", "\u2028", "\r"])
 def test_argument_cannot_forge_a_line_of_probe_output(character: str) -> None:
     forged = f"--name=x{character}unit MainPID=7{character}proc 8"
-    found = parse_probe(process(7, 1000) + f"/proc/7/cmdline:{forged}\n")
-    assert (len(found.processes), found.unit) == (1, {})
-    assert found.processes[0].argv == ("etcd", forged)
+    probe = parse_probe(process(7, 1000) + f"/proc/7/cmdline:{forged}\n")
+    assert (len(probe.processes), probe.unit) == (1, {})
+    assert probe.processes[0].argv == ("etcd", forged)

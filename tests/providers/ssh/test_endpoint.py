@@ -100,9 +100,9 @@ def test_tunnel_carries_all_requests_and_reports_failures_behind_it(server: Sshd
         api = ssh.dial(cluster.urls[0])
         assert api.status(WAIT).version == release()
         api.put(b"k", b"v", WAIT)
-        found = api.get(b"k", WAIT)
-        assert found is not None
-        assert found.value == b"v"
+        entry = api.get(b"k", WAIT)
+        assert entry is not None
+        assert entry.value == b"v"
         assert isinstance(api, Verbatim)
         assert api.change("DeleteRange", WAIT, key=b"k").deleted == 1
         assert api.ask("Range", WAIT, key=b"k").count == 0
@@ -235,8 +235,8 @@ def test_auto_tls_certificate_works_through_the_tunnel(server: Sshd, tmp_path: P
             wait_until(lambda: _answers(api), "it answers")
             assert api.status(WAIT).version.startswith(version)
             assert api.put(b"k", bytes(range(256)) * 4000, WAIT) > 0
-            found = api.get(b"k", WAIT)
-            assert found is not None and found.value == bytes(range(256)) * 4000
+            entry = api.get(b"k", WAIT)
+            assert entry is not None and entry.value == bytes(range(256)) * 4000
             assert len(b"".join(api.snapshot(20))) > 1_000_000
             assert b"etcd_server_has_leader" in api.metrics(WAIT).metrics
             assert api.certificate(WAIT)
@@ -269,8 +269,10 @@ def test_etcdctl_fallback_gives_the_same_results_when_tunnels_are_forbidden(
         # Retry, because etcd's state can change between the two requests.
         wait_until(lambda: api.status(WAIT) == direct.status(WAIT), "the same status")
         assert api.member_list(WAIT) == direct.member_list(WAIT)
-        published = (parse(each.metrics(WAIT).metrics, 0) for each in (api, direct))
-        assert [each.value("etcd_server_quota_backend_bytes") for each in published] == [2 << 30] * 2
+        published = (parse(connection.metrics(WAIT).metrics, 0) for connection in (api, direct))
+        assert [connection.value("etcd_server_quota_backend_bytes") for connection in published] == [
+            2 << 30
+        ] * 2
         assert "does not allow forwarding" in ssh.notes[0]
         with pytest.raises(Refused, match="permit port forwarding"):
             api.ask("Range", WAIT, key=b"k")  # type: ignore[attr-defined]

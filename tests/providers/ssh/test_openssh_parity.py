@@ -91,7 +91,7 @@ class World:
         while True:
             pairs = list(zip(before, self._logged(), strict=True))
             keys = [new[1][len(old[1]) :] for old, new in pairs]
-            if any(keys) and [len(each) for each in keys] == [new[0] - old[0] for old, new in pairs]:
+            if any(keys) and [len(key) for key in keys] == [new[0] - old[0] for old, new in pairs]:
                 return keys
             assert time.monotonic() < deadline
             time.sleep(0.02)
@@ -172,7 +172,7 @@ def write_config(world: World, chance: random.Random, file: Path) -> str:
 def known_hosts(world: World, chance: random.Random, number: int) -> str:
     """Return random known_hosts entries for a server: valid, wrong, other port, hashed, CA or revoked."""
     server, other = world.servers[number], world.servers[(number + 1) % 3]
-    right, wrong = (each.known_hosts_line.partition(" ")[2] for each in (server, other))
+    right, wrong = (item.known_hosts_line.partition(" ")[2] for item in (server, other))
     here, usual, named = f"[127.0.0.1]:{server.port}", "127.0.0.1", "known"
     authority = Path(f"{world.authority}.pub").read_text()
     lines = [

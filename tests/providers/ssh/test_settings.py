@@ -97,9 +97,9 @@ def test_unit_file_is_edited_only_if_it_defines_the_effective_command(
     other = f"{folder}/{unit}.d/10-flags.conf"
     files = {f"{folder}/{fragment}": ADMIN, other: drop_in}
     host = SimpleNamespace(etcd=SimpleNamespace(unit=unit), text=lambda path: files.get(path, ""))
-    found = ProbeResult()
-    found.unit = {"FragmentPath": f"{folder}/{fragment}", "DropInPaths": other}
-    assert _of_unit(cast("Host", host), found).unit_text == (ADMIN if own else "")
+    probe = ProbeResult()
+    probe.unit = {"FragmentPath": f"{folder}/{fragment}", "DropInPaths": other}
+    assert _of_unit(cast("Host", host), probe).unit_text == (ADMIN if own else "")
 
 
 @pytest.mark.parametrize(

@@ -95,9 +95,9 @@ def test_unit_that_only_mentions_etcd_is_not_a_candidate(command: str) -> None:
 def test_script_arguments_keep_their_word_boundaries() -> None:
     text = '#!/bin/sh\nexec /opt/v3/etcd --name=a "$@" --y "$1" $2\n'
     for given, known in (((), ()), (("--x=b c", "d e"), ("--x=b c", "d e"))):
-        found = unwrap_command(("/opt/start-etcd.sh", *given), {}, lambda _: text)
+        command = unwrap_command(("/opt/start-etcd.sh", *given), {}, lambda _: text)
         rest = ("--x=b c", "d", "e") if given else ("",)
-        assert found.argv == ("/opt/v3/etcd", "--name=a", *known, "--y", *rest)
+        assert command.argv == ("/opt/v3/etcd", "--name=a", *known, "--y", *rest)
 
 
 def test_container_options_are_not_mistaken_for_the_command() -> None:
@@ -126,11 +126,15 @@ def test_known_supervisors_are_detected_and_can_stop_etcd(
     above: str, group: str, runs: str, service: str
 ) -> None:
     names = "env SUPERVISOR_GROUP_NAME=kv\nenv SUPERVISOR_PROCESS_NAME=kv\n"
-    found = found_in(f"/proc/20/cgroup:0::{group}\n{names}above {above}\n")
-    assert found.supervisor is not None
-    assert (found.manager, found.supervisor.name, found.service) == (ServiceManager.SUPERVISED, runs, service)
-    assert found.refusal(Action.STOP) == ("", "")
-    assert found.refusal(Action.CONFIGURE)[0]
+    detected = found_in(f"/proc/20/cgroup:0::{group}\n{names}above {above}\n")
+    assert detected.supervisor is not None
+    assert (detected.manager, detected.supervisor.name, detected.service) == (
+        ServiceManager.SUPERVISED,
+        runs,
+        service,
+    )
+    assert detected.refusal(Action.STOP) == ("", "")
+    assert detected.refusal(Action.CONFIGURE)[0]
 
 
 @pytest.mark.parametrize(
@@ -139,8 +143,8 @@ def test_known_supervisors_are_detected_and_can_stop_etcd(
 )
 def test_actions_are_refused_under_a_supervisor_that_restarts_etcd(above: str, way: str) -> None:
     """Checks detection by process name only. None of these supervisors runs in this test."""
-    found = found_in(f"/proc/20/cgroup:0::/\nabove 9 {above}\n")
-    assert all(way in found.refusal(action)[1] for action in Action if action is not Action.START)
+    detected = found_in(f"/proc/20/cgroup:0::/\nabove 9 {above}\n")
+    assert all(way in detected.refusal(action)[1] for action in Action if action is not Action.START)
 
 
 def test_stop_is_refused_for_auto_removed_or_unit_managed_containers() -> None:
@@ -154,10 +158,10 @@ def test_container_is_attributed_to_the_unit_that_runs_its_client() -> None:
     """The container's paths refer to the image, except for directories that are mounted from the host."""
     about = f"container docker {ID} true /kv \nmount /srv/kv /data\nrunner kv.service\ncontained yes\n"
     text = f"/proc/20/cgroup:0::/docker/{ID}\n/proc/20/cmdline:--data-dir=/data/a\n{about}"
-    found = found_in(text)
-    assert (found.manager, found.unit) == (ServiceManager.SYSTEMD, "kv.service")
+    detected = found_in(text)
+    assert (detected.manager, detected.unit) == (ServiceManager.SYSTEMD, "kv.service")
     probe = parse_probe(f"{PROCESS}{text}unit Id=kv.service\n")
-    runs = with_unit(found, probe, lambda _: "")
+    runs = with_unit(detected, probe, lambda _: "")
     assert runs.data_dir == "/srv/kv/a"
     assert runs.refusal(Action.STOP) == ("", "")
     assert "a container of kv.service" in runs.refusal(Action.UPGRADE)[0]
@@ -171,9 +175,9 @@ def test_container_is_attributed_to_the_unit_that_runs_its_client() -> None:
 def test_actions_are_refused_for_lxc_and_swarm_containers() -> None:
     """If we started such an etcd directly, it would run on the host with paths from the image."""
     lxc = "/proc/20/cgroup:0::/lxc.payload.db/system.slice/etcd.service\ncontained yes\n"
-    found = found_in(lxc)
-    assert "pid 20; in a container" in describe(parse_probe(PROCESS + lxc), found, SshHost(), "")[1]
-    assert all("container" in found.refusal(action)[0] for action in Action)
+    detected = found_in(lxc)
+    assert "pid 20; in a container" in describe(parse_probe(PROCESS + lxc), detected, SshHost(), "")[1]
+    assert all("container" in detected.refusal(action)[0] for action in Action)
     swarm = found_in(f"/proc/20/cgroup:0::/docker/{ID}\ncontainer docker {ID} false /kv.1.x kv\n")
     assert "the Swarm service kv" in swarm.refusal(Action.STOP)[0]
 
@@ -190,9 +194,9 @@ def test_snap_data_directory_is_a_host_path() -> None:
     text = f"{PROCESS}/proc/20/cgroup:0::/system.slice/{unit}\n"
     text += "/proc/20/cmdline:--data-dir=/var/snap/etcd/current\n"
     probe = parse_probe(f"{text}mount /var/snap /var/snap\ncontained yes\nunit Id={unit}\nunit MainPID=20\n")
-    found = with_unit(DetectedService(unit=unit), probe, lambda _: "")
-    assert (found.data_dir, found.refusal(Action.STOP)) == ("/var/snap/etcd/current", ("", ""))
-    assert "snap refresh" in found.refusal(Action.UPGRADE)[1]
+    detected = with_unit(DetectedService(unit=unit), probe, lambda _: "")
+    assert (detected.data_dir, detected.refusal(Action.STOP)) == ("/var/snap/etcd/current", ("", ""))
+    assert "snap refresh" in detected.refusal(Action.UPGRADE)[1]
 
 
 def test_stop_is_refused_if_the_unit_also_runs_other_processes() -> None:
@@ -319,9 +323,9 @@ def test_manifest_of_the_running_etcd_manager_pod_is_selected() -> None:
     )
     for name in ("events", "main"):
         text = f"{PROCESS}{about}called kube-system_etcd-manager-{name}-cp-1_{'1a' * 16}\n"
-        found = detect(parse_probe(text), SshHost(), DetectedService(), lambda path: files.get(path, ""))
-        assert found.manifest == f"/m/etcdmanager-{name}.manifest"
-        assert "kops update cluster" in found.refusal(Action.UPGRADE)[1]
+        detected = detect(parse_probe(text), SshHost(), DetectedService(), lambda path: files.get(path, ""))
+        assert detected.manifest == f"/m/etcdmanager-{name}.manifest"
+        assert "kops update cluster" in detected.refusal(Action.UPGRADE)[1]
 
 
 def test_unit_name_is_escaped_for_its_dbus_path() -> None:
@@ -336,8 +340,8 @@ def test_exec_start_is_parsed_from_unquoted_systemctl_output() -> None:
         f"unit ExecStart={{ path=/bin/bash ; argv[]=/bin/bash -c {shell} ; ignore_errors=no ; pid=0 }}\n"
         'unit Environment="N=a b"\n'
     )
-    found = with_unit(DetectedService(unit="etcd.service"), parse_probe(text), lambda _: "")
-    assert (found.binary, found.member_name) == ("/usr/bin/etcd", "a b")
+    detected = with_unit(DetectedService(unit="etcd.service"), parse_probe(text), lambda _: "")
+    assert (detected.binary, detected.member_name) == ("/usr/bin/etcd", "a b")
 
 
 STOPPED = "unit Id=kv.service\nunit ExecStart={ path=/bin/etcd ; argv[]=/bin/etcd $MORE ; pid=0 }\n"
@@ -358,27 +362,27 @@ def test_environment_files_can_be_glob_patterns() -> None:
         f"{STOPPED}unit EnvironmentFiles=/etc/kv/*.env (ignore_errors=no)\nunit EnvironmentFiles=/no/? (x)\n"
     )
     probe = parse_probe(text + "".join(f"unit files of /etc/kv/*.env={path}\n" for path in files))
-    found = with_unit(DetectedService(unit="kv.service"), probe, lambda path: files.get(path, ""))
-    assert (found.member_name, found.settings["x"]) == ("b", "b")
+    detected = with_unit(DetectedService(unit="kv.service"), probe, lambda path: files.get(path, ""))
+    assert (detected.member_name, detected.settings["x"]) == ("b", "b")
     assert environment_files(probe.unit) == list(files)
 
 
 def test_exited_unit_without_etcd_is_started_with_restart() -> None:
     """This happens if the unit starts etcd in the background and etcd is then killed."""
     text = "unit Id=kv.service\nunit ActiveState=active\nunit SubState=exited\nunit LoadState=loaded\n"
-    found = DetectedService(manager=ServiceManager.SYSTEMD, unit="kv.service")
+    detected = DetectedService(manager=ServiceManager.SYSTEMD, unit="kv.service")
     runs = f"{PROCESS}/proc/20/cgroup:0::/system.slice/kv.service\n"
-    states = [describe(parse_probe(text + more), found, SshHost(), "")[0] for more in ("", runs)]
+    states = [describe(parse_probe(text + more), detected, SshHost(), "")[0] for more in ("", runs)]
     assert states == [RunState.STOPPED, RunState.RUNNING]
-    host: Any = SimpleNamespace(etcd=found, require=lambda _: None, unit_property=lambda _: "exited")
+    host: Any = SimpleNamespace(etcd=detected, require=lambda _: None, unit_property=lambda _: "exited")
     service = Service(host, cast("Any", None), cast("Any", None))
     assert service.command("start").argv[1] == "restart"
 
 
 def test_stop_is_refused_for_a_transient_unit() -> None:
     text = f"{PROCESS}{STOPPED}unit FragmentPath=/run/systemd/transient/kv.service\n"
-    found = with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "")
-    assert "systemd-run" in found.refusal(Action.STOP)[0]
+    detected = with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "")
+    assert "systemd-run" in detected.refusal(Action.STOP)[0]
 
 
 @pytest.mark.parametrize("program", ["/usr/local/bin/etcd", ""])
@@ -389,9 +393,9 @@ def test_container_wrapper_script_named_etcd_is_detected(program: str) -> None:
     files = {"/usr/local/bin/etcd": script, "/etc/etcd.env": "ETCD_NAME=a\nETCD_DATA_DIR=/var/lib/etcd\n"}
     show = "unit ExecStart={ path=/usr/local/bin/etcd ; argv[]=/usr/local/bin/etcd ; ignore_errors=no }\n"
     probe = parse_probe(f"unit Id=etcd.service\n{show}unit scripts=/usr/local/bin/etcd\n")
-    found = with_unit(DetectedService(unit="etcd.service"), probe, lambda path: files.get(path, ""))
-    assert "a container of etcd.service" in found.refusal(Action.CONFIGURE)[0]
-    assert (found.member_name, found.data_dir) == ("a" if program else "", "")
+    detected = with_unit(DetectedService(unit="etcd.service"), probe, lambda path: files.get(path, ""))
+    assert "a container of etcd.service" in detected.refusal(Action.CONFIGURE)[0]
+    assert (detected.member_name, detected.data_dir) == ("a" if program else "", "")
 
 
 MAIN, EVENTS = "/m/etcd.yaml", "/m/etcd-events.yaml"
@@ -412,9 +416,9 @@ def test_static_pod_of_another_cluster_is_not_mistaken_for_the_member(*, known: 
     before = detect(parse_probe(files), SshHost(), DetectedService(), read) if known else DetectedService()
     probe = parse_probe(pod + files)
     exclude_others(probe, SshHost(), before, read)
-    found = detect(probe, SshHost(), before, read)
-    assert (found.manifest, found.data_dir) == (MAIN, "/var/lib/etcd")
-    state, text, pid = describe(probe, found, SshHost(), "")
+    detected = detect(probe, SshHost(), before, read)
+    assert (detected.manifest, detected.data_dir) == (MAIN, "/var/lib/etcd")
+    state, text, pid = describe(probe, detected, SshHost(), "")
     assert (state, pid) == (RunState.STOPPED, None)
     assert "another etcd (pid 20) serves another cluster from /var/lib/etcd-events" in text
 
@@ -430,8 +434,8 @@ def test_single_static_pod_is_used_as_the_member() -> None:
 def test_container_is_detected_from_cgroup_v1() -> None:
     """On Ubuntu 20.04, the cgroup v2 entry of a container is the cgroup of the runtime itself."""
     trees = f"9:name=systemd:/docker/{ID}", "8:pids:/docker/x", "0::/system.slice/containerd.service"
-    found = found_in("".join(f"/proc/20/cgroup:{line}\n" for line in trees))
-    assert (found.manager, found.service) == (ServiceManager.SUPERVISED, ID[:12])
+    detected = found_in("".join(f"/proc/20/cgroup:{line}\n" for line in trees))
+    assert (detected.manager, detected.service) == (ServiceManager.SUPERVISED, ID[:12])
 
 
 def test_stopped_container_is_detected_as_the_service() -> None:
@@ -439,12 +443,16 @@ def test_stopped_container_is_detected_as_the_service() -> None:
     words = "/usr/local/bin/etcd", "--name=a", "--data-dir=/d"
     text = f"stopped podman {ID} kv\n" + "".join(f"argument {word}\n" for word in words)
     package = "candidate etcd.service disabled inactive\n"
-    found = detect(parse_probe(text + package), SshHost(), DetectedService(), lambda _: "")
-    assert (found.manager, found.service, found.member_name) == (ServiceManager.SUPERVISED, ID[:12], "a")
+    detected = detect(parse_probe(text + package), SshHost(), DetectedService(), lambda _: "")
+    assert (detected.manager, detected.service, detected.member_name) == (
+        ServiceManager.SUPERVISED,
+        ID[:12],
+        "a",
+    )
     assert (
-        found.data_dir == ""
-        and found.refusal(Action.START) == ("", "")
-        and found.refusal(Action.CONFIGURE)[0]
+        detected.data_dir == ""
+        and detected.refusal(Action.START) == ("", "")
+        and detected.refusal(Action.CONFIGURE)[0]
     )
     # An enabled unit takes precedence, because it may be the one that runs the container.
     unit = detect(
