@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import argparse
-import copy
 import time
-from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -15,16 +13,11 @@ from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
-from etcdtui.errors import EtcdtuiError
 from etcdtui.model.facts import CertificateFact, shared_problems
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.base import Provider
-from etcdtui.providers.facts import read_facts
-from etcdtui.providers.node_config import KEY_SETTINGS, HasNodeConfig, NodeConfig, TlsFile
-from etcdtui.providers.tls_files import TlsLayout
+from etcdtui.runtime.member_config import certificate_facts, rotation_note
 from etcdtui.runtime.session import Session
 
-READ_TIMEOUT = 20.0
 MAX_NAMES_WIDTH = 80
 _TITLES = ("member", "role", "file", "names", "issuer", "expires", "problems")
 
@@ -36,6 +29,8 @@ def list_certificates(args: argparse.Namespace) -> int:
         return run_on_each(profiles, args, _read)
     with opened(args, config) as (session, timeout):
         reply = _read(session, timeout)
+        if note := rotation_note(session.provider):
+            print_error(note)
     if args.output == "json":
         print_json(reply.details["certificates"])
     elif certificates := reply.details["certificates"]:
@@ -51,7 +46,7 @@ def list_certificates(args: argparse.Namespace) -> int:
 
 def _read(session: Session, timeout: float) -> Reply:
     state = wait_for_snapshot(session, timeout)
-    facts, now = read_facts(_with_secrets(session.provider), state, READ_TIMEOUT), time.time()
+    facts, now = certificate_facts(session.provider, state), time.time()
     details = {
         "certificates": [_object(fact, now) for fact in facts.certificates],
         "not_checked": [f"{check} of {text}" for check, text in facts.unchecked_lines()],
@@ -72,33 +67,6 @@ def _read(session: Session, timeout: float) -> Reply:
         return Reply(exit_codes.DONE, "no certificates: the endpoints do not use TLS", details)
     count = plural(facts.certificate_count, "certificate")
     return Reply(exit_codes.DONE, f"{count} valid, the first expires on {_time(min(ends))[:10]}", details)
-
-
-def _with_secrets(provider: Provider) -> Provider:
-    """Return a provider that also reads the TLS files of pods, which health checks leave alone."""
-    tls_layout = getattr(provider, "tls_layout", None)
-    if tls_layout is None or not isinstance(provider, HasNodeConfig):
-        return provider
-
-    def node_config(node: str) -> NodeConfig:
-        config = provider.node_config(node)
-        if not config.files or not all(file.unchecked for file in config.files.values()):
-            return config
-        try:
-            layout: TlsLayout = tls_layout(node)
-        except EtcdtuiError as error:
-            return replace(config, files=dict.fromkeys(config.files, TlsFile(unchecked=error.message)))
-        files = {}
-        for name, path in layout.paths.items():
-            content = (
-                layout.files[path].public_key if name in KEY_SETTINGS else layout.files[path].certificates
-            )
-            files[name] = TlsFile(content, "" if content else "is damaged, or not in PEM format")
-        return replace(config, files=files) if layout.is_shared else config
-
-    extended = copy.copy(provider)
-    vars(extended)["node_config"] = node_config
-    return extended
 
 
 def _time(seconds: float) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
     from etcdtui.config.profiles import UiSettings
     from etcdtui.model.cluster import EndpointRow
-    from etcdtui.model.health import Finding, HealthReport
+    from etcdtui.model.health import Finding, HealthReport, Remedy
     from etcdtui.model.views.column_choice import ColumnChoice
     from etcdtui.model.views.fleet import Summary
     from etcdtui.ops.engine.action import Action
@@ -64,6 +64,12 @@ class AppActions(Console):
     settings: UiSettings
     child: asyncio.Task[None] | None = None
     """The task of the custom command that is running in the terminal, or ran last."""
+
+    def clear_notifications(self) -> None:
+        """Also remove their holders. Textual leaves those behind, and each hides a line of the next one."""
+        super().clear_notifications()
+        for screen in self.screen_stack:
+            screen.query("ToastHolder").remove()
 
     def discards(self, event: InputEvent) -> bool:
         """Also discard input while an action is being planned; Esc cancels planning."""
@@ -115,11 +121,11 @@ class AppActions(Console):
     def busy(self) -> bool:
         return self.flow.busy
 
-    def action_perform(self, action_id: str, row: str = "", finding: Finding | None = None) -> None:
+    def action_perform(self, action_id: str, row: str = "", offered: Sequence[Remedy] = ()) -> None:
         """Start an action on the cluster, or on the row with the given key (default: the selected row).
 
         Args:
-            finding: supplies the options of its remedy; by default the findings of the displayed state do.
+            offered: remedies that supply the options; by default those of the displayed state's findings.
         """
         if self.past.at is not None:
             self.say("You are viewing history; press Esc to return to the live view", "warning")
@@ -129,7 +135,7 @@ class AppActions(Console):
                 if row := row or self._row_to_fix(action_id):
                     self.main.endpoints.move_to(row)
                 target = self.main.snapshot.row_by_key(row) if row else self.main.selected
-                self.flow.begin(action, target, self._remedy_options(action_id, target, finding))
+                self.flow.begin(action, target, self._remedy_options(action_id, target, offered))
                 return
         reason = "in read-only mode" if self.session.read_only else "for this cluster"
         self.say(f"{_title(action_id)} is not available {reason}", "warning")
@@ -144,12 +150,12 @@ class AppActions(Console):
         return worst.row if runs and action_id in ("start-node", "replace-member") else ""
 
     def _remedy_options(
-        self, action_id: str, row: EndpointRow | None, finding: Finding | None
+        self, action_id: str, row: EndpointRow | None, offered: Sequence[Remedy]
     ) -> dict[str, str]:
         """Return the options with which a finding offers this action for this row; empty if none does."""
         from etcdtui.model.findings import findings
 
-        offered = (r for f in ([finding] if finding else findings(self.main.snapshot)) for r in f.remedies)
+        offered = offered or [remedy for f in findings(self.main.snapshot) for remedy in f.remedies]
         targets = ("", row.key if row else "")
         return next((dict(r.options) for r in offered if r.action == action_id and r.row in targets), {})
 
@@ -183,13 +189,15 @@ class AppActions(Console):
 
         def fix(finding: Finding | None) -> None:
             if finding is not None:
-                self.action_perform(finding.remedy, finding.row, finding)
+                self.action_perform(finding.remedy, finding.row, finding.remedies)
 
         def compare() -> None:
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
 
         cached_report = preliminary_report(self.main.snapshot, checked=is_live)
-        screen = HealthScreen(cached_report, start, compare, self.remedies(), self.bound)
+        # `remedies` shows the palette's key for an action that has none of its own.
+        keys = {action.id: self.bound.get(action.id) or self.keys["palette"] for action in self.actions}
+        screen = HealthScreen(cached_report, start, compare, self.remedies(), keys)
         self.push_screen(screen, fix)
 
     def remedies(self) -> dict[str, str]:
@@ -285,6 +293,22 @@ class AppActions(Console):
         from etcdtui.ui.screens.undelete import UndeleteScreen
 
         self.push_screen(UndeleteScreen(self.session, b""))
+
+    def action_member_settings(self) -> None:
+        """Open the list of the members' settings."""
+        from etcdtui.ui.screens.member_config import SettingsScreen
+
+        self.push_screen(SettingsScreen(self.session, self.remedies()), self._begin_remedy)
+
+    def action_certificates(self) -> None:
+        """Open the list of certificates."""
+        from etcdtui.ui.screens.member_config import CertificatesScreen
+
+        self.push_screen(CertificatesScreen(self.session, self.remedies()), self._begin_remedy)
+
+    def _begin_remedy(self, remedy: Remedy | None) -> None:
+        if remedy is not None:
+            self.action_perform(remedy.action, offered=(remedy,))
 
     def action_past(self, seconds: int) -> None:
         """Go back or forward in time."""

@@ -36,6 +36,8 @@ KEYS: tuple[Key, ...] = (
     Key("audit", "e", "app.audit", "audit log", "Cluster"),
     Key("keys", "b", "app.keys", "browse, edit or delete keys", "Cluster"),
     Key("undelete", UNBOUND, "app.undelete", "bring back deleted keys", "Cluster"),
+    Key("settings", UNBOUND, "app.member_settings", "settings", "Cluster"),
+    Key("certificates", UNBOUND, "app.certificates", "certificates", "Cluster"),
     Key("metrics", "m", "app.metrics", "metrics", "Cluster"),
     Key("past.back", "left_square_bracket", "app.past(-60)", "back 1 minute", "Time"),
     Key("past.forward", "right_square_bracket", "app.past(60)", "forward 1 minute", "Time"),

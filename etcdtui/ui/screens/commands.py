@@ -50,6 +50,13 @@ SYNONYMS: Mapping[str, str] = {
     "action.restore": "backup import",
     "action.recover-quorum": "disaster force-new-cluster",
     "action.salvage": "corrupt rescue repair wal",
+    "action.settings-set": "set flags config quota edit",
+    "action.settings-unset": "flags config default reset",
+    "action.change-address": "address ip dns move",
+    "action.certs-renew": "certs tls ssl expired",
+    "action.certs-rotate-ca": "certs tls ssl authority",
+    "settings": "show flags config",
+    "certificates": "show certs tls ssl",
     "health": "check status doctor diagnose pulse",
     "details": "describe show info",
     "log": "logs journal tail",
@@ -152,7 +159,8 @@ def search(commands: Sequence[Command], typed: str) -> list[Command]:
     for place, command in enumerate(commands):
         distances = [_distance(word, command) for word in typed.lower().split()]
         if None not in distances:
-            ranked.append((sum(d for d in distances if d is not None), place, command))
+            is_exact = typed.lower().strip() == command.title.lower()
+            ranked.append((-1 if is_exact else sum(d for d in distances if d is not None), place, command))
     return [command for _, _, command in sorted(ranked, key=lambda entry: entry[:2])]
 
 

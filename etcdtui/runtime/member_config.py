@@ -1,0 +1,164 @@
+"""Reads the members' settings and certificates for the commands and the panels that list them."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.model.setting_values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_member, is_same
+from etcdtui.model.text import sanitize
+from etcdtui.ops.settings import read_settings, running_quota
+from etcdtui.providers.base import Provider
+from etcdtui.providers.facts import read_facts
+from etcdtui.providers.node_config import KEY_SETTINGS, HasNodeConfig, NodeConfig, TlsFile
+from etcdtui.providers.tls_files import TlsLayout
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.session import Session
+
+READ_TIMEOUT = 20.0
+ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"
+_DEFAULT = {"value": None, "source": "default"}
+
+
+class SettingRow(NamedTuple):
+    """The members that have one value of a setting from one source. All text is sanitized."""
+
+    name: str
+    value: str
+    """Empty for the default."""
+    running: str
+    """The value of the running process, if that is another one."""
+    members: str
+    source: str
+
+    def shown(self, width: int) -> str:
+        """Return the configured and the running value, each shortened to `width`."""
+        running = f" (running: {sanitize(self.running, width)})" if self.running else ""
+        return sanitize(self.value or "(default)", width) + running
+
+
+@dataclass(frozen=True, slots=True)
+class SettingsReport:
+    """The effective settings of all members."""
+
+    members: dict[str, dict[str, dict[str, Any]]]
+    """By member and setting: ``value``, ``source``, and ``running`` if the process has another value."""
+    errors: dict[str, str]
+    """The reason by member, for those that could not be read."""
+    has_sources: bool
+
+    @property
+    def names(self) -> list[str]:
+        return sorted({name for own in self.members.values() for name in own})
+
+    @property
+    def differences(self) -> list[str]:
+        """The settings that should be equal on all members, and are not."""
+        return [name for name in self.names if not is_per_member(name) and self._differs(name)]
+
+    def _differs(self, name: str) -> bool:
+        first, *others = (own.get(name, _DEFAULT) for own in self.members.values())
+        return any(
+            not is_same(name, first["value"], other["value"])
+            or not is_same(name, first.get("running", first["value"]), other.get("running", other["value"]))
+            for other in others
+        )
+
+    def rows(self) -> Iterator[SettingRow]:
+        """Yield a row for each combination of setting, value and source."""
+        for name in self.names:
+            groups: dict[tuple[str, str, str], list[str]] = {}
+            for member, own in self.members.items():
+                setting = own.get(name, _DEFAULT)
+                key = (setting["value"] or "", setting.get("running", ""), setting["source"])
+                groups.setdefault(key, []).append(member)
+            for (value, running, source), group in groups.items():
+                members = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
+                yield SettingRow(sanitize(name, 60), *map(sanitize, (value, running, members, source)))
+
+
+def settings_report(session: Session, state: ClusterState) -> SettingsReport:
+    """Read the settings of all members. Blocks."""
+    report = SettingsReport({}, {}, isinstance(session.provider, HasNodeConfig))
+    for row in state.rows:
+        if row.member is not None or not state.members_known:
+            try:
+                report.members[row.name] = _settings_of(session, row)
+            except EtcdtuiError as error:
+                report.errors[row.name] = error.message
+    return report
+
+
+def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]]:
+    """Return value and source by name, with ``running`` where the process has another value."""
+    provider, settings = session.provider, dict[str, dict[str, Any]]()
+    quota = running_quota(row, session.reader)
+    if row.node is None or not isinstance(provider, HasNodeConfig):
+        if quota is None:
+            raise EtcdtuiError(row.reading.reason or "it does not report its settings")
+        return {QUOTA: {"value": str(quota), "source": "running process"}}
+    own = read_settings(provider, row.node.name)
+    for name, setting in own.values.items():
+        settings[name] = {
+            "value": "(hidden)" if "password" in name else setting.value,
+            "source": setting.where,
+        }
+    # A read-only provider has this method, but not the rest of `CanChangeSettings`.
+    running = getattr(provider, "running_settings", lambda _: None)(row.node.name) or {}
+    for name in {*own.values, *running} if running and own.is_complete else ():
+        if name in TYPES and not is_same(name, own.get(name) or None, running.get(name) or None):
+            settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
+    configured = own.get(QUOTA, "0")
+    if quota is not None and str(quota) != (str(DEFAULT_QUOTA) if configured == "0" else configured):
+        settings[QUOTA] = {**settings.get(QUOTA, _DEFAULT), "running": str(quota)}
+    return settings
+
+
+def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:
+    """Read all certificates, including those in Secrets. Blocks."""
+    return read_facts(_with_secrets(provider), state, READ_TIMEOUT)
+
+
+def rotation_note(provider: Provider) -> str:
+    """Return a reminder if a CA rotation that was started on this machine is unfinished."""
+    # Imported late, because cryptography loads slowly.
+    from etcdtui.ops.certs.files import Rotation
+
+    try:
+        rounds = Rotation.load(provider).rounds
+    except EtcdtuiError as error:
+        return error.message
+    return f"the CA rotation is unfinished: `certs rotate-ca` runs round {rounds + 1} next" if rounds else ""
+
+
+def _with_secrets(provider: Provider) -> Provider:
+    """Return a provider that also reads the TLS files of pods, which health checks leave alone."""
+    tls_layout = getattr(provider, "tls_layout", None)
+    if tls_layout is None or not isinstance(provider, HasNodeConfig):
+        return provider
+
+    def node_config(node: str) -> NodeConfig:
+        config = provider.node_config(node)
+        if not config.files or not all(file.unchecked for file in config.files.values()):
+            return config
+        try:
+            layout: TlsLayout = tls_layout(node)
+        except EtcdtuiError as error:
+            return replace(config, files=dict.fromkeys(config.files, TlsFile(unchecked=error.message)))
+        files = {}
+        for name, path in layout.paths.items():
+            content = (
+                layout.files[path].public_key if name in KEY_SETTINGS else layout.files[path].certificates
+            )
+            files[name] = TlsFile(content, "" if content else "is damaged, or not in PEM format")
+        return replace(config, files=files) if layout.is_shared else config
+
+    extended = copy.copy(provider)
+    vars(extended)["node_config"] = node_config
+    return extended

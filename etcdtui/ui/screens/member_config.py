@@ -1,0 +1,154 @@
+"""Panels that list the members' settings and certificates, and start the actions that change them."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Container, Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from textual.binding import Binding
+
+from etcdtui.model.facts import CertificateFact
+from etcdtui.model.health import Remedy
+from etcdtui.model.setting_values import TYPES
+from etcdtui.model.text import sanitize
+from etcdtui.runtime.member_config import (
+    ONLY_QUOTA,
+    SettingRow,
+    certificate_facts,
+    rotation_note,
+    settings_report,
+)
+from etcdtui.ui.listing import Entry
+from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.spans import Line, Span, cut
+from etcdtui.ui.threads import run
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.session import Session
+
+
+class _Listing(Panel[Remedy]):
+    """Reads its entries in the background, and returns the action that the operator chooses.
+
+    Args:
+        actions: the IDs of the available actions.
+    """
+
+    TITLE_TEXT = ""
+    ACTION_HINTS: tuple[tuple[str, str], ...] = ()
+    """An action ID and the hint for its key."""
+
+    def __init__(self, session: Session, actions: Container[str]) -> None:
+        hints = [hint for action, hint in self.ACTION_HINTS if action in actions]
+        super().__init__(self.TITLE_TEXT, " · ".join((*hints, "/: filter", "Esc: close")))
+        self._session, self._actions = session, actions
+
+    def on_mount(self) -> None:
+        """Start reading."""
+        self.show([(Span("reading", "dim"),)])
+        run(self.app, self.read, self.offer, lambda error: self.show([(Span(sanitize(str(error)), "bad"),)]))
+
+    def read(self) -> list[Entry]:
+        """Return the entries. Runs in a thread."""
+        raise NotImplementedError
+
+    def action_begin(self, action: str, *options: tuple[str, str]) -> None:
+        """Close the panel and start an action, if it is available."""
+        if action in self._actions:
+            self.dismiss(Remedy(action, options=options))
+
+
+def _columns(rows: Sequence[Sequence[str]]) -> list[str]:
+    """Return the rows as lines with aligned cells."""
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return ["  ".join(map(str.ljust, row, widths)) for row in rows]
+
+
+def _note(text: str, tone: str = "warn") -> Entry:
+    return Entry(((Span(sanitize(text), tone),),), f"note: {text}", whole=True)
+
+
+class SettingsScreen(_Listing):
+    """Lists the effective settings: first those that differ between members, then those that can be set."""
+
+    TITLE_TEXT = "Settings: value, members and source (* differs between members)"
+    ACTION_HINTS = (("settings-set", "Enter: change · a: add"), ("settings-unset", "d: unset"))
+    BINDINGS = [  # noqa: RUF012
+        Binding("a", "begin('settings-set', ('settings', ''))", show=False),
+        Binding("d", "unset", show=False),
+    ]
+    _rows: Sequence[SettingRow] = ()
+
+    def read(self) -> list[Entry]:
+        report = settings_report(self._session, self._session.snapshot())
+        differing = report.differences
+        rows = sorted(report.rows(), key=lambda row: (row.name not in differing, row.name not in TYPES))
+        width = max(20, self.app.size.width // 3)
+        cells = [(row.name, cut(row.shown(width), width), cut(row.members, 20)) for row in rows]
+        entries = [_note(f"{name}: {reason}", "bad") for name, reason in report.errors.items()]
+        entries += [] if report.has_sources else [_note(ONLY_QUOTA)]
+        for number, (row, line) in enumerate(zip(rows, _columns(cells), strict=True)):
+            mark = "*" if row.name in differing else " "
+            tone = "warn" if row.name in differing or row.running else ""
+            spans = (Span(f"{mark} {line}  ", tone), Span(row.source, "dim"))
+            more = ((Span(f"    {row.shown(1000)}"),),) if row.shown(1000) not in line else ()
+            entries.append(Entry((spans,), str(number), more=more))
+        self._rows = rows
+        return entries
+
+    def action_take(self) -> None:
+        """Open the form that changes the selected setting."""
+        if self.selected.isdecimal():
+            row = self._rows[int(self.selected)]
+            if row.name not in TYPES and row.name.endswith("-urls") and "change-address" in self._actions:
+                self.action_begin("change-address", ("addresses", f"{row.members.split(',')[0]}="))
+            else:
+                self.action_begin("settings-set", ("settings", f"{row.name}={row.value}"))
+
+    def action_unset(self) -> None:
+        """Open the form that unsets the selected setting."""
+        if self.selected.isdecimal():
+            self.action_begin("settings-unset", ("names", self._rows[int(self.selected)].name))
+
+
+class CertificatesScreen(_Listing):
+    """Lists all certificates, first those with problems. The selected one shows its names and issuer."""
+
+    TITLE_TEXT = "Certificates"
+    ACTION_HINTS = (("certs-renew", "r: renew"), ("certs-rotate-ca", "R: rotate the CA"))
+    BINDINGS = [  # noqa: RUF012
+        Binding("r", "begin('certs-renew')", show=False),
+        Binding("R", "begin('certs-rotate-ca')", show=False),
+    ]
+
+    def read(self) -> list[Entry]:
+        facts, now = certificate_facts(self._session.provider, self._session.snapshot()), time.time()
+        listed = sorted(facts.certificates, key=lambda fact: not fact.problems_at(now))
+        cells = [
+            (
+                sanitize(fact.member, 20) or "(profile)",
+                fact.role.removesuffix(" certificate"),
+                time.strftime("until %F", time.gmtime(fact.certificate.not_after))
+                if fact.certificate
+                else "-",
+                sanitize("; ".join(problem.text for problem in fact.problems_at(now)), 30),
+            )
+            for fact in listed
+        ]
+        entries = [_note(f"not checked: {check} of {text}") for check, text in facts.unchecked_lines()]
+        entries += [_note(note)] if (note := rotation_note(self._session.provider)) else []
+        for number, (fact, line) in enumerate(zip(listed, _columns(cells), strict=True)):
+            problems = fact.problems_at(now)
+            tone = "bad" if any(problem.is_fatal for problem in problems) else "warn" if problems else ""
+            spans = (Span(f"{line}  ", tone), Span(sanitize(fact.file or fact.url), "dim"))
+            entries.append(Entry((spans,), str(number), more=tuple(_details(fact, now))))
+        return entries or [_note("no certificates: the endpoints do not use TLS", "")]
+
+
+def _details(fact: CertificateFact, now: float) -> Iterator[Line]:
+    pairs = [("problem", problem.text) for problem in fact.problems_at(now)]
+    if certificate := fact.certificate:
+        pairs += [("subject", certificate.subject), ("issuer", certificate.issuer)]
+        pairs += [("names", ", ".join(certificate.names)), ("usages", ", ".join(certificate.usages))]
+    return ((Span(f"    {title:<8}", "dim"), Span(sanitize(text, 1000))) for title, text in pairs if text)
