@@ -140,7 +140,7 @@ def change_here(files: Mapping[str, bytes] | None, args: Args, context: Context)
     if files is None:
         result = here.restore_files(name, args["paths"], args["backup"])
     else:
-        result = here.replace_files(name, files, args["backup"])
+        result = f"this profile uses the new files; {here.replace_files(name, files, args['backup'])}"
     if isinstance(context.provider, Credentialed):
         context.provider.renew_credentials()
     return result
@@ -157,6 +157,8 @@ class Rotation:
     """The number of completed rounds."""
     cas: dict[str, str] = field(default_factory=dict)
     """The new CA certificate for each old one, both in PEM format."""
+    needs_restart: bool = False
+    """Whether round 1 could not restart the members, so that they have not read the new CA yet."""
 
     @classmethod
     def load(cls, provider: Provider) -> Rotation:
@@ -227,10 +229,10 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
 
 
 def record_round(args: Args, context: Context) -> str:
-    """Store that a round is complete. Args: ``round``, ``message``."""
+    """Store that a round is complete. Args: ``round``, ``needs_restart``, ``message``."""
     rotation = Rotation.load(context.provider)
     # Only a repeated last step finds no state.
     if rotation.cas:
-        rotation.rounds = args["round"]
+        rotation.rounds, rotation.needs_restart = args["round"], args.get("needs_restart", False)
         rotation.save(context.provider)
     return str(args["message"])

@@ -120,9 +120,8 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[st
             if ca is None:
                 raise InputRefused(f"no file has the certificate of {issuer}", "use --from DIR")
             problem = f"{given} is not the key of {issuer}" if given else f"found no key of {issuer}"
-            raise InputRefused(
-                problem, "give that key with --ca-key FILE, or new certificates with --from DIR"
-            )
+            hint = "give that key with --ca-key FILE, or new certificates with --from DIR"
+            raise InputRefused(problem, f"{hint}; if the key is lost, run `etcdtui certs rotate-ca`")
     if given and all(File(*source["ca_key"]) != given for source in sources.values()):
         raise InputRefused(f"{given} is not the key of a CA that issued these certificates", "omit --ca-key")
     return sources

@@ -59,6 +59,18 @@ class _Planner:
         is_trusted = all(new in cas for cas in contents for old, new in self.new.items() if old in cas)
         self.round = 1 if not (is_running and is_trusted) else 2 if self.leaves else rotation.rounds + 1
         self.is_expired = any(ca.not_valid_after_utc <= utc_now() for ca in self.old)
+        self.is_offline = self.is_expired or (
+            any(map(self._cannot_be_renewed, self.leaves)) if self.round == 1 else rotation.needs_restart
+        )
+        """Whether restarted members could not rejoin before they all have new certificates."""
+
+    def _cannot_be_renewed(self, leaf: Leaf) -> bool:
+        """Return whether a needed certificate has expired, and its issuer has too or has lost its key."""
+        ca, now = self.inventory.issuer_of(leaf), utc_now()
+        is_needed = not leaf.is_client or not self.request.snapshot.answers
+        if not is_needed or all(link.not_valid_after_utc > now for link in leaf.chain):
+            return False
+        return ca is None or ca.not_valid_after_utc <= now or self.inventory.key_of(ca) is None
 
     def _old_ca(self, leaf: Leaf) -> x509.Certificate | None:
         return trust_anchor(leaf.chain, self.old) if leaf.chain else None
@@ -88,9 +100,10 @@ class _Planner:
                 )
         creations = [self._bundle_change(node, keys=own_keys) for node, own_keys in keys.items()]
         steps = file_steps(request, creations, "-ca")
-        if self.is_expired:
+        if self.is_offline:
             steps += file_steps(request, self._bundle_changes([*inventory.rows, HERE]))
-            notes.append("the CA has expired, so no member is restarted before round 2")
+            expired = "the CA has" if self.is_expired else "certificates that cannot be renewed have"
+            notes.append(f"{expired} expired, so no member is restarted before round 2")
         else:
             restarts = self._rolling(notes, drop=False)
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
@@ -119,20 +132,22 @@ class _Planner:
             sources[leaf.file] = issued_by(ca, key)
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
         notes += inventory.other_certificates(self.old, self.leaves)
-        if not self.is_expired:
-            keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
-            after = f"give all clients certificates signed with {keys}, then {_AGAIN} --clients-have-certs"
-            return self._plan("replace the certificates", steps, ["no member is restarted", *notes], after)
-        # A restarted member cannot join those that still trust only the old CA, so health is checked last.
-        restarts = [self._bundle_change(node, drop=True) for node in inventory.rows]
-        steps += file_steps(request, self._bundle_changes([HERE], drop=True), "-drop")
-        steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
-        steps.append(wait_step("wait until all members are healthy", Check("cluster-healthy"), RECOVERY_WAIT))
-        self.round = 3
-        outage = (
-            "warning: the CA has expired: all members are restarted, and writes fail until most of them are"
-        )
-        return self._plan("replace the certificates and drop the expired CA", steps, [outage, *notes], "")
+        if self.is_offline:
+            # A restarted member cannot join those that trust only the old CA, so health is checked last.
+            restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]
+            steps += file_steps(request, self._bundle_changes([HERE], drop=self.is_expired), "-drop")
+            steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
+            healthy = Check("cluster-healthy")
+            steps.append(wait_step("wait until all members are healthy", healthy, RECOVERY_WAIT))
+            notes.insert(0, "warning: all members are restarted, and writes fail until most of them are back")
+        else:
+            notes.insert(0, "no member is restarted")
+        if self.is_expired:
+            self.round = 3
+            return self._plan("replace the certificates and drop the expired CA", steps, notes, "")
+        keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
+        after = f"give all clients certificates signed with {keys}, then {_AGAIN} --clients-have-certs"
+        return self._plan("replace the certificates", steps, notes, after)
 
     def _drop_old(self) -> Plan:
         if not self.request.options.get("clients_have_certs"):
@@ -141,6 +156,13 @@ class _Planner:
                 "give them certificates of the new CA, then add --clients-have-certs",
             )
         notes = ["clients with a certificate of the old CA are rejected from now on"]
+        others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
+        notes += (
+            f"warning: except those that present it as an intermediate CA, because "
+            f"{sanitize(describe(root).subject, 120)} stays trusted"
+            for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old)
+            if root is not None
+        )
         notes += (
             f"warning: {line}"
             for line in self.inventory.other_certificates(self.old, self.inventory.leaves.values())
@@ -186,10 +208,16 @@ class _Planner:
     def _plan(self, title: str, steps: list[Step], notes: list[str], after: str) -> Plan:
         message = f"round {self.round} of 3 is complete; {after or 'the CA is replaced'}"
         file = store_directory(self.request.provider) / "rotation.json"
-        args = {"round": self.round, "message": message}
+        args = {"round": self.round, "needs_restart": self.is_offline and self.round == 1, "message": message}
         steps.append(Step("certs.round", args, f"record round {self.round}", f"update {file}", again=True))
         consequences = (*notes, *([f"afterwards, {after}"] if after else []))
         title = f"rotate the CA, round {self.round} of 3: {title}"
         return make_plan(
-            self.request, "certs-rotate-ca", title, tuple(steps), consequences, (), dangerous=self.round == 3
+            self.request,
+            "certs-rotate-ca",
+            title,
+            tuple(steps),
+            consequences,
+            (),
+            dangerous=self.round == 3 or (self.round == 2 and self.is_offline),
         )

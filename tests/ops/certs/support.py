@@ -31,17 +31,20 @@ def _builder(subject, issuer, key, seconds):
 
 
 class Authority:
-    """A CA whose certificates became valid a month ago. `cert` and `key` are PEM text."""
+    """A CA whose certificates became valid a month ago. `cert` and `key` are PEM text.
 
-    def __init__(self, name="etcd-ca", kind="p256", seconds=3650 * DAY):
+    With a `parent` it is an intermediate CA, which is appended to the certificates that it issues.
+    """
+
+    def __init__(self, name="etcd-ca", kind="p256", seconds=3650 * DAY, parent=None):
         self._subject, self._key = f"CN={name}", KEY_TYPES[kind]()
         self._hash = None if kind == "ed25519" else hashes.SHA256()
-        builder = _builder(self._subject, self._subject, self._key, seconds)
+        signer = parent or self
+        builder = _builder(self._subject, signer._subject, self._key, seconds)
         builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
-        self.cert, self.key = (
-            builder.sign(self._key, self._hash).public_bytes(PEM).decode(),
-            key_pem(self._key),
-        )
+        self.cert = builder.sign(signer._key, signer._hash).public_bytes(PEM).decode()
+        self.key, self.root = key_pem(self._key), signer.cert
+        self._chain = self.cert if parent else ""
 
     def issue(self, common, names=(), seconds=10 * DAY, usages=("server", "client"), kind="p256"):
         """Return a certificate and its key. By default it is inside the warning period."""
@@ -55,7 +58,7 @@ class Authority:
                 x509.IPAddress(ipaddress.ip_address(n)) if n[0].isdigit() else x509.DNSName(n) for n in names
             ]
             builder = builder.add_extension(x509.SubjectAlternativeName(entries), critical=False)
-        return builder.sign(self._key, self._hash).public_bytes(PEM).decode(), key_pem(key)
+        return builder.sign(self._key, self._hash).public_bytes(PEM).decode() + self._chain, key_pem(key)
 
 
 def has_private_key(text):

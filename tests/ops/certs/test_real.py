@@ -23,8 +23,8 @@ NAMES = ("127.0.0.1", "localhost")
 class Cluster:
     """Members with TLS on both ports. Each has its own directory, and only n1 has the CA key."""
 
-    def __init__(self, root, size, ca):
-        self.root, self.ca = root, ca
+    def __init__(self, root, size, ca, peer_ca=None):
+        self.root, self.ca, self.peer_ca = root, ca, peer_ca
         self.ports = {f"n{number + 1}": free_ports(2) for number in range(size)}
         self.cli = Cli(root / "cli", {"HOME": str(root)}, apart=False)
         self.lay()
@@ -33,11 +33,16 @@ class Cluster:
         """Give the members and the operator new certificates."""
         for name in (*self.ports, "operator"):
             (self.root / name).mkdir(exist_ok=True)
-            (self.root / name / "ca.pem").write_text(self.ca.cert)
+            (self.root / name / "ca.pem").write_text(self.ca.root)
+            if self.peer_ca and name != "operator":
+                (self.root / name / "peer-ca.pem").write_text(self.peer_ca.root)
             for role in ("client",) if name == "operator" else ("server", "peer"):
                 names = () if role == "client" else NAMES
-                write_pair(self.root / name / role, self.ca.issue(f"{name}-{role}", names, seconds))
+                ca = self.peer_ca if self.peer_ca and role == "peer" else self.ca
+                write_pair(self.root / name / role, ca.issue(f"{name}-{role}", names, seconds))
         (self.root / "n1/ca-key.pem").write_text(self.ca.key)
+        if self.peer_ca:
+            (self.root / "n1/peer-ca-key.pem").write_text(self.peer_ca.key)
         write_pair(self.root / "n1/backup-job", self.ca.issue("backup"))
 
     def start(self, name):
@@ -51,7 +56,8 @@ class Cluster:
         ]  # fmt: skip
         for prefix, role in (("", "server"), ("peer-", "peer")):
             flags += [f"--{prefix}cert-file={own}/{role}.pem", f"--{prefix}key-file={own}/{role}-key.pem"]
-            flags += [f"--{prefix}trusted-ca-file={own}/ca.pem", f"--{prefix}client-cert-auth"]
+            ca = f"{prefix}ca.pem" if self.peer_ca else "ca.pem"
+            flags += [f"--{prefix}trusted-ca-file={own}/{ca}", f"--{prefix}client-cert-auth"]
         script = f'"$@" >> {own}.log 2>&1 < /dev/null & echo $! > {own}.pid'
         subprocess.run(["sh", "-c", script, "sh", etcd(), *flags], check=True, cwd=self.root)
 
@@ -84,8 +90,8 @@ def write_pair(stem, pair):
 
 
 @contextlib.contextmanager
-def running(root, size, ca):
-    cluster, key = Cluster(root, size, ca), keygen(root / "key")
+def running(root, size, ca, peer_ca=None):
+    cluster, key = Cluster(root, size, ca, peer_ca), keygen(root / "key")
     with sshds(root, 1, "MaxStartups 50") as (server,):
         server.authorize(key)
         (root / "known_hosts").write_text(server.known_hosts_line)
@@ -98,7 +104,9 @@ def running(root, size, ca):
             "tls": {name: f"{root}/operator/{file}" for name, file in files.items()},
             "host_settings": {name: {"pid_file": f"{root}/{name}.pid"} for name in cluster.ports},
         }  # fmt: skip
-        cluster.cli.config(json.dumps({"profiles": {"p": profile}}))
+        urls = [f"https://127.0.0.1:{ports[0]}" for ports in cluster.ports.values()]
+        plain = {"kind": "endpoints", "endpoints": urls, "tls": profile["tls"]}
+        cluster.cli.config(json.dumps({"profiles": {"p": profile, "plain": plain}}))
         try:
             for name in cluster.ports:
                 cluster.start(name)
@@ -148,6 +156,18 @@ def test_renewal_replaces_all_certificates_without_a_restart(cluster):
     copies = [file for file in cluster.root.rglob("*.pem*") if cluster.ca.key in file.read_text()]
     assert copies == [cluster.root / "n1/ca-key.pem"]
     assert cluster.pids() == pids and cluster.etcdctl("endpoint", "health")
+
+
+def test_one_renewed_node_is_seen_through_plain_endpoints(cluster):
+    cluster.certs("renew", "--yes", "--only=n2")
+    listed = json.loads(run(cluster.cli, "certs", "plain", "-o", "json", code=1).rpartition("]")[0] + "]")
+    expiring = {(entry["member"], entry["role"].split()[0]): bool(entry["problems"]) for entry in listed}
+    assert expiring == {
+        ("", "client"): True, ("", "CA"): False,
+        ("n1", "server"): True, ("n1", "peer"): True, ("n2", "server"): False, ("n2", "peer"): False,
+    }  # fmt: skip
+    lines = run(cluster.cli, "certs", "--all", code=1).splitlines()
+    assert {line.partition(":")[0] for line in lines if "expires in" in line} >= {"p", "plain"}
 
 
 def test_renewal_works_after_expiry_with_a_given_key(cluster, tmp_path):
@@ -203,6 +223,7 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
         write_pair(tmp_path / "app/client", cluster.ca.issue("app"))
         assert "would leave 0 of 1 voters" in cluster.certs("rotate-ca", "--yes", code=3)
         cluster.certs("rotate-ca", "--yes", "--override=p")
+        assert "runs round 2 next" in cluster.certs(code=1)
         assert "--clients-have-bundle" in cluster.certs("rotate-ca", "--yes", "--clients-have-certs", code=3)
         (tmp_path / "app/ca.pem").write_text((cluster.cli.root / "data/etcdtui/pki/p/bundle.pem").read_text())
         cluster.certs("rotate-ca", "--yes", "--clients-have-bundle")
@@ -212,3 +233,42 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
         assert cluster.etcdctl("get", "kept") and not cluster.etcdctl("get", "kept", files="app")
         assert not any(cluster.ca.cert in text for text in cluster.files().values())
         assert f"signed with n1:{tmp_path}/n1/ca-key.pem" in cluster.certs("renew", "--dry-run")
+
+
+def rotate(cluster, *confirmations):
+    """Run rounds of a rotation, and return their output."""
+    return "".join(cluster.certs("rotate-ca", "--yes", *flag.split()) for flag in confirmations)
+
+
+@pytest.mark.long
+def test_separate_intermediate_cas_are_renewed_and_rotated(tmp_path):
+    ca, peer_ca = (Authority(name, parent=Authority(f"{name} root")) for name in ("clients", "peers"))
+    with running(tmp_path, 3, ca, peer_ca) as cluster:
+        print(cluster.certs("renew", "--yes"), cluster.certs())
+        assert peer_ca.cert in (tmp_path / "n2/peer.pem").read_text()
+        assert cluster.etcdctl("endpoint", "health")
+        print(rotate(cluster, "", "--clients-have-bundle", "--clients-have-certs"), cluster.certs())
+        issuers = {entry["role"]: entry["issuer"] for entry in json.loads(cluster.certs("-o", "json"))}
+        assert issuers["server certificate"] == issuers["client certificate"] != issuers["peer certificate"]
+        assert (tmp_path / "n2/ca.pem").read_text().count("BEGIN") == 1
+        assert cluster.etcdctl("endpoint", "health")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("cause", ["lost key", "expired intermediate"])
+def test_rotation_recovers_from_an_expiry_that_renewal_cannot_fix(tmp_path, cause):
+    root = Authority()
+    with running(tmp_path, 3, root) as cluster:
+        write_pair(tmp_path / "app/client", root.issue("app"))
+        if cause == "lost key":
+            cluster.lay(-DAY)
+            (tmp_path / "n1/ca-key.pem").unlink()
+        else:
+            cluster.ca = Authority("issuing", seconds=-DAY, parent=root)
+            cluster.lay()
+        assert "certs rotate-ca" in cluster.certs("renew", "--yes", code=3)
+        print(rotate(cluster, "", "--clients-have-bundle"))
+        (tmp_path / "app/ca.pem").write_text((cluster.cli.root / "data/etcdtui/pki/p/bundle.pem").read_text())
+        assert cluster.etcdctl("endpoint", "health", files="app")
+        print(rotate(cluster, "--clients-have-certs"), cluster.certs())
+        assert cluster.etcdctl("get", "kept") and not cluster.etcdctl("get", "kept", files="app")
