@@ -6,6 +6,7 @@ console exits. Content such as private keys is produced when the step runs and i
 
 from __future__ import annotations
 
+import contextlib
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -28,7 +29,7 @@ from etcdtui.ops.engine.executors import (
 from etcdtui.ops.engine.plan import Args, Check, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
 from etcdtui.providers.node_files import Changes, configurable, node_files
 from etcdtui.providers.orchestrated import Orchestrated
 
@@ -169,7 +170,8 @@ def _reconfigure(args: Args, context: Context) -> str:
         result = _with_restart(args, context, lambda: _write(args, context, files))
         if args["verifier"]:
             verify = _VERIFIERS[args["verifier"]]
-            result += f"; {_wait_for(lambda: verify(node, args['args'], context), args['timeout'])}"
+            proof = _wait_for(lambda: verify(node, args["args"], context), args["timeout"])
+            result = f"{proof}; {result}" if result else proof
     except EtcdtuiError as error:
         report_progress(f"rolling back {node}: {error.message}")
         try:
@@ -184,6 +186,7 @@ def _write(args: Args, context: Context, files: Mapping[str, bytes]) -> list[str
     provider, node, results = context.provider, args["node"], []
     if files:
         results.append(node_files(provider).replace_files(node, files, args["backup"]))
+        _reload_credentials(context)
     if args["settings"]:
         apply = configurable(provider).apply_settings
         results.append(apply(node, args["settings"], args["settings_paths"], args["backup"]))
@@ -196,7 +199,15 @@ def _restore(args: Args, context: Context) -> list[str]:
         results.append(configurable(provider).revert_settings(node, args["settings_paths"], args["backup"]))
     if args["paths"]:
         results.append(node_files(provider).restore_files(node, args["paths"], args["backup"]))
+        _reload_credentials(context)
     return results
+
+
+def _reload_credentials(context: Context) -> None:
+    """etcdtui may connect with the files that were replaced, and has cached them."""
+    if isinstance(context.provider, Credentialed):
+        with contextlib.suppress(EtcdtuiError):
+            context.provider.renew_credentials()
 
 
 def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -> str:

@@ -74,6 +74,10 @@ class FactsWatcher:
         self._read_state = _state_of(snapshot)
         self._reload_credentials()
         facts, now = read_facts(self._provider, snapshot, timeout), time.time()
+        if self._facts.certificates and self._facts.valid_since and _has_invalid_certificate(facts, now):
+            # Our copy of a CA file on a host or in a Secret is outdated after a CA rotation.
+            self._reload_credentials(force=True)
+            facts, now = read_facts(self._provider, snapshot, timeout), time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
         self._facts = replace(
             facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(snapshot)
@@ -114,12 +118,12 @@ class FactsWatcher:
     def _credential_stamp(self) -> object:
         return self._provider.credential_files() if isinstance(self._provider, Credentialed) else None
 
-    def _reload_credentials(self) -> None:
+    def _reload_credentials(self, *, force: bool = False) -> None:
         """Reload our own certificates if they may have been renewed: open connections never do."""
         stamp, now = self._credential_stamp(), time.time()
         own = (fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA))
         is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)
-        if is_outdated and isinstance(self._provider, Credentialed):
+        if (force or is_outdated) and isinstance(self._provider, Credentialed):
             self._credential_files = stamp
             with contextlib.suppress(EtcdtuiError):
                 self._provider.renew_credentials()
