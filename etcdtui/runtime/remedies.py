@@ -83,10 +83,21 @@ class RemedyPlanner:
         late = f"not planned within {PLANNING_TIMEOUT:g} s"
         results = [_without_remedy(f, [_refusal(remedy, late) for remedy in f.remedies]) for f in findings]
 
-        def choose(index: int) -> None:
-            results[index] = self.choose(findings[index])
+        # Many findings can share their remedies, such as those of certificates that expire together.
+        groups: dict[tuple[Remedy, ...], list[int]] = {}
+        for index, finding in enumerate(findings):
+            groups.setdefault(finding.remedies, []).append(index)
 
-        jobs = (partial(choose, index) for index, finding in enumerate(findings) if finding.remedies)
+        def choose(indexes: list[int]) -> None:
+            first = findings[indexes[0]]
+            chosen = self.choose(replace(first, row="", candidates=first.remedies))
+            for index in indexes:
+                results[index] = replace(
+                    findings[index], remedy=chosen.remedy, row=chosen.row or findings[index].row,
+                    candidates=chosen.candidates, refusals=chosen.refusals,
+                )  # fmt: skip
+
+        jobs = (partial(choose, indexes) for remedies, indexes in groups.items() if remedies)
         run_all(jobs, "remedies", PLANNING_TIMEOUT)
         return tuple(results)
 
