@@ -35,7 +35,8 @@ def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
     ]
     if count := len(passed_checks(verdicts)):
         remarks.append(Remark("passed", f"{plural(count, 'safety check')} passed"))
-    return list(dict.fromkeys(remarks))
+    # An indented line belongs to the line above it, as in a diff, so it may repeat.
+    return [r for at, r in enumerate(remarks) if r.text.startswith(" ") or r not in remarks[:at]]
 
 
 def passed_checks(verdicts: Sequence[Verdict]) -> list[str]:
