@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
+from dataclasses import replace
 from functools import partial
 from pathlib import Path, PurePosixPath
 
@@ -12,6 +13,8 @@ import pytest
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.settings import running_quota
+from etcdtui.runtime.member_config import settings_report
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.layouts import Layout, LayoutCluster
 from tests.labs.hosts.layouts_containers import (
@@ -43,6 +46,12 @@ LAYOUTS = (
     UNIT, TEMPLATE, RHEL, PACKAGED, HAND, KUBEADM, RKE2, OPENSHIFT, DOCKER, KUBESPRAY, CONTAINERD, PODMAN,
     PODMAN_UNIT, NERDCTL, RUNIT, SUPERVISORD, K0S,
 )  # fmt: skip
+SETTINGS_BELONG = {
+    "rke2": "etcd-arg", "openshift": "oc edit etcd", "k0s": "extraArgs", "runit": "`run` script",
+    "supervisord": "[program] section", "containerd": "its definition", "podman-unit": "its definition",
+    **dict.fromkeys(("docker", "podman", "nerdctl"), "recreate its container"),
+}  # fmt: skip
+"""The layouts whose settings etcdtui does not change, each with part of its advice."""
 _TREE = r"""
 for each in proc sys dev run tmp var/log var/cache var/lib/containers var/lib/containerd var/lib/docker \
     var/lib/nerdctl var/lib/systemd root home; do
@@ -192,6 +201,30 @@ def test_every_action_works_or_is_refused_for_the_layout(hosts: Lab, tmp_path: P
                     go_round(seen, new_console, "n1", returns=layout.returns)
                 upgrade(seen, layout)
                 replace_and_remove(seen, new_console, layout)
+    finally:
+        cluster.down()
+
+
+@pytest.mark.parametrize("layout", LAYOUTS, ids=lambda layout: layout.name)
+def test_settings_are_changed_or_refused_for_the_layout(hosts: Lab, tmp_path: Path, layout: Layout) -> None:
+    """The other members have the value already, so only n1 is restarted."""
+    other = replace(UNIT, settings={"quota-backend-bytes": str(3 << 30)})
+    cluster = LayoutCluster(hosts, (layout, other, other))
+    try:
+        cluster.up()
+        with opened(hosts, tmp_path) as seen:
+            seen.settled()
+            # Planning these checks that the files and settings allow a restart.
+            if "stop" not in layout.refused:
+                seen.session.prepare("restart-node", seen.row("n1"))
+            if "upgrade" not in layout.refused:
+                seen.session.prepare("upgrade", None, {"version": BUILT["3.7"]})
+            assert not settings_report(seen.session, seen.session.snapshot()).errors
+            if words := SETTINGS_BELONG.get(layout.name):
+                assert words in refused(seen, "settings-set", "", settings="quota-backend-bytes=3GiB")
+            else:
+                seen.done("settings-set", settings="quota-backend-bytes=3GiB")
+                assert running_quota(seen.row("n1"), seen.session.reader) == 3 << 30
     finally:
         cluster.down()
 

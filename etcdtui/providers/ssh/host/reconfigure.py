@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.setting_values import file_values
 from etcdtui.model.text import sanitize
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
@@ -14,7 +14,7 @@ from etcdtui.providers.ssh.host import detect, settings
 from etcdtui.providers.ssh.host.config_file import changed_file
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.flags import parse_variables, read_settings
+from etcdtui.providers.ssh.host.flags import parse_environment_file, parse_variables, read_settings
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
 from etcdtui.providers.ssh.host.probe import stopped_manifest
@@ -23,6 +23,16 @@ from etcdtui.providers.ssh.host.supervision import Action
 
 COMMAND_LINE = "command line"
 """Takes the place of a path for a process that was started manually."""
+_BELONGS = {
+    "k3s": "set `etcd-arg` in /etc/rancher/k3s/config.yaml, and restart one server at a time",
+    "RKE2": "set `etcd-arg` in /etc/rancher/rke2/config.yaml, and restart one server at a time",
+    "k0s": "set spec.storage.etcd.extraArgs in k0s.yaml, and restart one controller at a time",
+    "OpenShift": "its etcd operator writes the settings: see `oc edit etcd cluster`",
+    "kOps": "set `manager.env` in `etcdClusters` of the cluster, then run `kops update cluster`",
+    "runit service": "edit its `run` script, then run `etcdtui rolling-restart`",
+    "supervisord program": "edit its [program] section, then `supervisorctl update` one host at a time",
+}
+"""Where settings belong, by supervisor. The supervisors' own instructions are for removing a member."""
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
 
 
@@ -35,7 +45,7 @@ def preview(files: Files, changes: Changes) -> tuple[FileEdit, ...]:
 
 
 def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileEdit, ...]:
-    host.require(Action.CONFIGURE)
+    _require_editable(host, source)
     if source.config_file:
         if not source.config_text:
             raise NodeError(f"{host.name}: {sanitize(source.config_file)} is missing, empty or not readable")
@@ -66,6 +76,22 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
         before, argv = settings.command_of(source, {}), settings.command_of(source, changes)
         edits = [FileEdit(COMMAND_LINE, "\n".join(before), "\n".join(argv), needs_stop=True)]
     return tuple(edit for edit in edits if edit.before != edit.after)
+
+
+def _require_editable(host: Host, source: settings.Source) -> None:
+    """Raise GuardRefused if another tool has the settings, and say where the change belongs."""
+    service = host.etcd
+    reason, hint = service.refusal(Action.CONFIGURE)
+    if service.supervisor is not None:
+        is_container = bool(service.supervisor.container)
+        recreate = "recreate its container with the new settings, on one host at a time"
+        hint = recreate if is_container else _BELONGS.get(service.supervisor.name, hint)
+    elif service.contained and not source.config_file and not service.refusal(Action.STOP)[0]:
+        # Kubespray's unit passes its environment file to the container.
+        names = (parse_environment_file(text).get("ETCD_NAME") for text in source.files.values())
+        reason = "" if service.member_name in names else reason
+    if reason:
+        raise GuardRefused(f"{host.name}: {sanitize(reason)}", sanitize(hint, 300))
 
 
 def _require_plain_flags(host: Host, source: settings.Source, changes: Changes) -> None:
