@@ -1,12 +1,14 @@
 """Tests `settings set` and scheduled defragmentation on real local clusters."""
 
 import contextlib
+import json
 
 import pytest
 
 from etcdtui.errors import AlreadyDone, Refused, UsageError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.defrag_schedule import defragment_if_needed
+from tests.chaos.stage import staged
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 
@@ -47,3 +49,32 @@ def test_scheduled_defragmentation_follows_the_rule(tmp_path):
         assert defragment_if_needed(session) == ""
         line = defragment_if_needed(session, min_free_percent=0, min_free_bytes=0, pause=0.0)
         assert line.startswith("defragment n") and "failed" not in line and "refused" not in line, line
+
+
+@pytest.mark.long
+@pytest.mark.timeout(400)
+def test_commands_end_nospace_and_the_recorder_defragments(tmp_path):
+    with staged(tmp_path, 3, "3.5", ("--quota-backend-bytes=16000000",)) as stage:
+        with contextlib.closing(stage.provider.dial(stage.urls()[0])) as api:
+
+            def fill():
+                for _ in range(120):
+                    revision = api.put(b"large", b"x" * 1_000_000, 30)
+                return revision
+
+            with pytest.raises(Refused):
+                fill()
+            wait_until(lambda: "NOSPACE" in stage.etcdctl("alarm", "list"), "NOSPACE")
+            assert stage.run("settings", "set", "quota-backend-bytes=1GiB", "demo", "--yes")[0] == 0
+            assert not stage.etcdctl("alarm", "list").strip()
+            assert stage.run("settings", "unset", "quota-backend-bytes", "demo", "--yes")[0] == 0
+            assert "quota" not in stage.cli("settings", "demo").stdout
+            stage.etcdctl("compact", "--physical", str(fill()))
+            api.put(b"small", b"x", 30)
+        with stage.console("record", "demo", "--defrag-every", "2s") as recorder:
+            try:
+                line = next(line for line in recorder.stdout if "defragment" in line)
+            finally:
+                recorder.terminate()
+        statuses = json.loads(stage.etcdctl("endpoint", "status", "-w", "json"))
+        assert max(entry["Status"]["dbSize"] for entry in statuses) < 10_000_000, line
