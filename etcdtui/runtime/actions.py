@@ -262,7 +262,7 @@ class ActionService:
         """Return a plan for the remaining steps. Raises UsageError if none remain."""
         interrupted = self._reload(plan)
         old, snapshot = interrupted.entry.plan, self._session.snapshot()
-        if not old.undoes and resume.serves_again(old, snapshot):
+        if not old.undoes and resume.serves_again(interrupted, snapshot):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
         if not old.undoes and any(action.id == old.action and action.replanned for action in self.actions()):

@@ -228,12 +228,16 @@ def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterState) -> No
             raise UsageError(f"{name} has been added as member {row.member.hex_id} since", hint)
 
 
-def serves_again(plan: Plan, snapshot: ClusterState) -> bool:
+def serves_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> bool:
     """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
+    plan = interrupted.entry.plan
     if not snapshot.members_known or snapshot.cluster_id == plan.founds:
         return False
     alone = ("data.copy", "node.force-new")
-    recovered = len(snapshot.members) == 1 and any(step.verb in alone for step in plan.steps)
+    is_recovery = any(step.verb in alone for step in (*interrupted.done, *plan.steps))
+    # A recovery adds members only after it has archived the data of the old cluster.
+    has_grown = any(step.verb == "member.add" for step in interrupted.executed)
+    recovered = is_recovery and (len(snapshot.members) == 1 or has_grown)
     old = snapshot.cluster_id in plan.clusters and not recovered
     return old and snapshot.leader_id is not None and quorum_status(snapshot).has_quorum
 
@@ -335,9 +339,7 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str
     ]
     undone = [step.own_undo for step in reversed(executed) if step.own_undo is not None]
     # If the old cluster is serving again, a member that runs on a copy has newer data than the archive.
-    in_use = serves_again(interrupted.entry.plan, snapshot) and any(
-        step.verb == "data.copy" for step in executed
-    )
+    in_use = serves_again(interrupted, snapshot) and any(step.verb == "data.copy" for step in executed)
     for step in undone:
         if executors.other_member(step, snapshot) or _is_gone(step, snapshot):
             continue

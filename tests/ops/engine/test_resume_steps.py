@@ -317,10 +317,13 @@ ALONE = Check("alone", {"node": "n1"})
 def test_serves_again_detects_the_old_cluster(
     plan: dict[str, Any], snapshot: ClusterState, serves: bool
 ) -> None:
-    interrupted = left("dd", STOP, FORCE, **plan).entry.plan
+    interrupted = left("dd", STOP, FORCE, **plan)
     assert resume.serves_again(interrupted, snapshot) == serves
     if len(snapshot.members) == 1:
-        assert resume.serves_again(left("d", STOP, **plan).entry.plan, snapshot)
+        assert resume.serves_again(left("d", STOP, **plan), snapshot)
+        # After a second interruption, the recovery is among the steps of the first plan.
+        again = replace(left("d", STOP, **plan).entry, before=(FORCE,))
+        assert not resume.serves_again(replace(interrupted, entry=again), snapshot)
 
 
 def test_undo_does_not_replace_newer_data_with_its_old_copy() -> None:
