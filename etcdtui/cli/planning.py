@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import math
 import time
 from typing import Any
 
@@ -33,7 +34,11 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
             snapshot = wait_for_snapshot(session, timeout)
         try:
             row = _find_row(snapshot, args.node) if hasattr(args, "node") else None
-            return session.prepare(args.action, row, given)
+            plan = session.prepare(args.action, row, given)
+            if not args.dry_run and any(step.verb in ("member.add", "member.remove") for step in plan.steps):
+                # One scrape shows the uptimes, so the plan need not watch the members for 5 s first.
+                session.read_metrics(math.inf)
+            return plan
         except (GuardRefused, MembersUnknown):
             if not is_temporary(snapshot) or time.monotonic() >= deadline:
                 raise

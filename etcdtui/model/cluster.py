@@ -188,6 +188,8 @@ class Reading:
     pending: bool = False
     """Whether the poll failed for a temporary reason that is unrelated to the member's health."""
     route: Route = Route.DIRECT
+    has_failed: bool = False
+    """Whether any poll of this endpoint has failed."""
 
     @property
     def shown_rtt(self) -> float | None:

@@ -23,6 +23,8 @@ class Measures:
     """Hex ID of the member that served the metrics. Behind a load balancer it can be any member."""
     started: float | None = None
     """Start time of the etcd process, in Unix seconds."""
+    uptime: float | None = None
+    """The minimum age of the process at the scrape, in seconds. The member's own clock measures it."""
     seconds: float = 0.0
     """Length of the period that the latencies and rates cover; 0 until the second scrape."""
     fsync: float | None = None

@@ -4,7 +4,8 @@ The predictions follow ``strict-reconfig-check``, which is on by default: ``mayA
 ``mayRemoveMember`` and ``mayPromoteMember`` in ``server/etcdserver/server.go``, and the counts in
 ``server/etcdserver/api/membership/cluster.go``. A member is *started* once it has published a name, even if
 it is down now. It is *connected* if its connection to the member that handles the request has been up for 5
-s. No API reports that, so a healthy voter that has responded to etcdtui for 5 s counts as connected.
+s. No API reports that, so a healthy voter that has responded to etcdtui for 5 s counts as connected. So does
+one that has missed no poll and whose process is 5 s old. If that is wrong, etcd refuses and is asked again.
 
 The IDs follow computeMemberId and genID in ``server/etcdserver/api/membership``, unchanged from 3.3 to 3.6.
 """
@@ -74,7 +75,13 @@ def leader_version(snapshot: ClusterState) -> str:
 def seconds_until_connected(snapshot: ClusterState, row: EndpointRow) -> float:
     """Return the seconds until a responding member counts as connected; 0 if it does or is unknown."""
     since = row.reading.answering_since
-    return 0.0 if since is None else max(0.0, MIN_CONNECTED - (snapshot.taken_at - since))
+    if since is None:
+        return 0.0
+    measures = None if row.reading.has_failed else snapshot.measures.get(row.endpoint)
+    # Behind a load balancer, another member may have served the metrics.
+    if measures and measures.uptime is not None and row.member and measures.member == row.member.hex_id:
+        since = min(since, measures.at - measures.uptime)
+    return max(0.0, MIN_CONNECTED - (snapshot.taken_at - since))
 
 
 def _connected(snapshot: ClusterState) -> tuple[list[EndpointRow], list[EndpointRow]]:

@@ -53,11 +53,10 @@ class MetricsReader:
         # A tick may come a little early.
         self._due[url] = now + 0.9 * self.every
         self._scrapes[url] = scrapes = keep(self._scrapes.get(url, ()), scrape)
-        before = self._measures.get(url)
-        self._measures[url] = replace(
-            measure(scrapes),
-            clock=_clock(published.date, asked, answered, before.clock if before is not None else None),
-        )
+        before, measures = self._measures.get(url), measure(scrapes)
+        clock = _clock(published.date, asked, answered, before.clock if before is not None else None)
+        uptime = asked + clock[0] - measures.started if clock and measures.started else None
+        self._measures[url] = replace(measures, clock=clock, uptime=uptime)
 
 
 def _clock(

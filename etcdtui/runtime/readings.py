@@ -60,13 +60,14 @@ def is_proxy_list(members: Collection[Member]) -> bool:
 
 
 def answered(previous: Reading, status: EndpointStatus, began: float, ended: float) -> Reading:
-    rtt = ended - began
+    rtt, has_failed = ended - began, previous.has_failed
     if not previous.answered:
         # The first request includes connection setup, so it is excluded from the mean round-trip time.
-        return Reading(None, status, "", rtt, ended, ended, answering_since=ended)
+        return Reading(None, status, "", rtt, ended, ended, answering_since=ended, has_failed=has_failed)
     since = previous.answering_since if _same_member(previous, status) else ended
     mean = rtt if previous.mean_rtt is None else previous.mean_rtt + (rtt - previous.mean_rtt) / 8
-    return Reading(None, status, "", rtt, ended, ended, mean, rtt_step(previous.rtt_step, mean), since)
+    step = rtt_step(previous.rtt_step, mean)
+    return Reading(None, status, "", rtt, ended, ended, mean, step, since, has_failed=has_failed)
 
 
 def _same_member(previous: Reading, status: EndpointStatus) -> bool:
@@ -96,6 +97,7 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
         denied=isinstance(error, AccessDenied),
         hint=error.hint,
         pending=isinstance(error, NotYet),
+        has_failed=previous.has_failed or not isinstance(error, NotYet),
     )
 
 

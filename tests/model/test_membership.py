@@ -7,10 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from etcdtui.errors import Unreachable
 from etcdtui.model import membership
-from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.cluster import ClusterState, Reading, RunState, State
+from etcdtui.model.measures import Measures
 from etcdtui.model.membership import Prediction
 from etcdtui.model.quorum import loss_sentence, transferee, unhealthy_reason
+from etcdtui.runtime import readings
 from tests.model import build
 from tests.ops.random_worlds import Seat, World, peer
 
@@ -152,6 +155,26 @@ def test_etcd_counts_a_member_as_connected_after_five_seconds(ages: dict[int, fl
     assert found.refused is (wait > 0) and found.wait == pytest.approx(wait)
     # With five voters, four connected voters are enough for a removal, so the slowest does not matter.
     assert remove(5)(since(seen(5), {2: 0.0})).wait == 0.0
+
+
+@pytest.mark.parametrize(
+    ("uptime", "served_by", "has_failed", "wait"),
+    [(60, "2", False, 0), (3, "2", False, 2), (None, "2", False, 4), (60, "3", False, 4), (60, "2", True, 4)],
+)
+def test_uptime_shortens_the_wait_unless_a_poll_has_failed(uptime, served_by, has_failed, wait):
+    state = since(seen(3), {2: 1.0})
+    first, second, third = state.rows
+    second = replace(second, reading=replace(second.reading, has_failed=has_failed))
+    measures = {second.endpoint: Measures(state.taken_at, served_by, uptime=uptime)}
+    assert add(replace(state, rows=(first, second, third), measures=measures)).wait == pytest.approx(wait)
+
+
+def test_failed_poll_is_remembered_after_the_member_responds_again():
+    status = seen(1).answers[0]
+    reading = readings.answered(Reading(), status, 1, 2)
+    assert not reading.has_failed
+    reading = readings.lost(reading, Unreachable("refused"), 3)
+    assert readings.answered(readings.answered(reading, status, 4, 5), status, 6, 7).has_failed
 
 
 def at(snapshot: ClusterState, indexes: dict[int, int]) -> ClusterState:

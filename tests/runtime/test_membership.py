@@ -5,14 +5,17 @@ from __future__ import annotations
 import subprocess
 import time
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
+from etcdtui.etcd.rpc import dial
 from etcdtui.model import membership
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import Prediction
-from etcdtui.providers.endpoints import EndpointsProvider
+from etcdtui.providers.endpoints import EndpointsProvider, target
+from etcdtui.runtime.metrics import MetricsReader
 from etcdtui.runtime.poller import Poller
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, free_ports, running
@@ -108,3 +111,15 @@ def test_only_newer_versions_tolerate_one_member_down() -> None:
         ("3.7.0", True),
     ):
         assert membership.tolerates_one_down(version) is lenient
+
+
+def test_uptime_from_the_metrics_matches_the_age_of_the_process(tmp_path: Path) -> None:
+    """The Date header and the start time both have a resolution of one second."""
+    began = time.monotonic()
+    with running(tmp_path, 1) as cluster, closing(dial(target(url := cluster.urls[0]))) as api:
+        ready, reader = time.monotonic(), MetricsReader(60)
+        reader.read(url, api, scaled_timeout(20))
+        measures = reader.measures()[url]
+        assert measures.member == api.member_list(20)[0].hex_id
+        assert measures.at - ready - 2 - (time.monotonic() - measures.at) <= measures.uptime
+        assert measures.uptime <= measures.at - began + 2

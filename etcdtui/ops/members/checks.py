@@ -6,7 +6,8 @@ The arguments identify a member by ``member`` (its ID). Before the member is add
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from dataclasses import replace
 
 from etcdtui.model import membership
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
@@ -21,6 +22,8 @@ from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 
 RESTART_GRACE = 3.0
 """Seconds that a process must stay down or frozen before a check gives up, because it may be restarted."""
+MIN_VOTER_PERIOD = 1.0
+"""Seconds that a new member is watched after its promotion, even if it was a learner for a long time."""
 MAX_NODE_RESTARTS = 4
 """A check gives up after the service manager has restarted a node this many times."""
 
@@ -286,7 +289,8 @@ def _in_sync(args: Args, snapshot: ClusterState) -> CheckResult:
 def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
     """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds.
 
-    Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``.
+    Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``;
+    ``is_new``, whether the time in which the member responded as a learner counts, too.
     """
     member, row, problem = _find_member(args, snapshot)
     name = member_name_in(args, snapshot)
@@ -294,7 +298,15 @@ def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
         return problem or CheckResult(False, f"{name} has not joined yet")
     if member.is_learner:
         return CheckResult(False, f"{name} is still a learner")
-    return check_voter(snapshot, row, name, {*args["apart"], member.id}, args["hold"])
+    result = check_voter(snapshot, row, name, {*args["apart"], member.id}, args["hold"])
+    if args.get("is_new") and _have_responded_for(snapshot, args["hold"], args["apart"]):
+        return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
+    return result
+
+
+def _have_responded_for(snapshot: ClusterState, seconds: float, exclude: Collection[int]) -> bool:
+    times = (row.reading.answering_since for row in snapshot.voters if row.member_id not in exclude)
+    return all(since is not None and snapshot.taken_at - since >= seconds for since in times)
 
 
 def check_voter(
@@ -306,7 +318,8 @@ def check_voter(
         return CheckResult(False, f"{name} is not healthy yet: {reason}")
     if others := unhealthy_members(snapshot, exclude):
         return CheckResult(False, f"{name} is healthy; {', '.join(others)}")
-    text = f"{name} is a healthy voter for {stable_for:g} s: {quorum_status(snapshot).sentence()}"
+    period = f" for {stable_for:g} s" if stable_for else ""
+    text = f"{name} is a healthy voter{period}: {quorum_status(snapshot).sentence()}"
     return CheckResult(True, text, stable_for=float(stable_for))
 
 

@@ -11,6 +11,8 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.membership import MIN_CONNECTED
+from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.bootstrap import resized_steps
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -198,8 +200,13 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
     learner, max_learners = members_steps.learners(snapshot), members_steps.max_learners(request)
     steps: list[Step] = []
-    for new_node in new_nodes:
-        steps += members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
+    proven = len(snapshot.voters)
+    for voters, new_node in enumerate(new_nodes, proven + 1):
+        # The next member may join at once if quorum survives the failure of all members that are not proven.
+        is_held = not learner or voters == wanted or proven < quorum_of(voters + 1)
+        proven = voters if is_held else proven
+        hold = MIN_CONNECTED if is_held else 0.0
+        steps += members_steps.join_steps(provider, new_node, learner=learner, most=max_learners, hold=hold)
     steps.append(compare_step(joined=True))
     return make_plan(
         request,

@@ -9,6 +9,7 @@ from typing import Any
 
 from etcdtui.errors import GuardRefused, MembersUnknown, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
+from etcdtui.model.membership import MIN_CONNECTED
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade_settings import learners_allowed
@@ -186,12 +187,21 @@ def discard_steps(provider: Provider, node: str, peer_urls: Sequence[str]) -> li
 
 
 def join_steps(
-    provider: Provider, new_node: NewNode, *, learner: bool, exclude: Sequence[int] = (), most: int | None = 1
+    provider: Provider,
+    new_node: NewNode,
+    *,
+    learner: bool,
+    exclude: Sequence[int] = (),
+    most: int | None = 1,
+    hold: float = MIN_CONNECTED,
 ) -> list[Step]:
     """Return the steps that add a member, prepare and start its node, and wait until it is a healthy voter.
 
     Data left by a previous node of the same name is deleted first. After joining, the node is configured not
     to start with an empty data directory. Undo removes the member, then decommissions its node.
+
+    Args:
+        hold: seconds for which the new member and all other voters must have responded without a break.
     """
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
     out = undo_add_step([new_node.peer_url], new_node.name)
@@ -210,7 +220,7 @@ def join_steps(
         steps += promote_steps(new_node.name, ref, undo=out)
     return [
         *steps,
-        joined_step(new_node.name, ref, exclude),
+        joined_step(new_node.name, {**ref, "hold": hold, "is_new": True}, exclude),
         *require_data_steps(provider, new_node.name, ref),
     ]
 
@@ -267,7 +277,7 @@ def promote_steps(name: str, ref: dict[str, Any], undo: Step | None = None) -> l
 
 def joined_step(name: str, ref: dict[str, Any], exclude: Sequence[int] = ()) -> Step:
     """Return the step that waits until a member is a healthy voter and etcd allows the next change."""
-    check = Check("joined", {**ref, "apart": sorted(exclude), "hold": MEMBER_STABLE_PERIOD})
+    check = Check("joined", {"hold": MEMBER_STABLE_PERIOD, **ref, "apart": sorted(exclude)})
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 

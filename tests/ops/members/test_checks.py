@@ -131,6 +131,7 @@ def follows(snapshot: ClusterState, number: int, leader: int) -> ClusterState:
 
 FAILED = RunState.FAILED
 JOINED = {"apart": [], "hold": 6.0}
+NEW_THIRD = ref(3, **JOINED, is_new=True)
 BEHIND = 100_000
 
 
@@ -185,6 +186,10 @@ BEHIND = 100_000
         (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.FROZEN, restarts=1),
          (False, True, RESTART_GRACE), "n9 is frozen"),
         (Check("joined", ref(3, **JOINED)), seen(3), (True, False, 6), "n3 is a healthy voter for 6 s: 3 of"),
+        (Check("joined", ref(3, **JOINED)), since(seen(3), {1: 9, 2: 9, 3: 9}), (True, False, 6), ""),
+        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 6}), (True, False, 1), ""),
+        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 5}), (True, False, 6), ""),
+        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 5, 3: 9}), (True, False, 6), ""),
         (Check("joined", ref(7, **JOINED)), seen(3), (False, True, RESTART_GRACE), "n7 is not a member"),
         (Check("joined", ref(9, **JOINED)), LEARNER, (False, False, 0), "n9 is still a learner"),
         (Check("joined", ref(3, **JOINED)), seen(3, denied=(3,)),

@@ -446,3 +446,13 @@ def test_control_characters_in_member_names_are_sanitized() -> None:
     plan = BY_ID["remove-member"].plan(Request(shot, GrowingProvider(), evil, {}, "p1"))
     texts = (plan.title, *plan.consequences, *(t for s in plan.steps for t in (s.title, s.call)))
     assert not any(ord(c) < 32 for text in texts for c in text)
+
+
+@pytest.mark.parametrize(
+    ("voters", "wanted", "holds"),
+    [(1, 3, [5, 5]), (3, 4, [5]), (3, 5, [0, 5]), (3, 7, [0, 5, 0, 5]), (5, 9, [0, 0, 0, 5])],
+)
+def test_next_member_joins_at_once_only_if_the_proven_voters_are_a_quorum(voters, wanted, holds):
+    plan = make("scale", world(voters, version="3.6.17"), voters=wanted)
+    checks = [step.verify for step in plan.steps if step.verify and step.verify.name == "joined"]
+    assert [check.args["hold"] for check in checks] == holds
