@@ -16,8 +16,6 @@ from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
-from etcdtui.model.findings import combine
-from etcdtui.model.findings.rules import manual_of, unchecked
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import (
@@ -76,6 +74,8 @@ def members(args: argparse.Namespace) -> int:
 
 def health(args: argparse.Namespace) -> int:
     """Run `etcdtui health`."""
+    from etcdtui.model.findings.rules import manual_of, unchecked
+
     config = read_config(args)
     if profiles := choose_several(args, config):
         from etcdtui.cli.fleet import run_on_each
@@ -105,6 +105,8 @@ def health(args: argparse.Namespace) -> int:
 
 
 def _check_health(session: Session, snapshot: ClusterState, timeout: float | None) -> HealthReport:
+    from etcdtui.model.findings import combine
+
     report = session.check_health(snapshot, timeout)
     findings = session.plan_remedies(combine(snapshot, report.findings), snapshot)
     return dataclasses.replace(report, findings=findings)
@@ -146,6 +148,8 @@ def _health_rows(report: HealthReport) -> list[list[str]]:
 
 
 def _report(report: HealthReport) -> dict[str, object]:
+    from etcdtui.model.findings.rules import manual_of
+
     return {
         "healthy": report.healthy,
         "wall_time": report.wall_time,

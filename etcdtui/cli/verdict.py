@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from etcdtui import exit_codes
 from etcdtui.model.cluster import ClusterState, Route, State
-from etcdtui.model.findings.consistency import identity, revisions
 from etcdtui.model.quorum import cut_off, quorum_status, views
 from etcdtui.model.text import sanitize
 
@@ -31,13 +30,26 @@ def problems(snapshot: ClusterState) -> list[str]:
         for row in snapshot.rows
         if row.state in _BAD and (row.member or row.endpoint) and row.reading.route is not Route.HIDDEN
     ]
-    messages += [f.message for check in (identity, revisions) for f in check(snapshot) if f.is_problem]
+    messages += _inconsistencies(snapshot)
     messages += [
         f"alarm {sanitize(a.kind)} on {sanitize(snapshot.label(a.member_id))}" for a in snapshot.alarms or ()
     ]
     if snapshot.provider_error:
         messages.append(sanitize(snapshot.provider_error))
     return messages
+
+
+def _inconsistencies(snapshot: ClusterState) -> list[str]:
+    listed = {member.id for member in snapshot.members}
+    answers = filter(None, (row.reading.answer for row in snapshot.rows))
+    are_members = all(snapshot.is_ours(status) and status.member_id in listed for status in answers)
+    has_clone = any(row.reading.route is Route.CLONE for row in snapshot.rows)
+    if are_members and not has_clone and not snapshot.revision_gaps:
+        return []
+    # Importing the health checks takes longer than polling a cluster.
+    from etcdtui.model.findings.consistency import identity, revisions
+
+    return [f.message for check in (identity, revisions) for f in check(snapshot) if f.is_problem]
 
 
 def is_out_of_service(snapshot: ClusterState) -> bool:

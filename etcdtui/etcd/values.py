@@ -83,8 +83,7 @@ def prefix_range(prefix: bytes) -> tuple[bytes, bytes]:
     return prefix or b"\0", prefix_end(prefix)
 
 
-@dataclass(frozen=True, slots=True)
-class HashKv:
+class HashKv(NamedTuple):
     """Response of Maintenance.HashKV. `hash_revision` is 0 before etcd 3.6."""
 
     hash: int

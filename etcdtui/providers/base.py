@@ -14,11 +14,11 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
 from etcdtui.model.cluster import ClusterState, Node
-from etcdtui.model.events import Event
 
 if TYPE_CHECKING:
     from etcdtui.errors import NodesLocked
     from etcdtui.etcd.access import ClientTls, Login
+    from etcdtui.model.events import Event
     from etcdtui.model.health import Finding
 
 

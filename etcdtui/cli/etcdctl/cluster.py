@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import gc
 import os
 import time
 from collections.abc import Callable, Collection, Iterator
@@ -92,6 +93,9 @@ class Cluster:
 
     def __init__(self, args: argparse.Namespace) -> None:
         import_module("etcdtui.etcd.rpc.client")
+        # The imports are done. Later collections, such as the one at exit, need not visit their objects.
+        gc.freeze()
+        gc.enable()
         config = read_config(args)
         _select(args, config.default)
         self.profile: Profile = choose(args, config)

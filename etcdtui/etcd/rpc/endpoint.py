@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from http.client import HTTPException
 from ssl import SSLSocket
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from etcd3 import etcdrpc
 
@@ -15,12 +14,14 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_auth_not_enabled
 from etcdtui.etcd.rpc import messages
 from etcdtui.etcd.rpc.client import GrpcConnection
-from etcdtui.etcd.rpc.metrics import MetricsConnection, status_without_leader
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
 from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_range
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.rpc.metrics import MetricsConnection
 
 READS = {
     "Range": "KV/Range",
@@ -74,7 +75,7 @@ class Endpoint:
     def __init__(self, target: Target) -> None:
         self.target = target
         self._grpc = GrpcConnection(target)
-        self._metrics = MetricsConnection(target)
+        self._metrics: MetricsConnection | None = None
         self._watches: Watches | None = None
 
     def ask(self, call: str, timeout: float, /, **fields: Any) -> Any:
@@ -112,13 +113,13 @@ class Endpoint:
 
         If Status needs a token and the member has no leader to issue one, the status comes from /metrics.
         """
-        response = self._grpc.call(
-            "Status",
-            READS["Status"],
-            {},
-            timeout,
-            fallback=lambda: status_without_leader(self.target, timeout / 2),
-        )
+
+        def from_metrics() -> EndpointStatus | None:
+            from etcdtui.etcd.rpc.metrics import status_without_leader
+
+            return status_without_leader(self.target, timeout / 2)
+
+        response = self._grpc.call("Status", READS["Status"], {}, timeout, fallback=from_metrics)
         return response if isinstance(response, EndpointStatus) else messages.endpoint_status(response)
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
@@ -196,6 +197,11 @@ class Endpoint:
 
     def metrics(self, timeout: float) -> MetricsResponse:
         """Read /metrics, which needs no etcd user. Not thread-safe."""
+        from http.client import HTTPException
+
+        from etcdtui.etcd.rpc.metrics import MetricsConnection
+
+        self._metrics = self._metrics or MetricsConnection(self.target)
         try:
             return self._metrics.read(timeout)
         except (OSError, HTTPException, ValueError) as error:
@@ -218,7 +224,8 @@ class Endpoint:
 
     def close(self) -> None:
         self._grpc.close()
-        self._metrics.close()
+        if self._metrics is not None:
+            self._metrics.close()
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
         return int(self.change("Put", timeout, key=key, value=value, lease=lease).header.revision)
