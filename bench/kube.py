@@ -13,7 +13,7 @@ from bench.measure import Row, interleave, medians
 from bench.status import BarePoll, OurPoll
 from bench.terminal import Terminal
 from etcdtui.config.remote import KubeProfile
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
 from tests.labs.kube import settings
@@ -61,7 +61,9 @@ def _delete_pod(place: Place, kubectl: Path) -> tuple[float, float]:
     noticed: queue.SimpleQueue[float] = queue.SimpleQueue()
 
     def receive(state: ClusterState) -> None:
-        if (row := state.find(POD)) is not None and not row.reading.answered:
+        # kubectl reports the change of the pod, so that counts here, too. etcd stops later.
+        node = state.node(POD)
+        if node is None or node.brief == "terminating" or node.run_state is not RunState.RUNNING:
             noticed.put(time.monotonic())
 
     place.wait_ready(3)
@@ -78,5 +80,5 @@ def _delete_pod(place: Place, kubectl: Path) -> tuple[float, float]:
         began = time.monotonic()
         place.run("delete", "pod", POD, "--grace-period=0", "--force", "--wait=false")
         ours, peer = noticed.get(timeout=30), watch.wait_for("Terminating", since=began)
-    assert ours > began, "the member was down before its pod was deleted"
+    assert ours > began, "the pod was not running before it was deleted"
     return (ours - began) * 1000, (peer - began) * 1000
