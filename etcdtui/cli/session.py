@@ -107,7 +107,7 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
         left = began + (max(usual, PENDING_WAIT) if pending else usual) - time.monotonic()
         # Wait out an election: it is brief and must not be reported as a lost quorum.
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
-        settled = settled and not (session.far and _may_still_respond(snapshot))
+        settled = settled and not (session.connects_first and _may_still_respond(snapshot))
         # Do not start a poll that cannot finish, or healthy members would be reported as unknown.
         if settled or left < timeout + _POLL_INTERVAL:
             return snapshot

@@ -9,13 +9,19 @@ from urllib.parse import urlsplit
 from etcdtui.model.cluster import Member, Reading
 
 
+def parse_ip(host: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
+    """Return a host as an IP address; None for a host name."""
+    try:
+        return ipaddress.ip_address(host)
+    except ValueError:
+        return None
+
+
 def is_loopback(url: str) -> bool:
     """Return whether a URL points to localhost or a loopback address."""
     host = (urlsplit(url).hostname or "").rstrip(".")
-    try:
-        return ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost" or host.endswith(".localhost")
+    address = parse_ip(host)
+    return host == "localhost" or host.endswith(".localhost") if address is None else address.is_loopback
 
 
 def advertises_loopback(member: Member | None) -> bool:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from urllib.parse import urlsplit
 
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import Setting
@@ -91,7 +91,7 @@ def listen_addresses(settings: MemberSettings) -> dict[str, Setting]:
     addresses = {}
     for name in ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls"):
         for _, host, _ in _split(settings.get(name)):
-            address = _ip_address(host)
+            address = parse_ip(host)
             if address is not None and not address.is_loopback and not address.is_unspecified:
                 addresses[host] = settings.values[name]
     return addresses
@@ -113,7 +113,7 @@ def startup_problems(settings: MemberSettings) -> Iterator[str]:
         yield f"{describe(values['cipher-suites'])} must be cipher names, without quotes or spaces"
     for name in ("listen-peer-urls", "listen-client-urls"):
         for scheme, host, _ in _split(settings.get(name)):
-            if scheme.startswith("http") and host not in ("", "localhost") and _ip_address(host) is None:
+            if scheme.startswith("http") and host not in ("", "localhost") and parse_ip(host) is None:
                 yield f"{describe(values[name])} must use an IP address, not a host name"
     if settings.is_complete:
         yield from _timeout_problems(settings)
@@ -156,8 +156,8 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
         return ()
     for scheme, host, port in _split(",".join(listed)):
         for own_scheme, own_host, own_port in listeners:
-            address = _ip_address(own_host)
-            may_match = own_host == host or address is None or address.is_unspecified or not _ip_address(host)
+            address = parse_ip(own_host)
+            may_match = own_host == host or address is None or address.is_unspecified or not parse_ip(host)
             if (scheme, port) == (own_scheme, own_port) and may_match:
                 return ()
     return tuple(advertised)
@@ -196,10 +196,3 @@ def _split(urls: str) -> Iterator[tuple[str, str, int | None]]:
             yield parts.scheme, parts.hostname or "", parts.port
         except ValueError:
             continue
-
-
-def _ip_address(host: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
-    try:
-        return ipaddress.ip_address(host)
-    except ValueError:
-        return None

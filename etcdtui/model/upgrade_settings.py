@@ -76,6 +76,11 @@ def of_command(args: Iterable[str], where: str) -> tuple[Setting, ...]:
     return tuple(Setting(name, value.strip("\"'"), where, is_flag=True) for name, value in flags)
 
 
+def variable_of(flag: str) -> str:
+    """Return the environment variable for a flag, such as ``ETCD_DATA_DIR``."""
+    return f"ETCD_{flag.upper().replace('-', '_')}"
+
+
 def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
     """Convert ``ETCD_*`` variables to settings."""
     return tuple(

@@ -42,7 +42,7 @@ def check(
     dial_timeout: float = 2.0,
     timeout: float = 5.0,
     wall_time: float,
-    told: Callable[[EndpointHealth], object] = bool,
+    on_result: Callable[[EndpointHealth], object] = bool,
 ) -> HealthReport:
     """Check all endpoints in parallel, within dial_timeout + timeout seconds.
 
@@ -51,14 +51,14 @@ def check(
         dial_timeout: seconds to retry while an endpoint refuses the connection.
         timeout: seconds for the reads of one endpoint, like etcdctl's --command-timeout.
         wall_time: the report's timestamp, in Unix seconds.
-        told: called from another thread with each endpoint's result as soon as it is available.
+        on_result: called from another thread with each endpoint's result as soon as it is available.
     """
     rows = [row for row in snapshot.rows if row.endpoint]
     results: dict[str, EndpointHealth] = {}
 
     def run(row: EndpointRow) -> None:
         results[row.endpoint] = result = _check_row(row, snapshot, reader_of, dial_timeout, timeout)
-        told(result)
+        on_result(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
     endpoints = tuple(

@@ -122,7 +122,7 @@ class Poller:
         """The worker that runs `_turn`."""
         self._turn_at = _FOREVER
         """Monotonic time of the next call of `_turn`."""
-        self._lateness = CpuStarvation()
+        self._starvation = CpuStarvation()
         self._tick_began = _NEVER
         self._publish_at: float | None = None
         self._unsettled_since: float | None = None
@@ -180,7 +180,7 @@ class Poller:
         """Poll all endpoints now, including endpoints that rejected our credentials. Does not block."""
         self._refusals.ask_now()
         with self._cv:
-            self._wake_all(again=True)
+            self._wake_all()
 
     def changed(self) -> None:
         """Publish again after a setting such as `paused` has changed."""
@@ -200,7 +200,7 @@ class Poller:
         asked = time.monotonic()
         deadline = asked + timeout
         with self._cv:
-            self._wake_all(again=True)
+            self._wake_all()
             # Workers notify the condition only while this counter is positive.
             self._waiting += 1
             while True:
@@ -243,7 +243,7 @@ class Poller:
             with self._cv:
                 now = time.monotonic()
                 if now >= self._turn_at:
-                    self._lateness.note_turn(self._turn_at, self.timeout)
+                    self._starvation.note_turn(self._turn_at, self.timeout)
                     self._turn_at = _FOREVER
                 if now >= self._next_tick:
                     self._tick(now)
@@ -309,12 +309,12 @@ class Poller:
             self._publish_at = when
             self._turn_by(when)
 
-    def _wake_all(self, *, again: bool) -> None:
+    def _wake_all(self) -> None:
         for worker in self._workers.values():
-            worker.wake(again=again)
+            worker.wake(again=True)
         for name, worker in self._side.items():
             if name not in _ON_DEMAND:
-                worker.wake(again=again)
+                worker.wake(again=True)
         self._members_woken = time.monotonic()
         self._next_tick = self._members_woken + self._pace(self._members_woken)
         self._tick_began = self._members_woken
@@ -328,7 +328,7 @@ class Poller:
         """Wake all workers before the next tick, because a connection closed or a node changed."""
         with self._cv:
             if not self._closed and not self.paused:
-                self._wake_all(again=True)
+                self._wake_all()
 
     def _worker_done(self, worker: Worker) -> None:
         with self._cv:
@@ -392,7 +392,7 @@ class Poller:
             try:
                 status = self._call(url, "status", lambda api: api.status(self.timeout))
             except EtcdtuiError as error:
-                self._lateness.note_reading(cpu_wait_seconds() - waited, self.timeout)
+                self._starvation.note_reading(cpu_wait_seconds() - waited, self.timeout)
                 self._store_error(url, error)
                 if isinstance(error, NotPermitted):
                     self._refresh_members(None)
@@ -431,7 +431,7 @@ class Poller:
         return lambda text: self._store_error(url, ProviderError(text))
 
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
-        if isinstance(error, DeadlineExceeded) and self._lateness.was_recent(self.timeout):
+        if isinstance(error, DeadlineExceeded) and self._starvation.was_recent(self.timeout):
             # Report unknown, not down: on a busy jump host, healthy clusters would appear to lose quorum.
             error = NotYet(TOO_BUSY)
         self._store(url, lambda old: lost(old, error, time.monotonic()))

@@ -87,7 +87,7 @@ class Session:
         self.changes_forbidden = read_only
         """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""
         self._remedies: RemedyWatcher | None = None
-        self.far = hasattr(provider, "connect")
+        self.connects_first = hasattr(provider, "connect")
         """Whether the provider has to connect first (`etcdtui.providers.base.Connectable`)."""
         self._audit = audit
         self._change_lock = change_lock
@@ -95,7 +95,7 @@ class Session:
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
         """The profile's settings for scheduled snapshots and alerts; see `start_background_tasks`."""
-        self._attending: list[Alerts | Backups | FactsWatcher] = []
+        self._background_tasks: list[Alerts | Backups | FactsWatcher] = []
         self._facts_watcher: FactsWatcher | None = None
         self._opened_at = time.time()
         self.history: History | None = None
@@ -166,7 +166,7 @@ class Session:
         """Stop polling, and close the connections and the provider."""
         self._closed = True
         self._remember(self._latest)
-        for task in self._attending:
+        for task in self._background_tasks:
             task.close()
         if self._remedies is not None:
             self._remedies.close()
@@ -254,27 +254,27 @@ class Session:
         self.subscribe(record)
         self.subscribe_events(history.note)
 
-    def start_background_tasks(self, tell: Callable[[str], None] | None = None) -> None:
+    def start_background_tasks(self, on_saved: Callable[[str], None] | None = None) -> None:
         """Start the background tasks: certificate and settings checks, backup monitoring and alerts.
 
         Later calls do nothing.
 
         Args:
-            tell: if given, scheduled snapshots are also saved, and it is called with a line for each.
+            on_saved: if given, scheduled snapshots are also saved, and it is called with a line for each.
         """
         self.watch_plans()
-        if self._attending:
+        if self._background_tasks:
             return
-        self._attending.append(self._facts)
+        self._background_tasks.append(self._facts)
         self.subscribe(self._facts.on_poll)
         if self.snapshots.every:
             from etcdtui.runtime.backups import Backups
 
-            self._attending.append(Backups(self, self.snapshots, tell))
+            self._background_tasks.append(Backups(self, self.snapshots, on_saved))
         if self.on_finding.command or self.on_finding.url:
             from etcdtui.runtime.alerts import Alerts
 
-            self._attending.append(Alerts(self, self.on_finding))
+            self._background_tasks.append(Alerts(self, self.on_finding))
 
     @property
     def _facts(self) -> FactsWatcher:
@@ -374,12 +374,12 @@ class Session:
         for watcher in watchers:
             watcher(snapshot)
         try:
-            self._comment(old, snapshot)
+            self._add_events(old, snapshot)
         except EtcdtuiError as error:
             # For example, a stored plan is unreadable. Report it in the timeline and keep polling.
             self.note(Severity.CRITICAL, str(error), "provider")
 
-    def _comment(self, old: ClusterState, snapshot: ClusterState) -> None:
+    def _add_events(self, old: ClusterState, snapshot: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""
         if len(snapshot.answers) < len(old.answers) and not self._closed:
             self._remember(snapshot)
@@ -396,7 +396,7 @@ class Session:
             self._publish([first])
         if not self._reported_interrupted and (self._opened or self._waited_long()):
             self._reported_interrupted = True
-            self._tell_interrupted()
+            self._report_interrupted()
 
     def _last_agreed(self, snapshot: ClusterState) -> ClusterState:
         """Return the state to compare leader and quorum with. During an election it is `snapshot` itself."""
@@ -428,7 +428,7 @@ class Session:
         if isinstance(self.provider, EventSource) and (events := self.provider.new_events()):
             self._publish(list(events))
 
-    def _tell_interrupted(self) -> None:
+    def _report_interrupted(self) -> None:
         if self.read_only:
             return
         for plan in self.changes.interrupted():
@@ -489,31 +489,31 @@ class Session:
         self,
         snapshot: ClusterState | None = None,
         timeout: float | None = None,
-        told: Callable[[EndpointHealth], object] = bool,
+        on_result: Callable[[EndpointHealth], object] = bool,
     ) -> HealthReport:
         """Check the health of all endpoints and of the cluster.
 
         Args:
             snapshot: a current cluster state; None polls the cluster first.
             timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
-            told: called from another thread with each endpoint's result as soon as it is available.
+            on_result: called from another thread with each endpoint's result as soon as it is available.
         """
         from etcdtui.runtime import health
 
         snapshot = snapshot or self.fresh(self._poller.timeout * 2)
         limits = {} if timeout is None else {"dial_timeout": min(timeout, 2.0), "timeout": timeout}
-        report = health.check(snapshot, self.reader, wall_time=time.time(), told=told, **limits)
+        report = health.check(snapshot, self.reader, wall_time=time.time(), on_result=on_result, **limits)
         return replace(
             report, findings=health.add_provider_findings(report.findings, self.provider, snapshot)
         )
 
     def diagnose(
-        self, told: Callable[[EndpointHealth], object] = bool, *, compare_data: bool = False
+        self, on_result: Callable[[EndpointHealth], object] = bool, *, compare_data: bool = False
     ) -> HealthReport:
         """Check the health, read all other sources of facts, and plan the remedies.
 
         Args:
-            told: see `check_health`.
+            on_result: see `check_health`.
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
         from etcdtui.runtime.diagnosis import DIAGNOSIS_TIMEOUT, complete
@@ -523,11 +523,11 @@ class Session:
         snapshot = self._poller.fresh(timeout, compare_all=True)
         snapshot = self._keep_latest(snapshot)
         # Right after connecting to the hosts, the addresses of their members are still guesses.
-        while self.far and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
+        while self.connects_first and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
             snapshot = self.fresh(timeout)
         snapshot = replace(snapshot, facts=self._facts.read(snapshot, DIAGNOSIS_TIMEOUT))
-        report = self.check_health(snapshot, told=told)
+        report = self.check_health(snapshot, on_result=on_result)
         findings = complete(self, snapshot, report, with_hashes=compare_data)
         return replace(report, findings=self.plan_remedies(findings, snapshot))
 

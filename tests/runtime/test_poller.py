@@ -124,7 +124,7 @@ def test_member_is_not_down_because_this_machine_is_too_busy() -> None:
         return found.state, found.reason
 
     assert reading(silent) == (State.DOWN, "no answer")
-    poller._lateness.note_turn(time.monotonic() - poller.timeout, poller.timeout)
+    poller._starvation.note_turn(time.monotonic() - poller.timeout, poller.timeout)
     assert reading(silent) == (State.UNKNOWN, TOO_BUSY)
     # A refused connection proves that the member is down, even if this process is CPU-starved.
     assert reading(Unreachable("refused")) == (State.DOWN, "refused")

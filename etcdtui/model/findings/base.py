@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
@@ -29,36 +30,8 @@ def problem(
     )  # fmt: skip
 
 
-def warning(
-    check: str,
-    message: str,
-    *candidates: Remedy,
-    row: str = "",
-    cause: str = "",
-    follows: str = "",
-    manual: str = "",
-    details: Iterable[str] = (),
-) -> Finding:
-    return problem(
-        Severity.WARNING, check, message, *candidates,
-        row=row, cause=cause, follows=follows, manual=manual, details=details,
-    )  # fmt: skip
-
-
-def critical(
-    check: str,
-    message: str,
-    *candidates: Remedy,
-    row: str = "",
-    cause: str = "",
-    follows: str = "",
-    manual: str = "",
-    details: Iterable[str] = (),
-) -> Finding:
-    return problem(
-        Severity.CRITICAL, check, message, *candidates,
-        row=row, cause=cause, follows=follows, manual=manual, details=details,
-    )  # fmt: skip
+warning = partial(problem, Severity.WARNING)
+critical = partial(problem, Severity.CRITICAL)
 
 
 def ok(check: str, message: str) -> Finding:

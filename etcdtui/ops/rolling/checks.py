@@ -19,7 +19,7 @@ from etcdtui.model.upgrade import (
     upgrade_gates,
     version_gates,
 )
-from etcdtui.model.upgrade_settings import Setting, ignored, refused
+from etcdtui.model.upgrade_settings import Setting, ignored, refused, variable_of
 from etcdtui.model.versions import Version, minor_version, parse_version
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
@@ -351,7 +351,7 @@ def _require_compatible(
     # During an unfinished upgrade from 3.4 the data is still in 3.4 format, so the setting is not needed. If
     # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
     if without and (low.minor > target.minor or len(without) < len(given)):
-        variable = "ETCD_" + DOWNGRADE_COMPAT_FLAG.upper().replace("-", "_")
+        variable = variable_of(DOWNGRADE_COMPAT_FLAG)
         raise GuardRefused(
             f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
             f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",

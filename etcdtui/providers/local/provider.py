@@ -432,8 +432,8 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
         if stop:
             self.shutdown()
 
-    def shutdown(self, *, everything: bool = False, patience: float = SIGTERM_WAIT) -> tuple[str, ...]:
-        """Send SIGTERM to the nodes started by this provider, then SIGKILL after `patience` seconds.
+    def shutdown(self, *, everything: bool = False) -> tuple[str, ...]:
+        """Send SIGTERM to the nodes started by this provider, then SIGKILL after `SIGTERM_WAIT` seconds.
 
         Safe to call repeatedly and from any thread, even while another thread is starting a node or the
         directory is damaged.
@@ -455,7 +455,7 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
             with contextlib.suppress(ProviderError):
                 self._cluster.refresh()
             names = self.node_names() if everything else self.started_here
-        return self._stop(names, patience)
+        return self._stop(names, SIGTERM_WAIT)
 
     def _stop(self, names: tuple[str, ...], patience: float) -> tuple[str, ...]:
         nodes = self._cluster.nodes

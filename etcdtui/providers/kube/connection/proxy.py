@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
 
 from etcdtui.errors import ProviderError
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.paths import install_command
 from etcdtui.providers.tls import client_context
@@ -75,7 +76,7 @@ def proxy_of(server: str, environ: Mapping[str, str]) -> str:
         return environ.get(name.upper()) or environ.get(name) or ""
 
     proxy = value(f"{parts.scheme}_proxy")
-    local = host == "localhost" or ((address := _address(host)) is not None and address.is_loopback)
+    local = host == "localhost" or ((address := parse_ip(host)) is not None and address.is_loopback)
     if (
         not proxy
         or local
@@ -87,7 +88,7 @@ def proxy_of(server: str, environ: Mapping[str, str]) -> str:
 
 def _matches_no_proxy(entry: str, host: str, port: str) -> bool:
     """Return whether a ``NO_PROXY`` entry (wildcard, CIDR, IP address or domain) matches a server."""
-    entry, address = entry.strip(), _address(host)
+    entry, address = entry.strip(), parse_ip(host)
     if entry == "*":
         return True
     if "/" in entry:
@@ -97,17 +98,10 @@ def _matches_no_proxy(entry: str, host: str, port: str) -> bool:
         entry = both[1].strip("[]")
         if both[2] != port:
             return False
-    if (named := _address(entry)) is not None or address is not None:
+    if (named := parse_ip(entry)) is not None or address is not None:
         return named == address
     domain = entry[1:] if entry.startswith("*.") else entry
     return bool(domain) and (host == domain or host.endswith(f".{domain.removeprefix('.')}"))
-
-
-def _address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
-    try:
-        return ipaddress.ip_address(text)
-    except ValueError:
-        return None
 
 
 def _parts(proxy: str) -> tuple[SplitResult, str]:

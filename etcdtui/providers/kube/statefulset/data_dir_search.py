@@ -54,7 +54,7 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
         raise NotOffered(f"{state.etcd.name}: its pods have different data directories: {several}")
     if not candidates:
         return state
-    reader.told_dir = candidates.pop().data
+    reader.known_data_dir = candidates.pop().data
     return client.refresh_all()
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from etcdtui.errors import NotOffered
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH
@@ -140,7 +141,7 @@ def peer_url_of(data: Json, files: Files, etcd: EtcdSet) -> str:
 
 def setting_pattern(name: str) -> re.Pattern[str]:
     """Return a regex that matches a setting as a flag, an environment variable or a config file line."""
-    head = rf"(?<![\w-])--?{name}(?:=|\s+)|^[ \t]*{name}:[ \t]*|\b{_variable(name)}="
+    head = rf"(?<![\w-])--?{name}(?:=|\s+)|^[ \t]*{name}:[ \t]*|\b{variable_of(name)}="
     return re.compile(rf"""(?P<head>{head})["']?(?P<value>(?:\$\([^)]*\)|[^\s"'\\])+)""", re.MULTILINE)
 
 
@@ -163,17 +164,12 @@ def _update_text(text: str, settings: Mapping[str, str]) -> str:
             if head.lstrip().startswith("-"):
                 added = f"--{name}={value} "
             else:
-                variable = f"{_variable(name)}={value} "
+                variable = f"{variable_of(name)}={value} "
                 indent = head[: len(head) - len(head.lstrip())]
                 added = variable if head.startswith("ETCD_") else f"{indent}{name}: {value}\n"
             changed = text[: beside.start()] + added + text[beside.start() :]
         text = changed if changed is not None else text
     return text
-
-
-def _variable(name: str) -> str:
-    """Return the name of the environment variable that corresponds to a flag."""
-    return f"ETCD_{name.upper().replace('-', '_')}"
 
 
 def _update_container(container: Json, settings: Mapping[str, str]) -> Json:
@@ -182,7 +178,7 @@ def _update_container(container: Json, settings: Mapping[str, str]) -> Json:
     variables = []
     for name, value in settings.items():
         if not any(_set_flag(words, name, value) for words in lists.values()):
-            variable = _variable(name)
+            variable = variable_of(name)
             if environment(container).get(variable) != value:
                 variables.append({"name": variable, "value": value, "valueFrom": None})
     changed = {key: words for key, words in lists.items() if words != list(container.get(key) or ())}

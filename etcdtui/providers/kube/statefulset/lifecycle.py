@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
@@ -32,7 +32,6 @@ from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, Etcd
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.orchestrated import RECOVER_HINT
 
-Json = Mapping[str, Any]
 MAX_PATCH_ATTEMPTS = 5
 """Maximum number of attempts for a patch that conflicts with the controller's status updates."""
 PRESTOP_HINT = (
@@ -326,7 +325,7 @@ class Lifecycle:
             self._client.delete_helpers()
         reader = self._client.reader()
         body = self._patch(replicas, stopped_from)
-        if data_dir := self._client.state().etcd.told_dir:
+        if data_dir := self._client.state().etcd.known_data_dir:
             # Record the data directory for a later restore, because stopped pods cannot report it.
             stopped = body["metadata"]["annotations"][STOPPED_FROM] is not None
             body["metadata"]["annotations"][DATA_DIR] = data_dir if stopped else None

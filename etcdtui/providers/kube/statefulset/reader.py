@@ -190,7 +190,7 @@ class StatefulSetReader:
         self._extra = Extra()
         self._scripts: Files | None = None
         """The contents of the ConfigMaps with scripts that the pods run."""
-        self.told_dir = ""
+        self.known_data_dir = ""
         """The data directory reported by the pods; see `EtcdSet`."""
         self.namespace, self.name = self._which(profile)
         self._watch = PodWatch(self.api, f"{self.core}/pods", self._labels(), self._pod_changed)
@@ -311,7 +311,9 @@ class StatefulSetReader:
         budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
         return StatefulSetState(
-            replace(_with_config(etcd, extra.config), told_dir=self.told_dir or etcd.told_dir),
+            replace(
+                _with_config(etcd, extra.config), known_data_dir=self.known_data_dir or etcd.known_data_dir
+            ),
             pods,
             extra.pvcs,
             budgets,

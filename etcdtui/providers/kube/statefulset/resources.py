@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
 
+from etcdtui.model.upgrade_settings import variable_of
+
 Json = Mapping[str, Any]
 POD = "{pod}"
 
@@ -30,7 +32,7 @@ def options(container: Json, name: str) -> list[str]:
         name: the flag without leading dashes, for example ``data-dir``.
     """
     values = re.findall(rf"(?<![\w-])--?{name}(?:=|\s+)(\S+)", " ".join(command_of(container)))
-    variable = environment(container).get(f"ETCD_{name.upper().replace('-', '_')}")
+    variable = environment(container).get(variable_of(name))
     return [text.strip("\"'") for text in values or ([variable] if variable else [])]
 
 

@@ -37,7 +37,7 @@ Json = Mapping[str, Any]
 STOPPED_FROM = "etcdtui/stopped-from"
 """Annotation that records the previous replica count while nodes are stopped."""
 DATA_DIR = "etcdtui/data-dir"
-"""Annotation that records the pods' data directory (`EtcdSet.told_dir`) while nodes are stopped."""
+"""Annotation that records the pods' data directory (`EtcdSet.known_data_dir`) while nodes are stopped."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +95,7 @@ class EtcdSet:
     """Whether all pods are pinned to one Kubernetes node."""
     data_dir: str
     """The data directory from etcd's command line, with ``{pod}`` for the pod name; empty if not set."""
-    told_dir: str
+    known_data_dir: str
     """The data directory reported by the pods, in the format of `data_dir`; empty if not queried yet."""
     grace: int
     """The pods' termination grace period in seconds."""
@@ -244,7 +244,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         mounts=mounts_of(data, container),
         pinned="kubernetes.io/hostname" in (pod.get("nodeSelector") or {}) or bool(pod.get("nodeName")),
         data_dir=next(iter(options(container, "data-dir")), ""),
-        told_dir=str(annotations.get(DATA_DIR, "")),
+        known_data_dir=str(annotations.get(DATA_DIR, "")),
         grace=pod.get("terminationGracePeriodSeconds", 30),
         on_delete=strategy.get("type") == "OnDelete",
         partition=(strategy.get("rollingUpdate") or {}).get("partition") or 0,

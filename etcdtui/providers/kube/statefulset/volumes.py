@@ -52,7 +52,7 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     path = (
         configured
         if configured.startswith("/") and "$" not in configured
-        else etcd.told_dir.replace(POD, pod)
+        else etcd.known_data_dir.replace(POD, pod)
     )
     return path if path.startswith("/") else ""
 

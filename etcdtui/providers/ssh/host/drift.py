@@ -47,8 +47,8 @@ def _starts_empty(host: EtcdHost) -> bool:
     state = host.etcd.settings.get("initial-cluster-state", "")
     if state == "existing":
         # For a manually started process, the next start uses the saved command line, not the current flags.
-        by_hand = host.etcd.manager is ServiceManager.PROCESS
-        return not by_hand and "initial-cluster" in for_data_only(host.etcd.settings)
+        is_manual = host.etcd.manager is ServiceManager.PROCESS
+        return not is_manual and "initial-cluster" in for_data_only(host.etcd.settings)
     # Without root, a missing setting may just be in a file that we cannot read.
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
