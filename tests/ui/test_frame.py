@@ -7,7 +7,7 @@ import re
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcdtui.ui.textual_patches.frame import Frame
+from etcdtui.ui.textual_patches.terminal import Frame
 
 WIDTH, HEIGHT = 12, 4
 STYLES = (
