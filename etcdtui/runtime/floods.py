@@ -3,102 +3,183 @@
 from __future__ import annotations
 
 import shlex
+import time
 from collections import Counter
-from collections.abc import Iterator
-from itertools import islice
+from collections.abc import Iterator, Sequence
+from itertools import islice, pairwise
+from operator import attrgetter
+from string import ascii_lowercase
 from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.errors import NotPermitted
-from etcdtui.etcd.values import prefix_range
+from etcdtui.etcd.values import KeyValue, prefix_end, prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import Finding
 from etcdtui.model.kubernetes.keys import ROOTS, parse_key
 from etcdtui.model.kubernetes.objects import read_metadata
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.space import measured_quota
+from etcdtui.model.text import duration, sanitize, si_bytes
+from etcdtui.model.upgrade import DEFAULT_QUOTA
+from etcdtui.model.views.key_tree import child_of
 from etcdtui.runtime.keys.browser import KeyReader
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
 
 MIN_SHARE = 0.7
-MIN_OBJECTS = 20_000
-"""The number of Kubernetes objects of one kind that is a flood even if the store has room."""
+MIN_OBJECTS, MIN_OBJECT_BYTES = 20_000, 200_000_000
+"""The number or size of the Kubernetes objects of one kind that is a flood even if the store has room."""
+GROWTH_HORIZON = 86_400.0
+"""A prefix grows fast if its new keys would fill the quota within this many seconds."""
+_GROWTH_INTERVAL = 1.0
 _MIN_KEYS = 1000
 _MIN_DATABASE_BYTES = 5_000_000
 """`MIN_OBJECTS` objects do not fit into less, so the keys of a smaller database are not read."""
-_MAX_CHILDREN, _MAX_DEPTH, _SAMPLE = 300, 6, 50
+_MAX_CHILDREN, _MAX_DEPTH = 300, 6
+_CHEAP_COUNT = 10_000
+"""etcd counts this many keys in a few milliseconds."""
+_SAMPLE_KEYS, _WRITER_SAMPLE_KEYS, _WRITER_SAMPLE_BYTES = 5, 200, 1_000_000
 
 
 class _Prefix(NamedTuple):
     key: bytes
     keys: int
-    size: int
-    share: float
+    sample: Sequence[KeyValue]
+    """Its first keys."""
+    size: int = 0
+    largest: _Prefix | None = None
+    """The largest prefix directly below this one, if it is known."""
 
 
 def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding]:
     """Report a dominating prefix. Sizes are estimated from samples.
 
     One application's store normally has one prefix, and pods normally dominate a large Kubernetes cluster.
-    Both are reported only if the database is close to its quota, or will be soon.
+    Their size alone is not reported, unless the database is close to its quota.
     """
     in_use = max((status.db_size_in_use or status.db_size for status in snapshot.answers), default=0)
     is_filling = any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()) or any(
         finding.check == "database size" and finding.is_problem for finding in findings(snapshot)
     )
-    reader = KeyReader(session)
-    if not is_filling and (in_use < _MIN_DATABASE_BYTES or not _has_kubernetes(reader)):
+    if not is_filling and in_use < _MIN_DATABASE_BYTES:
         return
-    prefix = _dominating(reader)
+    reader, began = KeyReader(session, paced=False), time.monotonic()
+    try:
+        page = reader.read(*prefix_range(b""), limit=_SAMPLE_KEYS)
+    except NotPermitted:
+        # Monitoring users often cannot read keys. That matters only if something suggests a problem.
+        if is_filling:
+            raise
+        return
+    prefix = store = _measure(reader, _Prefix(b"", page.count, page.keys))
+    while prefix.largest is not None and prefix.largest.size >= MIN_SHARE * store.size:
+        prefix = prefix.largest
+    if prefix.key in (b"", b"/", *ROOTS):
+        return
+    parts = parse_key(prefix.sample[0].key)
+    is_large = prefix.keys >= MIN_OBJECTS or prefix.size >= MIN_OBJECT_BYTES
+    is_large &= parts is not None and parts.resource != "pods"
     # If old revisions take most of the space, compaction helps and deletion does not.
-    if (
-        prefix is None
-        or prefix.key in ROOTS
-        or prefix.keys < _MIN_KEYS
-        or (is_filling and prefix.size * 4 < in_use)
-    ):
+    is_large |= is_filling and prefix.keys >= _MIN_KEYS and prefix.size * 4 >= in_use
+    if not is_large and prefix.keys < _MIN_KEYS:
         return
-    sample = list(islice(reader.scan(*prefix_range(prefix.key)), _SAMPLE))
-    parts = parse_key(sample[0].key) if sample else None
-    if not is_filling and (parts is None or parts.resource == "pods" or prefix.keys < MIN_OBJECTS):
+    room_in_keys = (_quota(snapshot) - in_use) * prefix.keys / prefix.size
+    fast_rate = max(1.0, room_in_keys / GROWTH_HORIZON)
+    intervals = _growth(reader, prefix, began)
+    rate, sample = next(intervals)
+    # One burst is no flood.
+    if not is_large and (rate < fast_rate or (rate := min(rate, next(intervals)[0])) < fast_rate):
         return
-    objects = filter(None, (read_metadata(kv.value) for kv in sample))
-    managers = Counter(manager for metadata in objects for manager in set(metadata.managers))
-    writer = next(
-        (sanitize(name, 60) for name, count in managers.most_common(1) if count * 2 > len(sample)), ""
-    )
-    name = sanitize(prefix.key.decode(errors="replace"), 200)
+    name, writer = sanitize(prefix.key.decode(errors="replace"), 200), _main_writer(sample)
+    share = f"about {prefix.size / store.size:.0%} of the data ({si_bytes(min(prefix.size, in_use))})"
+    text = f"{name} has {prefix.keys:,} keys and {share}{f', written by {writer}' if writer else ''}"
+    if rate >= 1:
+        text += f"; it grows by {rate:,.0f} per second"
+    if rate >= fast_rate and room_in_keys > 0:
+        text += f", which fills the quota in {duration(room_in_keys / rate)}"
     yield warning(
         "flood",
-        f"{name} has {prefix.keys:,} keys and about {prefix.share:.0%} of the data ({si_bytes(prefix.size)})"
-        + (f", written by {writer}" if writer else ""),
+        text,
         manual=f"if these keys are not wanted, stop {writer or 'their writer'} first. "
         f"Then review their deletion with purge {shlex.quote(name)} --dry-run",
     )
 
 
-def _has_kubernetes(reader: KeyReader) -> bool:
-    try:
-        return reader.has_kubernetes()
-    except NotPermitted:
-        # Monitoring users often cannot read keys, and nothing suggests a problem.
-        return False
+def _quota(snapshot: ClusterState) -> int:
+    quotas = (status.db_size_quota or measured_quota(snapshot, row) for row, status in snapshot.answering)
+    return min(filter(None, quotas), default=DEFAULT_QUOTA)
 
 
-def _dominating(reader: KeyReader) -> _Prefix | None:
-    """Return the longest prefix that has `MIN_SHARE` of the size of all current keys."""
-    best: _Prefix | None = None
-    for _ in range(_MAX_DEPTH):
-        entries = list(islice(reader.entries(best.key if best else b""), _MAX_CHILDREN + 1))
-        if len(entries) > _MAX_CHILDREN or not any(entry.is_prefix for entry in entries):
-            break
-        sizes = {key: size.bytes for key, size in reader.sizes(entries)}
-        largest = max((entry for entry in entries if entry.is_prefix), key=lambda entry: sizes[entry.key])
-        total = max(1, sum(sizes.values()))
-        share = (best.share if best else 1) * sizes[largest.key] / total
-        if share < MIN_SHARE:
-            break
-        best = _Prefix(largest.key, largest.keys, sizes[largest.key], share)
-    return best
+def _growth(reader: KeyReader, prefix: _Prefix, since: float) -> Iterator[tuple[float, Sequence[KeyValue]]]:
+    """Yield the new keys per second and the first keys, each second. The prefix was counted at `since`."""
+    before = prefix.keys
+    limit = min(_WRITER_SAMPLE_KEYS, _WRITER_SAMPLE_BYTES * prefix.keys // prefix.size + _SAMPLE_KEYS)
+    while True:
+        time.sleep(max(0.0, since + _GROWTH_INTERVAL - time.monotonic()))
+        now = time.monotonic()
+        page = reader.renew().read(*prefix_range(prefix.key), limit=limit)
+        # The first keys of a kind often belong to another application than its largest namespace does.
+        yield (page.count - before) / (now - since), prefix.largest.sample if prefix.largest else page.keys
+        before, since = page.count, now
+
+
+def _main_writer(sample: Sequence[KeyValue]) -> str:
+    """Return the manager that most of the objects have in ``managedFields``; empty if there is none."""
+    objects = filter(None, (read_metadata(kv.value) for kv in sample))
+    managers = Counter(manager for metadata in objects for manager in set(metadata.managers))
+    return next(
+        (sanitize(name, 60) for name, count in managers.most_common(1) if count * 2 > len(sample)), ""
+    )
+
+
+def _measure(reader: KeyReader, prefix: _Prefix, depth: int = 0) -> _Prefix:
+    """Estimate the size of a prefix from its children. Only children with many keys are split further."""
+    has_children = any(child_of(kv.key, prefix.key) for kv in prefix.sample)
+    is_split = not prefix.key or (has_children and depth < _MAX_DEPTH and prefix.keys > _SAMPLE_KEYS)
+    children = [
+        _measure(reader, child, depth + 1) if child.keys * 4 > prefix.keys else _estimate(child)
+        for child in (islice(_children(reader, prefix), _MAX_CHILDREN) if is_split else ())
+    ]
+    if not children:
+        return _estimate(prefix)
+    keys = sum(child.keys for child in children)
+    size = sum(child.size for child in children) * prefix.keys // keys
+    largest = max(
+        (child for child in children if child.key.endswith(b"/")), key=attrgetter("size"), default=None
+    )
+    return prefix._replace(size=size, largest=largest)
+
+
+def _estimate(prefix: _Prefix) -> _Prefix:
+    size = sum(len(kv.key) + len(kv.value) for kv in prefix.sample)
+    return prefix._replace(size=size * prefix.keys // max(1, len(prefix.sample)))
+
+
+def _children(reader: KeyReader, prefix: _Prefix) -> Iterator[_Prefix]:
+    """Yield the prefixes and keys directly below a prefix. Stops early if that gets expensive.
+
+    For every request etcd counts the whole range, and blocks writes meanwhile. So a large prefix is divided
+    by first letter, and few requests include the flood.
+    """
+    start, end = prefix_range(prefix.key)
+    # The top level of Kubernetes begins with its only large child.
+    is_divided = prefix.keys > _CHEAP_COUNT and bool(prefix.key or not prefix.sample[0].key.startswith(ROOTS))
+    letters = [(prefix.key or b"/") + letter.encode() for letter in ascii_lowercase] * is_divided
+    budget = (5 if prefix.key in (b"", *ROOTS) else 1) * prefix.keys + 100 * _CHEAP_COUNT
+    for low, high in pairwise((start, *letters, end)):
+        count, sample = prefix.keys, prefix.sample
+        if is_divided:
+            page = reader.read(low, high, limit=_SAMPLE_KEYS)
+            count, sample = page.count, page.keys
+        while sample:
+            below = child_of(sample[0].key, prefix.key)
+            rest = reader.read(
+                prefix_end(below) if below else sample[0].key + b"\0", high, limit=_SAMPLE_KEYS
+            )
+            keys = count - rest.count
+            yield _Prefix(below or sample[0].key, keys, sample[:keys])
+            count, sample, budget = rest.count, rest.keys, budget - rest.count
+            if budget < 0:
+                return

@@ -1,6 +1,7 @@
 """The finding `flood` and `diagnose --clients`, on a real etcd."""
 
 import contextlib
+import itertools
 import json
 import random
 from types import SimpleNamespace
@@ -8,9 +9,10 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.etcd.rpc import dial
-from etcdtui.providers.endpoints import target
+from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime import floods, slow_clients
 from tests.cli.test_purge import put_all, secret
+from tests.support.consoles import ready, session_on
 from tests.support.etcd import raise_alarm, running
 
 
@@ -40,6 +42,37 @@ def test_only_a_large_dominating_kind_is_a_flood(tmp_path, cli, monkeypatch):
         api.delete(b"/registry/secrets/", 20, end=b"/registry/secrets0")
         fill("/registry/pods/ci/", 1600)
         assert not flood_findings(cli, cluster.urls[0])
+
+
+def test_prefix_that_keeps_growing_is_a_flood_and_a_burst_is_not(tmp_path, monkeypatch):
+    monkeypatch.setattr(floods, "_MIN_DATABASE_BYTES", 0)
+    with (
+        running(tmp_path / "etcd", 1, extra=("--quota-backend-bytes=100000000",)) as cluster,
+        contextlib.closing(dial(target(cluster.urls[0]))) as api,
+        session_on(EndpointsProvider("prod", cluster.urls), tmp_path) as session,
+    ):
+        numbers, clock = itertools.count(), SimpleNamespace(now=0)
+
+        def create(count, namespace="ci", writer="runner"):
+            value = secret("a", managedFields=[{"manager": writer}])
+            put_all(api, {f"/registry/secrets/{namespace}/{next(numbers):05}": value for _ in range(count)})
+
+        def messages(*keys_per_second):
+            def sleep(seconds):
+                clock.now += seconds
+                create(next(counts))
+
+            counts = iter(keys_per_second)
+            monkeypatch.setattr(floods, "time", SimpleNamespace(monotonic=lambda: clock.now, sleep=sleep))
+            return [finding.message for finding in floods.find_flood(session, ready(session, 1))]
+
+        create(100, "apps", "helm")
+        create(500, "build")
+        create(500)
+        assert not messages(0) and not messages(30, 0)
+        (message,) = messages(30, 20)
+        assert message.startswith("/registry/secrets/ has 1,130 keys")
+        assert "written by runner; it grows by 20 per second, which fills the quota in " in message
 
 
 def test_one_application_is_a_flood_only_near_the_quota(tmp_path, cli):

@@ -112,7 +112,7 @@ RULES = (
          "200 requests in the last hour took over 100 ms to apply",
          "The disk or CPU is too slow, or clients read very large ranges.", "faq/"),
     Rule("flood",
-         "one prefix has 70 % of the data, and has 20,000 Kubernetes objects or fills the database",
+         "one prefix has 70 % of the data, and is large or grows fast",
          "A client creates keys faster than they are deleted.", "op-guide/maintenance/"),
     Rule("writes",
          "there are 100 writes per second, and one prefix has over half of them (`--writes`)",

@@ -92,10 +92,14 @@ class Space(NamedTuple):
 
 
 class KeyReader:
-    """Reads keys at a fixed revision, which is set by the first response."""
+    """Reads keys at a fixed revision, which is set by the first response.
 
-    def __init__(self, session: OpenCluster) -> None:
-        self._session = session
+    Args:
+        paced: whether to slow down while other clients write. False is for a few requests with a deadline.
+    """
+
+    def __init__(self, session: OpenCluster, *, paced: bool = True) -> None:
+        self._session, self._paced = session, paced
         self._last = ""
         """The endpoint that responded last."""
         self.revision = 0
@@ -114,7 +118,7 @@ class KeyReader:
 
     def renew(self) -> KeyReader:
         """Return a new reader for the latest revision."""
-        fresh = KeyReader(self._session)
+        fresh = KeyReader(self._session, paced=self._paced)
         fresh._last, fresh._latest, fresh._written_at = self._last, self._latest, self._written_at
         return fresh
 
@@ -192,7 +196,7 @@ class KeyReader:
     @property
     def others_write(self) -> bool:
         """Return whether other clients wrote recently, so that our reads could delay them."""
-        return time.monotonic() - self._written_at < _WRITE_ACTIVITY_WINDOW
+        return self._paced and time.monotonic() - self._written_at < _WRITE_ACTIVITY_WINDOW
 
     def _page_size(self, most: int, left: int) -> int:
         """Return the page size for keys-only reads.
