@@ -24,13 +24,15 @@ from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened, wait_for_snapshot
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO, Profile
-from etcdtui.errors import AlreadyDone, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import summary
 from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.registry import follow_up
 from etcdtui.runtime.session import Session
 
 
@@ -47,7 +49,35 @@ def act(args: argparse.Namespace) -> int:
         plan = prepared(session, timeout, args, given)
         if args.save:
             return save(args, plan, session)
-        return decide(args, session, plan)
+        return _decide_and_offer(args, session, plan)
+
+
+def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) -> int:
+    """Decide on a plan. If the operator confirmed it at the prompt, offer the action that follows it."""
+    code = decide(args, session, plan)
+    offer = follow_up(plan)
+    if code or offer is None or args.yes or args.dry_run or args.output == "json":
+        return code
+    row = session.fresh(FRESH_SNAPSHOT_TIMEOUT).row_by_key(offer.row)
+    try:
+        plan = session.prepare(offer.action, row, dict(offer.options))
+    except EtcdtuiError as error:
+        print_error(f"{offer.action} is not possible now: {error}")
+        return 0
+    verdicts = session.verdicts(plan)
+    failed, name = [verdict for verdict in verdicts if not verdict.ok], sanitize(plan.cluster_name)
+    print("\nNext:", "\n".join(review(plan, verdicts)), file=sys.stderr)
+    if not all(verdict.overridable for verdict in failed):
+        return 0
+    # An --override on the command line was meant for the first plan.
+    question = f"Type {name} to override, or press Enter to skip:" if failed else "[y/N]"
+    print(f"{sanitize(plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
+    answer = sys.stdin.readline().strip()
+    if answer != name if failed else answer.lower() not in ("y", "yes"):
+        print(f"{offer.action} was skipped", file=sys.stderr)
+        return 0
+    args.override = plan.cluster_name if failed else None
+    return _run_plan(args, session, plan)
 
 
 def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
@@ -173,6 +203,9 @@ def _stopped(
     return exit_codes.after_signal(stopped.number)
 
 
+_BAR = re.compile(r": \[[#-]{10}\] ")
+
+
 class ProgressLines:
     """Prints the progress of a plan as human-readable lines."""
 
@@ -191,10 +224,12 @@ class ProgressLines:
         key = (progress.step_index, progress.phase.value, re.sub(r"[\d.]+", "", text))
         if self._silent or line == self._last or (not self._live and key in self._reported):
             return
+        # On a terminal, a progress bar replaces the previous one.
+        replaces = self._live and all(_BAR.search(shown) for shown in (line, self._last))
         self._last = line
         self._reported.add(key)
         try:
-            print(line, flush=True)
+            print(f"\x1b[A\x1b[K{line}" if replaces else line, flush=True)
         except OSError:
             # stdout was closed. Stop after the current step instead of interrupting it.
             self._silent = True
@@ -239,7 +274,7 @@ def resume(args: argparse.Namespace) -> int:
             print("\n".join((f"dismissed: {sanitize(interrupted.title)}", *interrupted.archived)))
             return 0
         plan = session.undo(interrupted) if args.command == "undo" else session.resume(interrupted)
-        return decide(args, session, plan)
+        return _decide_and_offer(args, session, plan)
 
 
 def run(args: argparse.Namespace) -> int:
@@ -252,7 +287,7 @@ def run(args: argparse.Namespace) -> int:
         if session.read_only:
             raise UsageError("this profile is read-only")
         # Rebuild the plan, because an edited file could display one call but run another.
-        return decide(args, session, session.changes.replan(saved))
+        return _decide_and_offer(args, session, session.changes.replan(saved))
 
 
 def _find(session: Session, word: str) -> InterruptedPlan:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from etcdtui.model.health import Remedy
 from etcdtui.ops import addresses, auth, bootstrap, keys, nodes, settings, start_all, undelete
 from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
 from etcdtui.ops.purge import actions as purge_actions
@@ -14,7 +16,7 @@ from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
 from etcdtui.providers.base import Provider
 
-__all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "keys", "undelete"]
+__all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "undelete"]
 
 ACTIONS: tuple[Action, ...] = (
     nodes.START_NODE,
@@ -59,3 +61,9 @@ ACTIONS: tuple[Action, ...] = (
 def actions_for(provider: Provider, read_only: bool) -> tuple[Action, ...]:
     """Return the actions that a provider supports. With `read_only`, omit actions that make changes."""
     return tuple(a for a in ACTIONS if a.offered(provider) and not (read_only and a.mutating))
+
+
+def follow_up(plan: Plan) -> Remedy | None:
+    """Return the action to offer after a plan has succeeded; None if there is none."""
+    action = next((action for action in ACTIONS if action.id == plan.action), None)
+    return None if action is None or plan.undoes else action.follow_up(plan)

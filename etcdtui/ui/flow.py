@@ -14,6 +14,7 @@ from etcdtui.ops.engine.plan import Result
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
+    from etcdtui.model.health import Remedy
     from etcdtui.ops.engine.action import Action, Prompt
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
@@ -243,7 +244,7 @@ class ActionFlow:
 
         cancel = threading.Event()
         self.running = panel = ProgressPanel(plan, cancel)
-        self._app.push_screen(panel)
+        self._app.push_screen(panel, lambda accepted: self._follow_up(panel.result if accepted else None))
 
         def progress(report: Any) -> None:
             at, note = int(report.step_index), f"{report.phase}: {report.text}"
@@ -263,7 +264,10 @@ class ActionFlow:
     def _finished(self, panel: ProgressPanel, result: Result, before: ClusterState) -> None:
         self._busy = False
         self.running = None
-        if str(result.outcome) == "done" and self._app.screen is panel:
+        if offer := self._offer_after(result):
+            self._app.main.interrupted = ""
+            panel.finish(result, offer.action)
+        elif str(result.outcome) == "done" and self._app.screen is panel:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
             panel.dismiss(None)
@@ -277,6 +281,16 @@ class ActionFlow:
         self._leaving = False
         if self._on_result is not None:
             self._on_result(result)
+
+    def _offer_after(self, result: Result | None) -> Remedy | None:
+        from etcdtui.ops.registry import follow_up
+
+        return follow_up(result.plan) if result is not None and str(result.outcome) == "done" else None
+
+    def _follow_up(self, result: Result | None) -> None:
+        if offer := self._offer_after(result):
+            action = next(action for action in self._session.actions() if action.id == offer.action)
+            self.begin(action, self._session.snapshot().row_by_key(offer.row), dict(offer.options))
 
     def leave(self) -> None:
         """Quit. If a plan is running, ask whether to quit now or after the current step."""

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import pty
 import shlex
 import subprocess
 import sys
@@ -174,9 +175,7 @@ def test_nothing_is_deleted_if_the_keys_cannot_be_saved(api, run, cli):
     assert stored(api) == before
 
 
-@pytest.mark.parametrize("signal", [pytest.param("SIGKILL", marks=pytest.mark.slow), "SIGINT"])
-def test_interrupted_purge_resumes_and_can_be_restored(api, run, cli, signal):
-    before = flood(api)
+def interrupt_after_one_batch(cli, prefix, signal="SIGINT"):
     script = f"""
 import signal, sys
 from etcdtui.cli import main
@@ -185,8 +184,23 @@ delete = _Deleter.delete_paced
 _Deleter.delete_paced = lambda *args: (delete(*args), signal.raise_signal(signal.{signal}))
 sys.exit(main())
 """
-    line = [sys.executable, "-c", script, "purge", "/jobs/", "prod", "--yes"]
+    line = [sys.executable, "-c", script, "purge", prefix, "prod", "--yes"]
     assert subprocess.run(line, env=cli.environ(), capture_output=True, check=False).returncode
+
+
+def test_dependent_created_during_an_interruption_stops_the_resume(api, run, cli):
+    put_all(api, {f"/registry/secrets/ci/{number:03}": secret(number) for number in range(120)})
+    interrupt_after_one_batch(cli, "/registry/secrets/")
+    put_all(api, {"/registry/statefulsets/ci/b": secret("b", ownerReferences=[{"uid": "uid-119"}])})
+    before = stored(api)
+    assert "new since the review: other objects owned by these" in run("resume prod --yes").stderr
+    assert stored(api) == before and "/registry/secrets/ci/119" in before
+
+
+@pytest.mark.parametrize("signal", [pytest.param("SIGKILL", marks=pytest.mark.slow), "SIGINT"])
+def test_interrupted_purge_resumes_and_can_be_restored(api, run, cli, signal):
+    before = flood(api)
+    interrupt_after_one_batch(cli, "/jobs/", signal)
     assert sum(key.startswith("/jobs/") for key in stored(api)) == 150
     api.put(b"/jobs/00000", b"recreated", 20)
     result = run("resume prod --yes")
@@ -209,3 +223,43 @@ def test_purge_works_under_nospace(tmp_path, cli, version):
         result = cli("purge", "/jobs/", "--except", "*-7", "--endpoints", cluster.urls[0], "--yes")
         assert "run free-space. " in result.stdout, result.stderr
         assert stored(api) == kept
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("answer", "outcome"), [("y", "free-space was skipped"), ("prod", "a write was acknowledged")])
+def test_terminal_offers_free_space_with_its_own_override(api, run, cli, answer, outcome):
+    flood(api)
+    master, slave = pty.openpty()
+    line = [sys.executable, "-m", "etcdtui", "purge", "/jobs/", "prod", "--override", "prod"]
+    with subprocess.Popen(line, env=cli.environ(), stdin=slave, stdout=slave, stderr=slave) as process:
+        os.close(slave)
+        os.write(master, f"y\n{answer}\n".encode())
+        output = b""
+        # Reading fails with EIO once the command has exited.
+        with contextlib.suppress(OSError):
+            while chunk := os.read(master, 4096):
+                output += chunk
+    os.close(master)
+    assert process.returncode == 0 and b"Type prod to override" in output and outcome.encode() in output, (
+        output
+    )
+
+
+@pytest.mark.slow
+def test_user_with_one_prefix_purges_while_the_leader_dies(tmp_path, cli, monkeypatch):
+    with running(tmp_path / "etcd", 3) as cluster, contextlib.closing(dial(target(cluster.urls[0]))) as api:
+        flood(api)
+        leader = cluster.leader()
+        for line in (
+            "user add root:secret", "user grant-role root root", "user add app:secret", "role add app",
+            "role grant-permission app readwrite /jobs/ --prefix", "user grant-role app app", "auth enable",
+        ):  # fmt: skip
+            cluster.etcdctl(*line.split())
+        delete = executors._Deleter.delete_paced
+        monkeypatch.setattr(executors._Deleter, "delete_paced", lambda *args: (delete(*args), leader.kill()))
+        result = cli(
+            "purge", "/jobs/", "--endpoints", ",".join(cluster.urls), "--user", "app:secret", "--yes"
+        )
+        assert "250 keys deleted" in result.stdout, result.stderr
+        others = [proc.client_url for proc in cluster.procs if proc is not leader]
+        assert not cluster.etcdctl("get", "--prefix", "/jobs/", endpoints=others, user="root:secret")

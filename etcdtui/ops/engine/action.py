@@ -13,6 +13,7 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.health import Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
@@ -108,6 +109,8 @@ class Action:
     """Whether an interrupted plan is resumed by planning again instead of running its remaining steps."""
     resumable: bool = False
     """Whether running the action again supersedes an interrupted plan of the same action."""
+    follow_up: Callable[[Plan], Remedy | None] = lambda _plan: None
+    """Returns the action to offer after a plan has succeeded. It gets its own review."""
 
 
 def target(request: Request, action: str) -> tuple[EndpointRow, Node]:

@@ -6,6 +6,7 @@ import time
 from collections.abc import Iterator
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.model.health import Remedy
 from etcdtui.model.space import defrag_order
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops import deleted_keys
@@ -40,19 +41,20 @@ def plan_purge(request: Request) -> Plan:
         risks.append("this deletes every key below /")
     guards = (Check("writes-accepted", {"grows": False}), Check(IS_SAFE, {"risks": risks}))
     file = str(deleted_keys.new_path(snapshot.name))
+    reviewed = {"file": file, "options": options, "revision": selection.revision, "keys": total.keys}
+    reviewed["risks"] = {name: tally.keys for name, tally in selection.risks.items()}
     save = Step(
         SAVE,
-        {"file": file, "options": options, "revision": selection.revision, "keys": total.keys}
-        | {"risks": {name: tally.keys for name, tally in selection.risks.items()}},
+        reviewed,
         f"save {count_keys(total.keys)} for undelete",
         f"Range({prefix}) in pages, written to {file}",
         guards,
     )
     delete = Step(
         DELETE,
-        {"file": file},
+        reviewed,
         "delete the saved keys",
-        f"Txn(if each key has its saved mod revision: DeleteRange of each key), {BATCH_KEYS} keys at a time",
+        f"Txn(if each key has its saved mod revision: DeleteRange of each), up to {BATCH_KEYS} at a time",
         guards,
     )
     title = f"purge {count_keys(total.keys)} below {prefix}"
@@ -95,6 +97,7 @@ PURGE = Action(
     ),
     scope=Scope.CLUSTER,
     plan=plan_purge,
+    follow_up=lambda _plan: Remedy("free-space", options=(("before_alarm", "yes"),)),
     fields=(
         Field("prefix", "Prefix", Kind.TEXT, "such as /registry/events/", required=True),
         _filter("in_namespace", "Namespaces", "only objects in one of these"),

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import shlex
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing
 from itertools import groupby
 from pathlib import Path
 
-from etcdtui.errors import EtcdError, NotOffered, PlanStale, StoreError
-from etcdtui.etcd.api import EtcdWriter, Verbatim
+from etcdtui.errors import DeadlineExceeded, EtcdError, NotOffered, PlanStale, StoreError, Unreachable
+from etcdtui.etcd.api import Verbatim
+from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import KeyValue
 from etcdtui.ops import deleted_keys
 from etcdtui.ops.engine.executors import (
@@ -26,14 +28,19 @@ from etcdtui.ops.purge.selection import RISKS, Selection, Tally
 SAVE, DELETE = "purge.save", "purge.delete"
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
 """By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
-_PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 4.0
+_BUSY_BATCH_KEYS = 20
+"""While other clients write. etcd applies one request at a time, so their writes wait for a whole batch."""
+_PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 3.0
 """The pause after a batch as a multiple of its duration, without and with other writers."""
 _MAX_PAUSE = 5.0
 _BUSY_DURATION = 2.0
 """Seconds for which another client counts as writing after its last write."""
+_RETRY_INTERVAL, _RETRY_TIMEOUT = 1.0, 60.0
 _MAX_RANGE_KEYS = 2000
 _MOD = 2
 """``Compare.MOD`` of etcd's API."""
+_just_saved = set[str]()
+"""The files whose keys this process has checked and not begun to delete. Other files belong to a resume."""
 
 
 def count_keys(count: int) -> str:
@@ -52,6 +59,11 @@ def _report(verb: str, done: int, total: int) -> None:
     report_progress(f"[{'#' * filled:-<10}] {done:,} of {count_keys(total)} {verb}")
 
 
+def _refuse_new_risks(selection: Selection, reviewed: Mapping[str, int]) -> None:
+    if new := {name: tally for name, tally in selection.risks.items() if tally.keys > reviewed.get(name, 0)}:
+        raise PlanStale(f"new since the review: {'; '.join(describe_risks(new))}", "run purge again")
+
+
 @executor(SAVE)
 def _save(args: Args, context: Context) -> str:
     """Select the reviewed keys again and save them.
@@ -65,9 +77,7 @@ def _save(args: Args, context: Context) -> str:
             if not number % BATCH_KEYS:
                 _report("saved", number, args["keys"])
             yield kv
-        reviewed = args["risks"]
-        if new := {name: t for name, t in selection.risks.items() if t.keys > reviewed.get(name, 0)}:
-            raise PlanStale(f"new since the review: {'; '.join(describe_risks(new))}", "run purge again")
+        _refuse_new_risks(selection, args["risks"])
         if not selection.total.keys:
             raise PlanStale("all keys were changed or deleted since the review", "stop their writer first")
 
@@ -81,61 +91,94 @@ def _save(args: Args, context: Context) -> str:
         hint = "nothing was deleted; free space there, or set XDG_STATE_HOME"
         raise PlanStale(f"cannot save the keys in {path.parent}: {error.strerror}", hint) from None
     deleted_keys.prune(path)
+    _just_saved.add(args["file"])
     changed = f"; {args['keys'] - count:,} changed since the review" if count < args["keys"] else ""
     return f"{count_keys(count)} saved to {path}{changed}"
 
 
 @executor(DELETE)
 def _delete(args: Args, context: Context) -> str:
-    """Delete the keys of a file, except those that have changed. Safe to repeat. Args: ``file``."""
+    """Delete the keys of a file, except those that have changed. Safe to repeat. Args: as `_save`."""
     path = Path(args["file"])
     if not path.is_file():
         raise StoreError(f"{path}: the saved keys are gone, so nothing more is deleted", "run purge again")
-    deleter, done = _Deleter(voter(context)), 0
+    if args["file"] not in _just_saved:
+        selection = Selection(voter(context), context.scan, args["options"], args["revision"])
+        for number, _ in enumerate(selection.read()):
+            if not number % BATCH_KEYS:
+                _report("checked", number, args["keys"])
+        _refuse_new_risks(selection, args["risks"])
+    _just_saved.discard(args["file"])
+    deleter, done = _Deleter(context), 0
     with closing(deleted_keys.DeletedKeysFile(path)) as file:
         total = file.count()
-        for batch in _batches(file.keys(b"")):
+        for batch in deleter.batches(file.keys(b"")):
             _report("deleted", done, total)
             deleter.delete_paced(batch)
             done += len(batch)
     has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.snapshot().alarms or ())
     changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
+    undelete = shlex.join(("undelete", args["options"]["prefix"], "--from", str(path)))
     return (
         f"{count_keys(total - deleter.changed)} deleted{changed}. To shrink the database, run free-space"
-        f"{'' if has_alarm else ' --before-alarm'}. To restore the keys, run undelete --from {path}"
+        f"{'' if has_alarm else ' --before-alarm'}. To restore the keys, run {undelete}"
     )
 
 
-def _batches(keys: Iterator[KeyValue]) -> Iterator[list[KeyValue]]:
-    batch, size = list[KeyValue](), 0
-    for kv in keys:
-        batch.append(kv)
-        size += len(kv.key) + len(kv.value)
-        if len(batch) == BATCH_KEYS or size >= _BATCH_BYTES:
-            yield batch
-            batch, size = [], 0
-    if batch:
-        yield batch
+def _is_temporary(error: EtcdError) -> bool:
+    is_overloaded = "too many requests" in error.details
+    return is_overloaded or is_transient(error) or isinstance(error, Unreachable | DeadlineExceeded)
 
 
 class _Deleter:
     """Deletes keys that still have their saved mod revision."""
 
-    def __init__(self, api: EtcdWriter) -> None:
-        if not isinstance(api, Verbatim):
-            raise NotOffered("this endpoint does not support transactions")
-        self._api, self._requests = api, api
+    def __init__(self, context: Context) -> None:
+        self._context, self._api = context, voter(context)
         self._revision, self._busy_until = 0, 0.0
         self.changed = 0
         """The number of keys that were kept."""
 
+    @property
+    def _others_write(self) -> bool:
+        return time.monotonic() < self._busy_until
+
+    def batches(self, keys: Iterator[KeyValue]) -> Iterator[list[KeyValue]]:
+        """Group keys into batches, which are smaller while other clients write."""
+        batch, size = list[KeyValue](), 0
+        for kv in keys:
+            batch.append(kv)
+            size += len(kv.key) + len(kv.value)
+            if len(batch) >= (_BUSY_BATCH_KEYS if self._others_write else BATCH_KEYS) or size >= _BATCH_BYTES:
+                yield batch
+                batch, size = [], 0
+        if batch:
+            yield batch
+
     def delete_paced(self, batch: Sequence[KeyValue]) -> None:
-        """Delete a batch, then pause. The slower etcd responds, the longer the pause."""
-        began = time.monotonic()
-        self._delete(batch)
-        now = time.monotonic()
-        factor = _BUSY_PAUSE_FACTOR if now < self._busy_until else _PAUSE_FACTOR
-        time.sleep(min((now - began) * factor, _MAX_PAUSE))
+        """Delete a batch, then pause. The slower etcd responds, the longer the pause.
+
+        An election or an overloaded member is waited out. A batch may be sent twice, because each attempt
+        compares the revisions.
+        """
+        began, changed, is_retry = time.monotonic(), self.changed, False
+        while True:
+            try:
+                self._api = voter(self._context) if is_retry else self._api
+                self._delete(batch)
+                break
+            except EtcdError as error:
+                if not _is_temporary(error) or time.monotonic() > began + _RETRY_TIMEOUT:
+                    raise
+                self.changed, is_retry = changed, True
+                report_progress(f"waiting for etcd: {error.message}")
+                time.sleep(_RETRY_INTERVAL)
+                raise_if_cancelled(f"etcd not answering: {error.message}")
+        # The time on the network is no load for etcd.
+        network = min((row.reading.rtt or 0.0 for row, _ in self._context.snapshot().answering), default=0.0)
+        taken = time.monotonic() - began
+        factor = _BUSY_PAUSE_FACTOR if self._others_write else _PAUSE_FACTOR
+        time.sleep(min(max(0.0, taken - network) * factor, _MAX_PAUSE))
 
     def _delete(self, batch: Sequence[KeyValue]) -> None:
         try:
@@ -154,7 +197,9 @@ class _Deleter:
 
     def _transaction(self, batch: Sequence[KeyValue]) -> list[KeyValue]:
         """Delete all keys or none. Return the unchanged keys that are left."""
-        response = self._requests.change(
+        if not isinstance(self._api, Verbatim):
+            raise NotOffered("this endpoint does not support transactions")
+        response = self._api.change(
             "Txn",
             CALL_TIMEOUT,
             compare=[{"key": kv.key, "target": _MOD, "mod_revision": kv.mod_revision} for kv in batch],

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, cast
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.health import Remedy
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
@@ -103,7 +104,7 @@ def plan_salvage(request: Request) -> Plan:
         steps = steps or (nodes.bare_stop(*pairs[0]),)
         consequences = (
             "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
-            "a second review follows, which shows what can be saved; in the console, run salvage again",
+            "a second review follows, which shows what can be saved",
         )
         title = f"stop all nodes to read the data of {sanitize(name)}"
         return make_plan(request, SALVAGE.id, title, _with_guard(steps, needed), consequences, ())
@@ -210,6 +211,12 @@ def _confirm(args: Args, context: Context) -> str:
     return figures
 
 
+def _second_plan(plan: Plan) -> Remedy | None:
+    """Offer the restore after a plan that only stopped the nodes."""
+    options = tuple((name, str(value)) for name, value in plan.options.items())
+    return Remedy(SALVAGE.id, plan.target, options) if plan.founds is None else None
+
+
 SALVAGE = Action(
     id="salvage",
     title="Salvage damaged data",
@@ -218,6 +225,7 @@ SALVAGE = Action(
     scope=Scope.NODE,
     offered=lambda provider: recovery_steps.can_recover(provider) and isinstance(provider, HasDataFiles),
     plan=plan_salvage,
+    follow_up=_second_plan,
     fields=(
         Field("only", "Only this node", Kind.BOOL, "use its data even if another node has better data"),
         Field(

@@ -288,14 +288,14 @@ TONES = {
 }
 
 
-class ProgressPanel(Panel[None]):
-    """Shows the steps of a running plan."""
+class ProgressPanel(Panel[bool]):
+    """Shows the steps of a running plan. Returns True if the operator accepts the offered next action."""
 
     GUARDED = True
     ESCAPABLE = False
     BINDINGS = [  # noqa: RUF012
         Binding("c", "cancel_run", "cancel", show=False),
-        Binding("enter", "close", "close", show=False),
+        Binding("enter", "take", "close", show=False),
     ]
 
     def __init__(self, plan: Plan, cancel: threading.Event) -> None:
@@ -322,12 +322,12 @@ class ProgressPanel(Panel[None]):
         self._at, self._note, self.end = at, sanitize(note), end
         self._draw()
 
-    def finish(self, result: Result) -> None:
-        """Show the result."""
+    def finish(self, result: Result, offer: str = "") -> None:
+        """Show the result. `offer` is the ID of the action that Enter opens."""
         self.result = result
         word = result.outcome.value.capitalize()
         self.heading((Span(f"{sanitize(self.plan.title)}: "), Span(word, TONES[result.outcome])))
-        self.hint("Esc: close")
+        self.hint(f"Enter: review {offer} · Esc: close" if offer else "Esc: close")
         self._draw()
         self.guard()
 
@@ -358,6 +358,13 @@ class ProgressPanel(Panel[None]):
             self._cancel.set()
             self.hint("Cancelling after this step")
             self._draw()
+
+    def action_take(self) -> None:
+        """Close the panel and accept its offer, if it has one."""
+        if self.result is not None:
+            self.dismiss(True)
+        else:
+            self.action_close()
 
     def action_close(self) -> None:
         """Close the panel, but not while the plan is running."""

@@ -79,7 +79,7 @@ class SpaceScreen(ReportScreen):
     def __init__(self, reader: KeyReader, prefix: bytes, *, can_purge: bool = False) -> None:
         super().__init__(reader, prefix)
         self._can_purge = can_purge
-        self._by_keys = False
+        self._by_keys = self._is_stale = False
         self._latest: Space | None = None
 
     def on_mount(self) -> None:
@@ -87,8 +87,22 @@ class SpaceScreen(ReportScreen):
         self.hint(
             "o: by keys or by bytes", *["D: purge"] * self._can_purge, "/: filter", "Esc: stop and close"
         )
+        self._read()
+
+    def _read(self) -> None:
         self._feed = Feed(self, lambda _: self._reader.space(self._key), self._arrived, self._ended)
         self._draw()
+
+    def on_screen_resume(self) -> None:
+        """Read again after a purge. The flow learns later than this screen that its panel has closed."""
+        self.call_after_refresh(self._read_after_purge)
+
+    def _read_after_purge(self) -> None:
+        if self._is_stale and self._feed is not None and not cast("Console", self.app).busy:
+            self._feed.stop()
+            self._reader, self._latest, self._is_stale = self._reader.renew(), None, False
+            self.query_one(TextView).show([], top=True)
+            self._read()
 
     def _arrived(self, results: list[Space]) -> None:
         self._latest = results[-1]
@@ -100,6 +114,7 @@ class SpaceScreen(ReportScreen):
             return
         rows = space.by_keys if self._by_keys else space.by_bytes
         prefix = rows[0][0] if rows else self._key
+        self._is_stale = True
         cast("Console", self.app).begin(PURGE, {"prefix": sanitize(to_text(prefix))})
 
     def action_order(self) -> None:
