@@ -5,6 +5,8 @@ import fcntl
 import json
 import os
 import re
+import subprocess
+import sys
 import time
 
 import pytest
@@ -25,6 +27,14 @@ SIZES = [
     # The alarm stops every write of the lab, so this case must run alone.
     pytest.param(LARGE, True, marks=[pytest.mark.long, pytest.mark.timeout(7200)], id="large-nospace"),
 ]
+MAX_MEMORY_MB = 150
+MEASURED = """
+import sys
+from etcdtui.cli import main
+code = main()
+print(next(line for line in open("/proc/self/status") if line.startswith("VmHWM:")))
+sys.exit(code)
+"""
 
 
 def secret(name, app, **metadata):
@@ -54,7 +64,7 @@ def clone(api, key, count):
 
 @pytest.mark.parametrize(("count", "with_alarm"), SIZES)
 def test_flood_is_purged_and_restored(place, tmp_path, count, with_alarm):
-    lab, cli = settings.from_environment(), Cli(tmp_path, timeout=3000)
+    lab, cli = settings.from_environment(), Cli(tmp_path)
     url, prefix = f"http://127.0.0.1:{lab.etcd_port}", f"/registry/secrets/{place.name}/"
 
     def listed():
@@ -64,9 +74,27 @@ def test_flood_is_purged_and_restored(place, tmp_path, count, with_alarm):
 
     def run(*words):
         began = time.monotonic()
-        result = cli(*words, "--endpoints", url)
+        line = [sys.executable, "-c", MEASURED, *words, "--endpoints", url]
+        result = subprocess.run(
+            line, env=cli.environ(), input="", capture_output=True, text=True, check=False
+        )
         print(f"{words[0]}: {time.monotonic() - began:.0f} s\n{result.stdout}{result.stderr}", flush=True)
+        assert "Traceback" not in result.stderr
         return result
+
+    def purge():
+        writer = "kubectl-client-side-apply,kubectl"
+        result = run("purge", prefix, "--label", "app=runner", "--writer", writer, "--yes")
+        assert result.returncode == 0
+        assert int(result.stdout.split("VmHWM:")[1].split()[0]) >> 10 < MAX_MEMORY_MB
+        wait_until(lambda: listed() == 3, "kubectl lists only the other Secrets", 300, 1)
+        assert place.get("secret")["items"] == sorted(kept, key=lambda item: item["metadata"]["name"])
+
+    def other_keys():
+        """Return the revisions of the keys outside the flood. Keys with a lease can expire at any time."""
+        start, end = prefix_range(f"{prefix}job-".encode())
+        pages = [api.read_range(*ends, 60, keys_only=True) for ends in ((b"\0", start), (end, b"\0"))]
+        return {kv.key: kv.mod_revision for page in pages for kv in page.keys if not kv.lease}
 
     place.apply([secret("job-0000000", "runner"), secret("keep", "web"), secret("owner", "owner")])
     owner = {"apiVersion": "v1", "kind": "Secret", "name": "owner"}
@@ -85,16 +113,20 @@ def test_flood_is_purged_and_restored(place, tmp_path, count, with_alarm):
             assert (f"flood: {prefix}" in run("diagnose").stdout) == (count >= 20_000)
             if with_alarm:
                 raise_alarm(url, api.status(20).member_id, "NOSPACE")
-            writer = "kubectl-client-side-apply,kubectl"
-            assert run("purge", prefix, "--label", "app=runner", "--writer", writer, "--yes").returncode == 0
-            wait_until(lambda: listed() == 3, "kubectl lists only the other Secrets", 300, 1)
-            assert place.get("secret")["items"] == sorted(kept, key=lambda item: item["metadata"]["name"])
-            for alarm in api.alarms(20):
-                api.alarm_disarm(alarm, 20)
+                # Under the alarm no controller can write, so every change is the purge's.
+                before = other_keys()
+                purge()
+                assert other_keys() == before
+                assert run("free-space", "--yes", "--override", url.removeprefix("http://")).returncode == 0
+                assert not api.alarms(20)
+            else:
+                purge()
             (file,) = cli.audit.parent.glob("deleted/*.keys")
             assert run("undelete", prefix, "--from", str(file), "--yes").returncode == 0
             wait_until(lambda: listed() == count + 3, "kubectl lists the flood again", 300, 1)
             assert place.get("secret", "job-0000000")["metadata"]["uid"] == first["metadata"]["uid"]
+            if with_alarm:
+                purge()
         finally:
             for alarm in api.alarms(60):
                 api.alarm_disarm(alarm, 60)
