@@ -38,6 +38,9 @@ def test_idle_writes_nothing_and_one_cell_at_most_200_bytes(
     open_terminal: Opener, scene: str, size: tuple[int, int]
 ) -> None:
     terminal = open_terminal(scene, size)
+    # A tall terminal shows the findings pane, which the first poll fills.
+    terminal.order("same 1", shows=b"leader agreement" if size[1] >= 50 else b"")
+    terminal.settle()
     assert terminal.order("same 10") == b""
     if scene == "healthy":
         written = terminal.order("bump 1", shows=b"1843")
