@@ -102,6 +102,9 @@ class EtcdtuiApp(AppActions):
         self.set_keymap({k: v for k, v in keymap.items() if k in KEYMAP_IDS})
         self._use_theme(themes.for_terminal(settings.theme, no_color=self.no_color))
         self.own_theme = "" if settings.theme else self.theme
+        self.stylesheet.set_variables(self.get_css_variables())
+        self._preset_theme = self.theme
+        """The theme whose colors the stylesheet got before it was first parsed."""
 
     def _use(self, session: Session) -> None:
         """Make `session` the target of key presses."""
@@ -327,6 +330,12 @@ class EtcdtuiApp(AppActions):
         elif name != themes.DEFAULT:
             self.call_later(self.say, f"Theme '{name}' not available; using {themes.DEFAULT}", "warning")
             self._use_theme(themes.DEFAULT)
+
+    def refresh_css(self, animate: bool = True) -> None:
+        """Skip the refresh that setting the first theme requests. It would parse all CSS twice more."""
+        is_preset, self._preset_theme = self.theme == self._preset_theme, ""
+        if not is_preset:
+            super().refresh_css(animate)
 
     def _offer_themes(self, loaded: Mapping[str, themes.ThemeSpec], failed: Iterable[Exception]) -> None:
         for name, spec in loaded.items():
