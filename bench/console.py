@@ -46,7 +46,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         figures = interleave(
             lambda: _first_frame(launch, "Quit|quit"),
             lambda: _first_frame([sys.executable, "-c", BARE_APP], "BENCH-READY"),
-            3 if quick else 7,
+            3 if quick else 15,
             warm_up=True,
         )
         yield Row("first frame", "a bare Textual app", "ms", 1.25, *figures)

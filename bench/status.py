@@ -91,7 +91,7 @@ class BarePoll:
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    rounds = 3 if quick else 7
+    rounds = 3 if quick else 11
     with running(root, 5, heartbeat_ms=100, election_ms=1000) as cluster:
         urls, first = cluster.urls, cluster.urls[0]
         with closing(OurPoll(EndpointsProvider("bench", urls), 5)) as ours, closing(BarePoll(urls)) as bare:

@@ -34,7 +34,7 @@ for first in range(0, len(puts), 128):
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    count, rounds = (1000, 1) if quick else (10_000, 2)
+    count, rounds = (1000, 1) if quick else (10_000, 3)
     for others in (0, count // 10):
         sides = (partial(_restore, root, count, others, with_etcdtui=is_ours) for is_ours in (True, False))
         work = f"undelete {count:,} keys" + (f" after {others:,} other deletions" if others else "")
