@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 
 
 def add_commands(commands: Any) -> None:
-    """Add both commands to the parser."""
     from etcdtui.cli import arguments
 
     command = arguments.add_command(commands, "undelete", "bring back keys that were deleted")

@@ -180,14 +180,12 @@ class Session:
 
     @property
     def logs(self) -> HasLogs | None:
-        """Return the provider if it can read logs."""
         from etcdtui.providers.base import HasLogs
 
         return self.provider if isinstance(self.provider, HasLogs) else None
 
     @property
     def audit(self) -> AuditLog:
-        """Return the audit log."""
         if self._audit is None:
             from etcdtui import paths
             from etcdtui.ops.engine.audit import AuditLog
@@ -291,7 +289,6 @@ class Session:
         return self._facts_watcher
 
     def know_backups(self, state: BackupState) -> None:
-        """Include this backup state in the following cluster states."""
         self._poller.backups = state
 
     def charts(self, row: EndpointRow, until: float, seconds: float, count: int) -> Mapping[str, Values]:
@@ -309,11 +306,9 @@ class Session:
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}
 
     def refresh_now(self) -> None:
-        """Refresh now; does not block."""
         self._poller.refresh_now()
 
     def connect_now(self) -> None:
-        """Reconnect to unreachable hosts now, and repeat declined prompts. Does not block."""
         from etcdtui.providers.base import Reconnectable
 
         if isinstance(self.provider, Reconnectable):
@@ -321,7 +316,6 @@ class Session:
 
     @property
     def refresh(self) -> float:
-        """Return the refresh interval in seconds."""
         return self._poller.refresh
 
     @refresh.setter
@@ -340,7 +334,6 @@ class Session:
         self._poller.changed()
 
     def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
-        """Call `callback` in another thread with each new state. Return a function that unsubscribes."""
         return self._join(self._watchers, callback)
 
     def subscribe_events(self, callback: Callable[[Event], None]) -> Callable[[], None]:
@@ -443,7 +436,6 @@ class Session:
         return bool(self._latest.answers) or self._waited_long()
 
     def can_judge(self, snapshot: ClusterState) -> bool:
-        """Return whether missing data can be blamed on the cluster. False while still connecting."""
         if _is_planned_outage(snapshot):
             return False
         if snapshot.is_pending:
@@ -464,11 +456,9 @@ class Session:
     # -- endpoints -------------------------------------------------------------------------
 
     def reader(self, url: str) -> EtcdReader:
-        """Return read access to an endpoint."""
         return self._poller.api(url)
 
     def scan(self, start: bytes, end: bytes, revision: int) -> Iterator[KeyValue]:
-        """Yield the keys of a range; see `Context.scan`."""
         from etcdtui.runtime.keys.browser import KeyReader
 
         reader = KeyReader(self)
@@ -580,23 +570,19 @@ class Session:
         return self._changes
 
     def actions(self) -> tuple[Action, ...]:
-        """See `ActionService.actions`."""
         return self.changes.actions()
 
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
-        """See `ActionService.prepare`."""
         return self.changes.prepare(action_id, row, options)
 
     def prompts(
         self, action_id: str, row: EndpointRow | None = None, typed: Mapping[str, str] | None = None
     ) -> tuple[Prompt, ...]:
-        """See `ActionService.prompts`."""
         return self.changes.prompts(action_id, row, typed)
 
     def verdicts(self, plan: Plan) -> tuple[Verdict, ...]:
-        """See `ActionService.verdicts`."""
         return self.changes.verdicts(plan)
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
@@ -604,15 +590,12 @@ class Session:
         return () if self.read_only else self.changes.interrupted()
 
     def resume(self, plan: InterruptedPlan) -> Plan:
-        """See `ActionService.resume`."""
         return self.changes.resume(plan)
 
     def undo(self, plan: InterruptedPlan) -> Plan:
-        """See `ActionService.undo`."""
         return self.changes.undo(plan)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
-        """See `ActionService.dismiss`."""
         self.changes.dismiss(plan)
 
     def execute(
@@ -623,7 +606,6 @@ class Session:
         progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        """See `ActionService.execute`."""
         return self.changes.execute(plan, override=override, progress=progress, cancel=cancel)
 
 

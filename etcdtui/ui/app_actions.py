@@ -15,11 +15,10 @@ from textual.events import Key
 from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize
 from etcdtui.paths import replace_file, state_dir
-from etcdtui.ui.console import Console
+from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import format_key
-from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches.terminal import Terminal
@@ -174,7 +173,6 @@ class AppActions(Console):
         return act
 
     def action_health(self) -> None:
-        """Open the health check and run it."""
         from etcdtui.ui.screens.reports import HealthScreen, preliminary_report
 
         is_live = self.past.at is None
@@ -208,14 +206,12 @@ class AppActions(Console):
         }
 
     def action_details(self) -> None:
-        """Open the details of the selected member."""
         from etcdtui.ui.screens.reports import DetailsScreen
 
         if (row := self.main.selected) is not None:
             self.push_screen(DetailsScreen(self.main.snapshot, row))
 
     def action_log(self) -> None:
-        """Open the log of the selected node."""
         row, source = self.main.selected, self.session.logs
         if source is None:
             self.say("Logs are not available for these members", "warning")
@@ -228,7 +224,6 @@ class AppActions(Console):
             self.push_screen(LogScreen(row.node.name, LogFeed(source, row.node.name), row.key))
 
     def action_help(self) -> None:
-        """Open the help."""
         from etcdtui.ui.screens.help import HelpScreen, help_lines
 
         own, read_only = self.settings.commands, self.session.read_only
@@ -283,7 +278,6 @@ class AppActions(Console):
             self.push_screen(ChartsScreen(self.session, self.main.snapshot.rows, row, self.past.at))
 
     def action_keys(self) -> None:
-        """Open the key browser."""
         from etcdtui.ui.screens.keys import KeysScreen
 
         self.push_screen(KeysScreen(self.session))
@@ -362,7 +356,6 @@ class AppActions(Console):
         raise NotImplementedError
 
     def action_audit(self) -> None:
-        """Open the audit log."""
         from etcdtui.ui.screens.audit import AuditScreen
 
         def start() -> None:
@@ -377,7 +370,6 @@ class AppActions(Console):
         self.flow.show_interrupted()
 
     def action_pause(self) -> None:
-        """Pause or resume refreshing."""
         self.session.paused = not self.session.paused
         self.say("Paused: values are not updating" if self.session.paused else "Resumed")
 
@@ -403,7 +395,6 @@ class AppActions(Console):
         self.session.refresh_now()
 
     def action_next_theme(self) -> None:
-        """Switch to the next theme."""
         if self.theme_names:
             after = [name for name in self.theme_names if name > self.theme]
             self.theme = after[0] if after else self.theme_names[0]
@@ -455,7 +446,6 @@ class AppActions(Console):
             self.action_details()
 
     def action_save_screen(self) -> None:
-        """Save a screenshot."""
         try:
             file = save(self, self.session.profile)
         except OSError as error:
@@ -471,7 +461,6 @@ def _title(action_id: str) -> str:
 
 
 def screen_text(app: App[Any]) -> str:
-    """Return the screen as plain text, including open panels."""
     strips = app.screen._compositor.render_strips(app.size)
     return "\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips)
 

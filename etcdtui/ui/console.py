@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from textual.events import Event as InputEvent
 from textual.events import Key
+from textual.screen import Screen
 
 from etcdtui.model.text import sanitize
 from etcdtui.ui.input import InputApp
@@ -79,3 +80,20 @@ class Console(InputApp[int]):
     def leave(self) -> None:
         """Quit, asking first if quitting would stop any clusters."""
         raise NotImplementedError
+
+
+class AboutMember(Screen[Any]):
+    """A panel for one member.
+
+    Keys that the panel does not bind run the main screen's action on that member.
+    """
+
+    row_key: str
+
+    def on_key(self, event: Key) -> None:
+        """Close the panel and run the key's main screen action."""
+        act = cast(Console, self.app).on_row(event.key, self.row_key)
+        if act is not None and event.key not in self.active_bindings:
+            event.stop().prevent_default()
+            self.dismiss(None)
+            self.app.call_later(act)

@@ -148,7 +148,6 @@ class ActionFlow:
             self._app.main.show_keys()
 
     def cancel(self) -> None:
-        """Cancel planning."""
         self._preparation = object()
         self.preparing, self._busy = "", False
         self._show_preparing()

@@ -9,8 +9,6 @@ from etcdtui.config.profiles import UNBOUND
 
 
 class Key(NamedTuple):
-    """A key binding of the console."""
-
     id: str
     """Stable name, used in the configuration's ``ui.keymap``."""
     keys: str

@@ -53,12 +53,10 @@ class KeyValues(Sequence[KeyValue]):
 
 
 def key_value(kv: Any) -> KeyValue:
-    """Convert a KeyValue message."""
     return KeyValue(kv.key, kv.value, kv.create_revision, kv.mod_revision, kv.version, kv.lease)
 
 
 def member(message: Any) -> Member:
-    """Convert a Member message."""
     return Member(
         message.ID, message.name, tuple(message.peerURLs), tuple(message.clientURLs), message.isLearner
     )

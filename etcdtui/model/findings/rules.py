@@ -20,13 +20,11 @@ class Rule:
     limit: str
     """The condition under which it reports a problem."""
     cause: str
-    """The usual cause, in a sentence."""
     page: str
     """The path of the relevant page in etcd's documentation."""
 
     @property
     def link(self) -> str:
-        """Return the URL of the page."""
         return _DOCS + self.page
 
 

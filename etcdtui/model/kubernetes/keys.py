@@ -59,7 +59,6 @@ class KubernetesKey(NamedTuple):
 
     @property
     def namespace_key(self) -> bytes:
-        """Return the key of the object's namespace."""
         return self.key_of(NAMESPACES, self.namespace)
 
     @property

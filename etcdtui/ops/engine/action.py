@@ -39,10 +39,8 @@ class Request:
     options: Mapping[str, Any] = field(default_factory=dict)
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)
-    """The profile's snapshot settings."""
     reader: Callable[[str], EtcdReader] | None = None
-    """Returns a client for an endpoint, used for review details that are expensive to read. None skips them.
-    """
+    """Returns an endpoint's client, for review details that are expensive to read. None skips them."""
     scan: Scan | None = None
     """Reads key ranges without overloading etcd. Set whenever `reader` is."""
 

@@ -46,9 +46,7 @@ _BUSY_DIVISOR = 64
 _WRITE_ACTIVITY_WINDOW = 2.0
 """Other clients are assumed to be writing for this many seconds after the revision changes."""
 _PAUSE_FACTOR, _LEADER_PAUSE_FACTOR = 1.0, 10.0
-"""Pause after a request, as a multiple of its duration. It is longer for the leader, which handles all
-writes.
-"""
+"""Pause after a request, as a multiple of its duration. It is longer on the leader, which handles writes."""
 _MAX_PAUSE = 5.0
 """Maximum pause in seconds after a slow request."""
 _SAMPLE = 16
@@ -60,7 +58,6 @@ _MAX_RESPONSE_BYTES = 1 << 20
 _MAX_DECODED = 2000
 """While counting writes, decode at most this many values to identify their writer."""
 MAX_REPORTED_PREFIXES = 40
-"""Maximum number of prefixes in a report."""
 _PROGRESS_INTERVAL = 0.5
 """Interval in seconds between progress updates."""
 _NAMESPACES = (b"/registry/namespaces/default", b"/kubernetes.io/namespaces/default")

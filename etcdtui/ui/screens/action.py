@@ -92,7 +92,6 @@ class Form(Panel[dict[str, str]]):
         yield Static("", id="form-help")
 
     def on_mount(self) -> None:
-        """Focus the first field."""
         for field in self.query(Input):
             field.cursor_blink = False
         self.query(Input).first().focus()
@@ -108,7 +107,6 @@ class Form(Panel[dict[str, str]]):
         self.query_one("#form-help", Static).update(Content("  " + " · ".join(hints)))
 
     def on_input_submitted(self) -> None:
-        """Submit the values."""
         fields = enumerate(self._prompts)
         self.dismiss({prompt.name: self.query_one(f"#field-{i}", Input).value for i, prompt in fields})
 
@@ -186,7 +184,6 @@ class Review(Panel[Approval]):
             yield Button("Run (y)", id="run", compact=True)
 
     def on_mount(self) -> None:
-        """Show the plan; Cancel has the focus."""
         self.query_one("#override", Input).cursor_blink = False
         self.query_one("#cancel").focus()
         self.show_verdicts(self._verdicts, force=True)
@@ -309,7 +306,6 @@ class ProgressPanel(Panel[bool]):
         self.result: Result | None = None
 
     def on_mount(self) -> None:
-        """Show the steps."""
         self._draw()
 
     def advance(self, at: int, note: str = "", end: End = FIRST) -> None:
@@ -441,7 +437,6 @@ class InterruptedScreen(Panel[Decision]):
         self._found = {str(number): plan for number, plan in enumerate(reversed(plans))}
 
     def on_mount(self) -> None:
-        """Show the plans."""
         if len(self._found) > 1:
             self.hint(f"jk: select · /: filter · {_KEYS}")
         self.offer([_entry(key, plan) for key, plan in self._found.items()])

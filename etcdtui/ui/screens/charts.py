@@ -14,7 +14,7 @@ from textual.binding import Binding
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, sparkline, steady
-from etcdtui.ui.screens.about_member import AboutMember
+from etcdtui.ui.console import AboutMember
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span, cut, spread, width_of
 from etcdtui.ui.threads import run

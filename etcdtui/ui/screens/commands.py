@@ -201,12 +201,10 @@ class CommandScreen(Panel[Command]):
         self.row = ""
 
     def extra(self) -> ComposeResult:
-        """Return the input field."""
         placeholder = "name of an action, a view, a theme or a cluster"
         yield FilterField(self._typed, self.action_take, placeholder=placeholder)
 
     def on_mount(self) -> None:
-        """Show all commands."""
         self.query_one(FilterField).focus()
         self._typed("")
 

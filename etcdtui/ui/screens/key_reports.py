@@ -49,7 +49,6 @@ class ReportScreen(Sheet[None]):
         self.about(())
 
     def on_unmount(self) -> None:
-        """Stop reading."""
         if self._feed is not None:
             self._feed.stop()
 

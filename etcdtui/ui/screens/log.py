@@ -24,8 +24,8 @@ from textual.widgets import Input, Static
 from etcdtui.errors import UsageError
 from etcdtui.model.log_line import read_line, stamp_of
 from etcdtui.model.text import has_words, sanitize
+from etcdtui.ui.console import AboutMember
 from etcdtui.ui.logfeed import MAX_LOG_LINES, LogFeed
-from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.widgets import strip_of
 

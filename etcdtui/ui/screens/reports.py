@@ -20,9 +20,9 @@ from etcdtui.model.quorum import loss_sentence
 from etcdtui.model.space import space_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import STATUS_COLUMNS
+from etcdtui.ui.console import AboutMember
 from etcdtui.ui.finding_lines import finding_lines
 from etcdtui.ui.listing import Entry
-from etcdtui.ui.screens.about_member import AboutMember
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
@@ -65,7 +65,6 @@ class ValuesScreen(Panel[None]):
         self._values: dict[str, tuple[str, str]] = {}
 
     def on_mount(self) -> None:
-        """Show the values."""
         self.show_pairs(self._first)
 
     def show_pairs(self, pairs: Sequence[tuple[str, str]]) -> None:
@@ -81,7 +80,6 @@ class ValuesScreen(Panel[None]):
         self.offer(entries)
 
     def action_copy(self) -> None:
-        """Copy the selected value."""
         if self.selected:
             title, value = self._values[self.selected]
             self.copy(value, title)
@@ -99,7 +97,6 @@ class DetailsScreen(ValuesScreen, AboutMember):
         self.row_key = row.key
 
     def update_snapshot(self, snapshot: ClusterState) -> None:
-        """Show the values of a new snapshot."""
         row = snapshot.row_by_key(self.row_key)
         if row is None:
             self.hint("Member removed; showing last known values · y: copy this value · Esc: close")
@@ -242,7 +239,6 @@ class HealthScreen(Panel[Finding]):
         self._show(self._report)
 
     def action_compare(self) -> None:
-        """Start comparing the members' data."""
         self.hint("Comparing the members' data · Esc: close")
         self._start_comparison()
 
@@ -264,7 +260,6 @@ class HealthScreen(Panel[Finding]):
             self._spinner = None
 
     def show_report(self, report: HealthReport) -> None:
-        """Show the final report."""
         self._stop_spinner()
         self._last_run = f"  last run {time.strftime('%H:%M:%S', time.localtime(report.wall_time))}"
         self._show(report)
@@ -277,7 +272,6 @@ class HealthScreen(Panel[Finding]):
         self.show(report_lines(report, self._remedies, details=self._details))
 
     def show_error(self, reason: str) -> None:
-        """Show the error of a failed health check or data comparison."""
         self._stop_spinner()
         self.hint(self.KEYS)
         self._show_state(Span(sanitize(reason), "bad"))
