@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.health import Remedy
-from etcdtui.ops import addresses, auth, bootstrap, keys, nodes, settings, start_all, undelete
+from etcdtui.ops import addresses, auth, bootstrap, keys, nodes, settings, start_all
 from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
@@ -14,6 +14,7 @@ from etcdtui.ops.purge import actions as purge_actions
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
+from etcdtui.ops.undelete import plan as undelete
 from etcdtui.providers.base import Provider
 
 __all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "undelete"]

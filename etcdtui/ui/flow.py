@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.engine.plan import Result
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:

@@ -1,5 +1,1 @@
 """Restores deleted keys: compares an earlier state with the cluster, and writes the selected keys back."""
-
-from etcdtui.ops.undelete import plan
-
-__all__ = ["plan"]
