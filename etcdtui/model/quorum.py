@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from etcdtui.model.advertised import advertises_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Route, State
@@ -178,6 +179,7 @@ def transferee(snapshot: ClusterState, prefer: Collection[int | None] = ()) -> E
     return min(candidates, key=rank, default=None)
 
 
+@lru_cache(4)
 def quorum_status(snapshot: ClusterState) -> QuorumStatus:
     """Return the quorum status of a cluster."""
     voters = snapshot.voters

@@ -8,6 +8,10 @@ import unicodedata
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
 
 
+def _harmless(ch: str) -> str:
+    return " " if ch in "\n\r\t" else "�" if unicodedata.category(ch).startswith("C") else ch
+
+
 def sanitize(text: str, limit: int = 0) -> str:
     """Return untrusted text without anything that a terminal would interpret.
 
@@ -17,10 +21,7 @@ def sanitize(text: str, limit: int = 0) -> str:
     Args:
         limit: the maximum length in characters, including the ellipsis; 0 for no limit.
     """
-    out = "".join(
-        " " if ch in "\n\r\t" else "�" if unicodedata.category(ch) in ("Cc", "Cf", "Cs", "Co", "Cn") else ch
-        for ch in text
-    )
+    out = text if text.isprintable() else "".join(map(_harmless, text))
     return out if not limit or len(out) <= limit else out[: max(0, limit - 1)] + "…"
 
 

@@ -105,6 +105,9 @@ class Poller:
         timeout: float = 1.5,
     ) -> None:
         self.provider = provider
+        # isinstance with a Protocol is too slow for every poll.
+        self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
+        self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
         self.refresh = refresh
         self.timeout = timeout
         self.paused = False
@@ -597,8 +600,8 @@ class Poller:
             refresh=self.refresh,
             paused=self.paused,
             history=self._revisions,
-            provider_note=self.provider.note() if isinstance(self.provider, HasFindings) else "",
-            place=self.provider.place() if isinstance(self.provider, HasClusterIdentity) else "",
+            provider_note=self._note(),
+            place=self._place(),
             measures=self.metrics.measures() if self.metrics is not None else {},
             facts=self.facts,
             backups=self.backups,

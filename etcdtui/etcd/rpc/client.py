@@ -67,6 +67,7 @@ class Client(etcd3.Etcd3Client):  # type: ignore[misc]
 
     def __init__(self, target: Target) -> None:
         self._tls = target.tls
+        self._methods: dict[str, Any] = {}
         options: list[tuple[str, Any]] = list(_OPTIONS)
         # Through a tunnel, the certificate contains the endpoint's host name, not the path of the socket.
         if target.tls and (target.tls.server_name or is_unix(target)) and (name := server_name(target)):
@@ -75,6 +76,16 @@ class Client(etcd3.Etcd3Client):  # type: ignore[misc]
         host, _, port = target.address.partition(":") if is_unix(target) else target.address.rpartition(":")
         # Any ca_cert other than None makes etcd3 call `_get_secure_creds`.
         super().__init__(host=host, port=port, ca_cert="" if target.tls else None, grpc_options=options)
+
+    def method(self, name: str, path: str) -> Any:
+        """Return a unary method; see `GrpcConnection.call`. Raises ValueError if the channel is closed."""
+        if path not in self._methods:
+            self._methods[path] = self.channel.unary_unary(
+                f"/etcdserverpb.{path}",
+                request_serializer=getattr(etcdrpc, f"{name}Request").SerializeToString,
+                response_deserializer=getattr(etcdrpc, f"{name}Response").FromString,
+            )
+        return self._methods[path]
 
     def _get_secure_creds(self, ca_cert: Any, cert_key: Any = None, cert_cert: Any = None) -> Any:  # noqa: ARG002
         """Build the credentials from memory, instead of from files as etcd3 does."""
@@ -213,15 +224,9 @@ class GrpcConnection:
     def _send(
         self, name: str, path: str, fields: dict[str, Any], timeout: float, deadline: float, token: Metadata
     ) -> Any:
-        request_type = getattr(etcdrpc, f"{name}Request")
-        request, client = request_type(**fields), self._usable_client()
+        request, client = getattr(etcdrpc, f"{name}Request")(**fields), self._usable_client()
         try:
-            method = client.channel.unary_unary(
-                f"/etcdserverpb.{path}",
-                request_serializer=request_type.SerializeToString,
-                response_deserializer=getattr(etcdrpc, f"{name}Response").FromString,
-            )
-            response = method(request, timeout=_remaining(deadline), metadata=token)
+            response = client.method(name, path)(request, timeout=_remaining(deadline), metadata=token)
         except grpc.RpcError as exc:
             if not self._retry_through_relay(client, exc):
                 raise self.error(exc, timeout) from None
