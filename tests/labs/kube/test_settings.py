@@ -1,9 +1,10 @@
-"""Changes the settings of StatefulSets that use flags, variables or files, with a writer running."""
+"""Changes the settings of StatefulSets in each kind of source, with a writer running."""
 
 import pytest
 import yaml
 
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.runtime.member_config import settings_report
 from tests.labs.kube.support import console_on
 from tests.support.consoles import done
 from tests.support.kube import image
@@ -16,22 +17,38 @@ pytestmark = [
     pytest.mark.timeout(480),
     pytest.mark.usefixtures("in_the_lab"),
 ]
+PODS = ["etcd-0", "etcd-1", "etcd-2"]
 
 
 def deploy(place, source, version):
-    settings = yaml.safe_load(place.etcd_file("$(POD_NAME)", ["etcd-0", "etcd-1", "etcd-2"]))
-    env = [{"name": "POD_NAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}]
-    changes = {"image": image(release(version))}
+    """Start three members whose settings are in one kind of source."""
+    settings = yaml.safe_load(place.etcd_file("$(POD_NAME)", PODS))
+    objects = {item["kind"]: item for item in place.manifests("config-files")}
+    container = objects["StatefulSet"]["spec"]["template"]["spec"]["containers"][0]
+    container["image"] = image(release(version))
+    flags = [f"--{name}={value}" for name, value in settings.items()]
+    variables = {f"ETCD_{name.upper().replace('-', '_')}": str(value) for name, value in settings.items()}
+    data = {f"{pod}.yaml": place.etcd_file(pod, PODS) for pod in PODS} if source == "files" else {}
     if source == "flags":
-        changes |= {"command": ["etcd"], "args": [f"--{name}={value}" for name, value in settings.items()]}
-    elif source == "variables":
-        env += [{"name": f"ETCD_{k.upper().replace('-', '_')}", "value": str(v)} for k, v in settings.items()]
-        changes |= {"command": ["etcd"], "args": [], "env": env}
-    place.config_files(3, **changes)
+        container |= {"command": ["etcd"], "args": flags}
+    elif source == "script":
+        container["command"] = ["sh", "/etc/etcd/run.sh"]
+        data["run.sh"] = " \\\n  ".join(["exec etcd", *flags]).replace("$(POD_NAME)", "${POD_NAME}") + "\n"
+    elif source in ("variables", "envFrom"):
+        if source == "envFrom":
+            container["envFrom"] = [{"configMapRef": {"name": "etcd-config"}}]
+            data = {name: value for name, value in variables.items() if "$(" not in value}
+        container["command"] = ["etcd"]
+        container["env"] += [{"name": name, "value": variables[name]} for name in variables.keys() - data]
+    objects["ConfigMap"]["data"] = data
+    place.apply(list(objects.values()))
     place.wait_ready(3)
 
 
-@pytest.mark.parametrize(("source", "version"), [("flags", "3.5"), ("variables", "3.7"), ("files", "3.6")])
+@pytest.mark.parametrize(
+    ("source", "version"),
+    [("flags", "3.5"), ("variables", "3.7"), ("files", "3.6"), ("envFrom", "3.6"), ("script", "3.5")],
+)
 def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
     deploy(place, source, version)
     with console_on(place, tmp_path) as console:
@@ -49,9 +66,14 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
                 )
                 assert result.outcome is Outcome.FAILED and "rolled back" in result.message, result.message
                 assert place.get("statefulset", "etcd")["spec"]["template"] == before
+            elif source in ("envFrom", "script"):
+                rows = settings_report(session, session.snapshot()).rows()
+                assert ("election-timeout", "1500", "", "all") in [row[:4] for row in rows]
+                done(session.execute(console.prepare("settings-unset", names="heartbeat-interval")))
+                assert "heartbeat" not in str(place.get("configmap", "etcd-config")["data"]).lower()
             tally = writer.verify(console.endpoints())
         print(tally)
         assert tally.acknowledged and not tally.lost
-    for pod in ("etcd-0", "etcd-1", "etcd-2"):
+    for pod in PODS:
         log = place.run("logs", pod)
         assert "3221225472" in log and '"election-timeout":"1.5s"' in log

@@ -112,6 +112,11 @@ def test_etcd_parses_every_setting_that_is_accepted_for_its_version(minor, tmp_p
             ["sh", "-c", 'etcd --max-wals="2" -x'],
             ["sh", "-c", "etcd  -x"],
         ),
+        (
+            ["sh", "-c", "# --max-wals=9\netcd --max-wals=1"],
+            ["sh", "-c", "# --max-wals=9\netcd --max-wals=2"],
+            ["sh", "-c", "# --max-wals=9\netcd "],
+        ),
     ],
 )
 def test_flag_of_a_container_is_changed_where_it_is(before, changed, removed):

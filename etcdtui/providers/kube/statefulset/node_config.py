@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import contextlib
+import re
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import NodeError
+from etcdtui.model.setting_values import TYPES
 from etcdtui.model.settings import of_argv, resolve
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
+from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.statefulset.joining import setting_pattern
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
@@ -18,7 +24,8 @@ from etcdtui.providers.kube.statefulset.resources import (
     environment,
     resolve_container,
 )
-from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
+from etcdtui.providers.kube.statefulset.scripts import script_maps
+from etcdtui.providers.node_config import CERTIFICATE_SETTINGS, KEY_SETTINGS, NodeConfig, TlsFile, tls_paths
 
 _UNREAD = TlsFile(
     unchecked="the TLS files of a pod are not read, because they are stored with its private keys"
@@ -51,6 +58,8 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
         entry["name"].startswith("ETCD_") and entry.get("value") is None for entry in container["env"]
     )
     given = (*inherited, *of_environment(variables, where), *flags)
+    if not is_exact:
+        given += tuple(_in_scripts(provider, owner))
     settings = resolve(given, is_complete=is_exact and not has_hidden_variables)
     if name := state.etcd.config_map:
         key, where = state.etcd.config_file.replace(POD, node), f"ConfigMap {name}"
@@ -62,3 +71,22 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
     elif any(setting.name == "config-file" for setting in given):
         raise NodeError(f"{node}: its configuration file is not in a ConfigMap")
     return NodeConfig(settings, dict.fromkeys(tls_paths(settings), _UNREAD))
+
+
+def without_comments(script: str) -> str:
+    """Return a script without its comment lines."""
+    return re.sub(r"(?m)^[ \t]*#.*", "", script)
+
+
+def _in_scripts(provider: KubeProviderBase, owner: Any) -> Iterator[Setting]:
+    """Yield the settings in the ConfigMaps that hold the scripts of the pods."""
+    reader = provider.reader()
+    for config_map in script_maps(owner):
+        # The settings are marked as incomplete anyway.
+        with contextlib.suppress(ApiError):
+            data = (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
+            for script in map(without_comments, data.values()):
+                for name in (*TYPES, *CERTIFICATE_SETTINGS, *KEY_SETTINGS):
+                    if match := setting_pattern(name).search(script):
+                        is_flag = match["head"].startswith("-")
+                        yield Setting(name, match["value"], f"ConfigMap {config_map}", is_flag)

@@ -14,13 +14,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.model.setting_values import TYPES, file_values
+from etcdtui.model.setting_values import file_values
 from etcdtui.model.settings import changed_flags, of_argv
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission
 from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
-from etcdtui.providers.kube.statefulset.node_config import read_config
+from etcdtui.providers.kube.statefulset.node_config import read_config, without_comments
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
@@ -127,14 +127,7 @@ class Reconfiguration:
         if node not in self._client.refresh().pods:
             return None
         settings = read_config(self._client, node, is_static=True).settings
-        values = {name: setting.value for name, setting in settings.values.items()}
-        reader = self._client.reader()
-        for name in () if settings.is_complete else config_maps_of(reader.api.get(reader.set_path)):
-            for text in _contents("configmap", reader.api.find(self._url("configmap", name)) or {}).values():
-                # A script in a ConfigMap may start etcd.
-                matches = {flag: setting_pattern(flag).search(text) for flag in TYPES if flag not in values}
-                values |= {flag: match["value"] for flag, match in matches.items() if match}
-        return values
+        return {name: setting.value for name, setting in settings.values.items()}
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
         del node
@@ -168,9 +161,13 @@ class Reconfiguration:
         else:
             path = next(iter(old))
             fields = json.loads(old[path] or "")
+            # Other mounted ConfigMaps may configure a sidecar, with settings of the same names.
+            own = {
+                key: text for key, text in old.items() if key.split("/")[1] in (*sources, *etcd.script_maps)
+            }
             for name, value in changes.items():
-                _change(fields, new, name, value, is_direct=command_name_of(container) == "etcd")
-            new[path] = json.dumps(fields)
+                _change(fields, own, name, value, is_direct=command_name_of(container) == "etcd")
+            new |= {**own, path: json.dumps(fields)}
         return {path: (old[path], text) for path, text in new.items() if text != old[path]}
 
 
@@ -183,10 +180,14 @@ def _change(
         len(words) > 1 if is_direct else not fields["command"] and bool(words) and words[0][:1] == "-"
     )
     is_set = False
+
+    def is_in(script: str | None) -> bool:
+        return bool(setting_pattern(name).search(without_comments(script or "")))
+
     for key in ("command", "args"):
         if uses_flags and any(flag.name == name for flag in of_argv(["", *fields[key]], "")):
             fields[key], is_set = changed_flags(["", *fields[key]], {name: value})[1:], True
-        elif any(map(setting_pattern(name).search, fields[key])):
+        elif any(map(is_in, fields[key])):
             fields[key], is_set = [_in_script(word, name, value) for word in fields[key]], True
     if any(entry["name"] == variable(name) for entry in fields["env"]):
         changed = [{"name": variable(name), "value": value}] if value is not None else []
@@ -195,7 +196,7 @@ def _change(
     for path, text in files.items():
         if path.endswith(f"/{variable(name)}"):
             files[path], is_set = value, True
-        elif not is_direct and path.startswith("configmap/") and text and setting_pattern(name).search(text):
+        elif not is_direct and path.startswith("configmap/") and text and is_in(text):
             files[path], is_set = _in_script(text, name, value), True
     if not is_set and value is not None:
         if uses_flags:
@@ -205,11 +206,16 @@ def _change(
 
 
 def _in_script(text: str, name: str, value: str | None) -> str:
-    """Change or remove every occurrence of a setting in a script."""
-    pattern = re.compile(rf"""{setting_pattern(name).pattern}["']?""", re.MULTILINE)
-    if value is None:
-        return pattern.sub(lambda match: match["head"] if match["head"].startswith("ETCD_") else "", text)
-    return setting_pattern(name).sub(lambda match: match[0].removesuffix(match["value"]) + value, text)
+    """Change or remove every occurrence of a setting in a script, except in comment lines."""
+
+    def changed(match: re.Match[str]) -> str:
+        if match["head"] is None:
+            return match[0]
+        if value is None:
+            return match["head"] if match["head"].startswith("ETCD_") else ""
+        return text[match.start() : match.start("value")] + value + text[match.end("value") : match.end()]
+
+    return re.sub(rf"""(?m)^[ \t]*#.*|(?:{setting_pattern(name).pattern})["']?""", changed, text)
 
 
 def _shown(path: str, text: str | None) -> str:
