@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
+from etcdtui.model.bootstrap import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.quorum import quorum_of, quorum_status
@@ -101,6 +102,8 @@ def _move(
     """Determine the hosts in a node's URLs that the address replaces. Raises NodeError."""
     present = provider.node_addresses(node)
     resolved = (address,) if _ip_address(address) else provider.resolve_on(node, address)
+    if not resolved:
+        raise NodeError(f"{node}: the host cannot resolve {address}", "publish the name first")
     ip = next(
         (ip for ip in resolved if ip in present or (_ip_address(address) and ip.startswith("127."))), ""
     )
@@ -184,13 +187,8 @@ def plan_change_address(request: Request) -> Plan:
             for name, own in current.items()
         }
         plan = _without_quorum(request, moves, list(node_changes.values()), urls)
-    members = getattr(settings_actions.bootstrap_of(provider), "members", ())
-    profile_steps, profile_notes = settings_actions.profile_step(provider, {
-        f"members.{index}.address": move.address
-        for index, member in enumerate(members)
-        for move in moves.values()
-        if member.dialed.strip("[]").lower() in move.advertised
-    })  # fmt: skip
+    in_profile = _profile_changes(provider, moves, current[next(iter(moves))].get("initial-cluster-token"))
+    profile_steps, profile_notes = settings_actions.profile_step(provider, in_profile)
     first = [
         replace(step, guards=(*plan.steps[0].guards, *step.guards)) for step in certificates[:1] if plan.steps
     ]
@@ -204,6 +202,21 @@ def plan_change_address(request: Request) -> Plan:
     title = f"move {sanitize(', '.join(f'{name} to {address}' for name, address in addresses.items()))}"
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
     return replace(plan, action=CHANGE_ADDRESS.id, title=title, steps=steps, consequences=consequences)
+
+
+def _profile_changes(provider: Provider, moves: Mapping[str, _Move], token: str) -> dict[str, str]:
+    """Return the new values for the `bootstrap` section of the profile, if it has one."""
+    boot = settings_actions.bootstrap_of(provider)
+    if not isinstance(boot, HostsBootstrap):
+        return {}
+    changes = {
+        f"members.{index}.address": move.address
+        for index, member in enumerate(boot.members)
+        for move in moves.values()
+        if member.dialed.strip("[]").lower() in move.advertised
+    }
+    # A bootstrap recognizes its cluster by the token, whose default depends on the addresses.
+    return {"token": token, **changes} if changes and token and not boot.token else changes
 
 
 def _with_quorum(
@@ -238,6 +251,7 @@ def _with_quorum(
     for step in change_steps(request, restarted, Restart.ROLLING):
         steps += [step, *([updates[step.args["node"]]] if step.args.get("node") in updates else [])]
     steps += change_steps(request, [c for c in changes.values() if c not in restarted], Restart.NONE)
+    steps.append(wait_step("check the quorum", Check("quorum"), HEALTHY_TIMEOUT))
     consequences = (
         f"restarted one at a time: {sanitize(', '.join(change.node for change in restarted))}; "
         "the members keep their IDs and data",

@@ -283,7 +283,10 @@ def profile_step(
     """
     if not isinstance(provider, _HasProfile) or bootstrap_of(provider) is None or not changes:
         return (), ()
-    file, text = provider.profile.config_file, ", ".join(f"{key}: {value}" for key, value in changes.items())
+    file, text = (
+        provider.profile.config_file,
+        ", ".join(f"{key}: {'(removed)' if value is None else value}" for key, value in changes.items()),
+    )
     try:
         if file is None:
             raise UsageError("it is not in a file")

@@ -3,11 +3,15 @@
 import contextlib
 import copy
 import json
+import subprocess
+import sys
 from dataclasses import replace
 
 import pytest
+import yaml
 
 from tests.cli.command import Cli
+from tests.labs.hosts.bare import bare, tarball
 from tests.labs.hosts.machines import Nic
 from tests.labs.hosts.test_certs import cluster_of
 from tests.labs.hosts.tls_cluster import Application
@@ -152,3 +156,103 @@ def test_finding_names_the_new_addresses_and_its_remedy_keeps_all_keys(
         run("health", "p")
         shown = run("settings", "p", "-o", "json")
         assert not [index for index in moved if f"10.214.0.{11 + index}" in shown]
+
+
+def killed_after(cli, steps, *args):
+    """Run a command, kill it when it begins the step after `steps`, and return its exit code."""
+
+    def begun():
+        return cli.audit.read_text().count('"begin"') if cli.audit.exists() else 0
+
+    before, argv = begun(), [sys.executable, "-m", "etcdtui", *args]
+    with subprocess.Popen(argv, env=cli.environ(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as child:
+        wait_until(lambda: begun() > before + steps or child.poll() is not None, "the next step", 120)
+        child.kill()
+        output = child.communicate()[0].decode()
+    print(f"$ etcdtui {' '.join(args)}\n{output[-700:]}")
+    return child.returncode
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_recovery_on_new_addresses_is_resumed_after_every_second_step(hosts, tmp_path):
+    cli = Cli(tmp_path)
+    with (
+        second_network(hosts) as (lab, move),
+        cluster_of(lab, tmp_path, ("kubespray", "static", "file"), "3.6") as (cluster, _),
+        Application(cluster) as application,
+    ):
+        wait_until(lambda: len(application.acknowledged) > 5, "some writes")
+        move(0, 1, 2)
+        words = [f"n{index + 1}=10.214.1.{11 + index}" for index in range(3)]
+        code = killed_after(cli, 2, "change-address", *words, "p", "--yes")
+        while code < 0:
+            code = killed_after(cli, 2, "resume", "p", "--yes")
+        assert code == 0
+        command(tmp_path)("health", "p")
+
+
+@pytest.mark.long
+def test_members_move_to_dns_names_and_the_address_behind_a_name_changes(hosts, tmp_path):
+    run = command(tmp_path)
+
+    def publish(lab):
+        names = "".join(f"{machine.address} {machine.name}.kv.test\n" for machine in lab.nodes)
+        for machine in (lab.jump, *lab.nodes):
+            machine.run("sh", "-c", 'sed -i /kv.test/d /etc/hosts; printf %s "$0" >> /etc/hosts', names)
+
+    with (
+        second_network(hosts) as (lab, move),
+        cluster_of(lab, tmp_path, ("kubespray", "file", "unit"), "3.7") as (cluster, _),
+        Application(cluster) as application,
+    ):
+        publish(lab)
+        assert "cannot resolve n2.kv.tset" in run("change-address", "n2=n2.kv.tset", "p", "--yes", code=1)
+        run("change-address", "n2=n2.kv.test", "n3=n3.kv.test", "p", "--yes")
+        move(1)
+        publish(lab)
+        assert "etcdtui change-address n2=10.214.1.12" in run("diagnose", "p", code=1)
+        run("change-address", "n2=10.214.1.12", "p", "--yes")
+        assert "https://n2.kv.test:2380, https://n2.kv.test:2379" in application.etcdctl("member", "list")
+        run("health", "p")
+
+
+@pytest.mark.long
+def test_profile_of_a_bootstrapped_cluster_does_not_drift(hosts, tmp_path):
+    run, release = command(tmp_path), tarball(tmp_path)
+    with second_network(hosts) as (lab, move), bare(hosts):
+        boot = {
+            "members": [{"host": machine.name, "address": machine.address} for machine in lab.nodes],
+            "release": {"version": release.version, "tarball": release.where}, "tls": "generated",
+            "unit": "brought.service", "data_dir": "/var/lib/brought/{name}", "config_dir": "/etc/brought",
+            "install_dir": "/opt/brought", "run_as_user": "kv", "settings": {"snapshot-count": 5000},
+        }  # fmt: skip
+        profile = {"kind": "ssh", "hosts": ["n1", "n2", "n3"], "ssh_config": str(lab.ssh_config)}
+        file = Cli(tmp_path).config(yaml.safe_dump({"profiles": {"p": profile | {"bootstrap": boot}}}))
+        run("bootstrap", "p", "--yes")
+        run("settings", "set", "quota-backend-bytes=3GiB", "auto-compaction-retention=1h", "p", "--yes")
+        run("settings", "unset", "snapshot-count", "p", "--yes")
+        run("certs", "renew", "p", "--yes")
+        move(1)
+        run("change-address", "n2=10.214.1.12", "p", "--yes")
+        boot = yaml.safe_load(file.read_text())["profiles"]["p"]["bootstrap"]
+        assert boot["settings"]["quota-backend-bytes"] == 3 << 30 and "snapshot-count" not in boot["settings"]
+        assert boot["members"][1]["address"] == "10.214.1.12"
+
+        def files():
+            script = "cat /etc/brought/*.yaml /etc/brought/tls/*/*.pem; pidof etcd"
+            return [machine.run("sh", "-c", script) for machine in lab.nodes]
+
+        before = files()
+        run("bootstrap", "p", "--yes")
+        assert files() == before
+        for confirmation in ((), ("--clients-have-bundle",), ("--clients-have-certs",)):
+            run("certs", "rotate-ca", "p", "--yes", *confirmation)
+        before = files()
+        run("bootstrap", "p", "--yes")
+        assert files() == before
+        # The new member gets the new settings and a certificate of the new CA.
+        run("stop", "n3", "p", "--yes")
+        run("replace-member", "n3", "p", "--yes")
+        assert "no differences" in run("settings", "p")
+        run("certs", "p")

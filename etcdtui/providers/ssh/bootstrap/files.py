@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Callable, Mapping
+import time
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Any
@@ -243,10 +244,30 @@ class MemberInstall:
 
     def install_certificates(self, store: PkiStore) -> str:
         files = certificates(self.boot, self.member, store)
-        count = sum([self._write(file, self.record) for file in files])
+        is_renewed = self.is_finalized() and self._has_newer_certificates(files)
+        count = 0 if is_renewed else sum([self._write(file, self.record) for file in files])
         folder = etcd_config.tls_dir(self.boot, self.member)
         result = f"wrote {count} files into {folder}" if count else "up to date"
         return f"{self.host.name}: {result}"
+
+    def _has_newer_certificates(self, planned: Sequence[HostFile]) -> bool:
+        """Return whether the host's certificates must stay, because `certs` may have replaced them."""
+        from etcdtui.providers.certificates import describe, load, trust_anchor
+
+        texts = {file.path: file.text.encode() for file in planned}
+        if self.run(["ls", "--", *texts]).code:
+            return False
+        for path in (path for path in texts if not path.endswith(("-key.pem", "-ca.pem"))):
+            own, new = load(self.run(["cat", "--", path]).out), load(texts[path])
+            if not own or not new:
+                return False
+            if self.boot.tls is Tls.GENERATED:
+                is_trusted = trust_anchor(own, load(texts[path.removesuffix(".pem") + "-ca.pem"]))
+                if not is_trusted or describe(own[0]).needs_renewal(time.time()):
+                    return False
+            elif own[0].not_valid_after_utc <= new[0].not_valid_after_utc:
+                return False
+        return True
 
     def install_files(self) -> str:
         """Write the configuration file and the unit. A cluster state of `existing` is preserved."""
