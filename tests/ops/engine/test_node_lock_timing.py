@@ -90,8 +90,8 @@ FULL = NodeError("no permission")
 
 MOMENTS: dict[str, tuple[str, Script, str | None, Outcome, list[str], str]] = {
     "no other console": ("restart-node", lambda n: None, None, DONE, BOTH, "/etcdtui/lock is held until"),
-    "another console holds the node lock": ("restart-node", taken, None, REFUSED, [], "has locked"),
-    "the node lock cannot be taken over": ("restart-node", taken, "lab", REFUSED, [], "has locked"),
+    "another console holds the node lock": ("restart-node", taken, None, REFUSED, [], "ops@bastion has"),
+    "the node lock cannot be taken over": ("restart-node", taken, "lab", REFUSED, [], "ops@bastion has"),
     "the holder may have disconnected": (
         "restart-node", lambda n: taken(n, True), None, REFUSED, [], "ops@bastion has locked the cluster",
     ),
