@@ -28,11 +28,12 @@ from etcdtui.ops.purge.selection import RISKS, Selection, Tally
 SAVE, DELETE = "purge.save", "purge.delete"
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
 """By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
-_BUSY_BATCH_KEYS = 20
+_BUSY_BATCH_KEYS = 30
 """While other clients write. etcd applies one request at a time, so their writes wait for a whole batch."""
 _PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 3.0
 """The pause after a batch as a multiple of its duration, without and with other writers."""
-_MAX_PAUSE = 5.0
+_MIN_WORK, _MAX_PAUSE = 0.003, 5.0
+"""Seconds. Of a batch's duration, up to `_MIN_WORK` always counts as work for etcd."""
 _BUSY_DURATION = 2.0
 """Seconds for which another client counts as writing after its last write."""
 _RETRY_INTERVAL, _RETRY_TIMEOUT = 1.0, 60.0
@@ -178,7 +179,7 @@ class _Deleter:
         network = min((row.reading.rtt or 0.0 for row, _ in self._context.snapshot().answering), default=0.0)
         taken = time.monotonic() - began
         factor = _BUSY_PAUSE_FACTOR if self._others_write else _PAUSE_FACTOR
-        time.sleep(min(max(0.0, taken - network) * factor, _MAX_PAUSE))
+        time.sleep(min(max(min(taken, _MIN_WORK), taken - network) * factor, _MAX_PAUSE))
 
     def _delete(self, batch: Sequence[KeyValue]) -> None:
         try:
