@@ -5,6 +5,7 @@ The plans are read from their files, so a recorder or another console on this ma
 
 from __future__ import annotations
 
+import re
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -13,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.events import Event, Severity
 from etcdtui.model.quorum import is_healthy_voter, is_responding, is_settled
 
 if TYPE_CHECKING:
@@ -31,6 +33,8 @@ _STOPS = frozenset({"node.stop", "nodes.stop", "member.remove", "node.retire", "
 _STARTS = frozenset({"node.start", "nodes.start", "node.force-new", "nodes.size"})
 _RESTARTS = frozenset({"node.restart", "node.renew", "node.empty"})
 _JOINS = frozenset({"member.add", "node.prepare"})
+_ROUTINE_WARNING = re.compile(r"(\S+): (Unhealthy: Readiness probe|FailedScheduling: .*unbound immediate)")
+"""Kubernetes events that a pod gets whenever it is started or stopped."""
 _LAUNCH = ("", 0)
 """The `Cause.id` of the console's start of a local cluster."""
 
@@ -80,6 +84,8 @@ class PlannedWork:
         self._election_since: float | None = None
         self._last_seen: dict[str, tuple[StoredPlan, float]] = {}
         """By ID: the plans that were running recently, and when."""
+        self._last_active: dict[str, float] = {}
+        """By node: the Unix time of the last poll in which it had an activity."""
         self._launching = False
         self._launch_deadline = 0.0
 
@@ -118,6 +124,7 @@ class PlannedWork:
                 cause = next(filter(None, causes), None)
                 rows.append(replace(row, activity=self._activity(cause, row, snapshot) if cause else None))
             active = any(row.activity for row in rows)
+            self._last_active |= {_subject(row): snapshot.wall_time for row in rows if row.activity}
             if snapshot.members_known and not active:
                 self._launch_deadline = 0.0
             self._planned_exits = {
@@ -126,6 +133,13 @@ class PlannedWork:
             marked = _with_rows(snapshot, rows, stopped=self._planned_exits)
             active = active or any(map(_changes_nodes, plans))
             return replace(marked, as_planned=self._no_other_failure(marked) and active)
+
+    def lower_severity(self, event: Event) -> Event:
+        """Return a provider's event, as information if it is a routine warning that a plan has caused."""
+        routine = _ROUTINE_WARNING.match(event.text)
+        if routine and event.wall_time <= self._last_active.get(routine[1], 0) + POLL_LAG_GRACE:
+            return replace(event, severity=Severity.OK)
+        return event
 
     def _activity(self, cause: Cause, row: EndpointRow, snapshot: ClusterState) -> Activity | None:
         """Return the activity of a row, or None if its step does not explain its state."""

@@ -419,7 +419,7 @@ class Session:
         from etcdtui.providers.base import EventSource
 
         if isinstance(self.provider, EventSource) and (events := self.provider.new_events()):
-            self._publish(list(events))
+            self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
 
     def _report_interrupted(self) -> None:
         if self.read_only:

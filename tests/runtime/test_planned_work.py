@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.model.events import Severity, between
+from etcdtui.model.events import Event, Severity, between
 from etcdtui.model.findings import findings
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
@@ -150,6 +150,20 @@ def test_launch_of_a_local_cluster_is_not_an_outage(tmp_path: Path) -> None:
     launched()
     assert not any(problems(watched.poll(nodes)) for nodes in ("rss", "lrr", "uuu"))
     assert "n3 is down" in problems(watched.poll("uus"))
+
+
+def test_routine_kubernetes_warning_is_information_only_during_planned_work(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "node.restart n3")
+    watched.begin(0)
+    now = watched.poll("uus").wall_time
+
+    def severity(text, delay=0):
+        return watched.work.lower_severity(Event(now + delay, "node", Severity.WARNING, text)).severity
+
+    assert severity("n3: Unhealthy: Readiness probe failed") is Severity.OK
+    assert severity("n3: Unhealthy: Readiness probe failed", delay=60) is Severity.WARNING
+    assert severity("n2: Unhealthy: Readiness probe failed") is Severity.WARNING
+    assert severity("n3: FailedScheduling: 0/1 nodes are available: Insufficient cpu") is Severity.WARNING
 
 
 @pytest.mark.slow
