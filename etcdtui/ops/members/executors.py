@@ -45,8 +45,11 @@ CONFIRM_TIMEOUT = 10.0
 POLL_INTERVAL = 0.1
 RETRY_INTERVAL = 0.5
 """Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
-PEER_CONNECT_TIMEOUT = 35.0
-"""Timeout in seconds for members to connect. Kubernetes DNS can return a pod's old address for 30 s."""
+PEER_CONNECT_TIMEOUT = 60.0
+"""Timeout in seconds for members to connect.
+
+Kubernetes DNS can return a pod's old address for 30 s. etcd counts a new connection only after 5 s.
+"""
 
 
 # -- the membership ------------------------------------------------------------------------

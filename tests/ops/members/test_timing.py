@@ -68,7 +68,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         DONE, ADD, SAME,
     ),
     "the members never connect": (
-        "add-member", "", lambda c: c.fail("member.add", BUSY, times=99), FAILED, [], "unhealthy cluster",
+        "add-member", "", lambda c: c.fail("member.add", BUSY, times=999), FAILED, [], "unhealthy cluster",
     ),
     "etcd refuses the addition": (
         "add-member", "", lambda c: c.fail("member.add", Refused("no", details="etcdserver: too many")),
@@ -220,7 +220,7 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
         "member.add", new(51), lambda c: changing(c, "fresh", just_up), ADD[:1], "", 7,
     ),
     "etcd never considers the members connected": (
-        "member.add", new(51), lambda c: c.fail("member.add", BUSY, times=99), [], BUSY, 35,
+        "member.add", new(51), lambda c: c.fail("member.add", BUSY, times=999), [], BUSY, 60,
     ),
     "it was added and removed since": (
         "member.add", new(3, 9), lambda c: None, [], Refused("n3 has been removed since it was added"), 0,
