@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.runtime.log_findings import HOUR, complaints, log_findings
@@ -96,3 +96,13 @@ def test_only_an_error_of_the_last_start_explains_a_stopped_member(lines, expect
     findings = list(log_findings(ClusterState("c", (row,), wall_time=NOW), row, lines))
     assert [finding.check for finding in findings] == [check for check, _ in expected]
     assert all(text in finding.message for finding, (_, text) in zip(findings, expected, strict=True))
+
+
+@pytest.mark.parametrize(("name", "remedy"), [("n1", "replace-member"), ("", "start-node")])
+def test_failure_to_join_means_lost_data_only_if_the_member_has_run_before(name, remedy):
+    member = Member(1, name, ("http://n1:2380",), ("http://n1:2379",) if name else ())
+    row = EndpointRow("http://n1:2379", member=member, node=Node("n1", RunState.FAILED))
+    error = "could not retrieve cluster information from the given URLs"
+    lines = [line("discovery failed", level="fatal", error=error)]
+    (finding,) = log_findings(ClusterState("c", (row,), wall_time=NOW), row, lines)
+    assert finding.remedy == remedy

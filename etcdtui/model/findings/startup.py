@@ -100,6 +100,8 @@ FAILURES = (
 
 _ANY_FAILURE = re.compile("|".join(failure.pattern for failure in FAILURES))
 _EXPLANATIONS = frozenset(failure.check for failure in FAILURES)
+_NO_PEER_TO_JOIN = "could not retrieve cluster information from the given URLs"
+"""etcd asks its peers only if it has no WAL. For a new member, this error means that they are unreachable."""
 _CRASH = re.compile(r"\b(panic|fatal error): ")
 
 
@@ -145,6 +147,11 @@ def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[
 
 def unknown_failure(row: EndpointRow, message: str) -> Finding:
     """Return the finding for a fatal error at startup that is not in `FAILURES`."""
+    if _NO_PEER_TO_JOIN in message and row.member is not None and row.member.started:
+        text = f"{names([row])} has lost its data: it has run before, but now tries to join as a new member"
+        cause = "Its data directory is empty, or its volume was replaced or is not mounted."
+        remedy, manual = Remedy("replace-member", row.key), replace_manually(row)
+        return critical("startup", text, remedy, row=row.key, cause=cause, manual=manual)
     text = f"{names([row])} failed to start: {sanitize(message, 240)}"
     cause = "Starting it again helps only after the cause of this error is removed."
     return warning("startup", text, Remedy("start-node", row.key), cause=cause, manual="read its log")
