@@ -138,6 +138,9 @@ def review_lines(plan: Plan, verdicts: Sequence[Verdict], *, details: bool = Fal
     lines: list[Line] = []
     for kind, text in summary(plan, verdicts):
         prefix, prefix_tone, tone = _REMARK_STYLES[kind]
+        if text.startswith(("  + ", "  - ")):
+            # A line of a diff.
+            prefix, tone = "  ", "ok" if text[2] == "+" else "bad"
         lines.append((Span(prefix, prefix_tone), Span(text, tone or ("" if lines else "strong"))))
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
