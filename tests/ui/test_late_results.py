@@ -16,7 +16,18 @@ from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ui import prompter, widgets
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.screens import action, audit, charts, columns, commands, help, main, quit, reports
+from etcdtui.ui.screens import (
+    action,
+    audit,
+    charts,
+    columns,
+    commands,
+    help,
+    main,
+    member_config,
+    quit,
+    reports,
+)
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Timeline
@@ -30,6 +41,11 @@ FOUND = (interrupted("p1", "Restart n2", "its console ended"),)
 
 def nothing() -> None:
     """A callback that does nothing, in place of background work."""
+
+
+class EmptyConfigPanel(member_config.ConfigPanel):
+    def read(self):
+        return []
 
 
 Late = Callable[[Any], object]
@@ -75,6 +91,10 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     ),
     action.DismissPanel: (lambda: action.DismissPanel(FOUND[0]), lambda _: None),
     action.InterruptedScreen: (lambda: action.InterruptedScreen(FOUND), lambda _: None),
+    member_config.ConfigPanel: (
+        lambda: EmptyConfigPanel(ScriptedSession(healthy()), ()),
+        lambda p: p.offer([]),
+    ),
     quit.LeavePanel: (lambda: quit.LeavePanel([]), lambda _: None),
 }
 """For each panel class: a factory, and a function that delivers a late result to the panel."""

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 
-class _Listing(Panel[Remedy]):
+class ConfigPanel(Panel[Remedy]):
     """Reads its entries in the background, and returns the action that the operator chooses.
 
     Args:
@@ -69,7 +69,7 @@ def _note(text: str, tone: str = "warn") -> Entry:
     return Entry(((Span(sanitize(text), tone),),), f"note: {text}", whole=True)
 
 
-class SettingsScreen(_Listing):
+class SettingsScreen(ConfigPanel):
     """Lists the effective settings: first those that differ between members, then those that can be set."""
 
     TITLE_TEXT = "Settings: value, members and source (* differs between members)"
@@ -112,7 +112,7 @@ class SettingsScreen(_Listing):
             self.action_begin("settings-unset", ("names", self._rows[int(self.selected)].name))
 
 
-class CertificatesScreen(_Listing):
+class CertificatesScreen(ConfigPanel):
     """Lists all certificates, first those with problems. The selected one shows its names and issuer."""
 
     TITLE_TEXT = "Certificates"
