@@ -28,9 +28,9 @@ from etcdtui.ops.purge.selection import RISKS, Selection, Tally
 SAVE, DELETE = "purge.save", "purge.delete"
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
 """By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
-_BUSY_BATCH_KEYS = 30
+_BUSY_BATCH_KEYS = 20
 """While other clients write. etcd applies one request at a time, so their writes wait for a whole batch."""
-_PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 3.0
+_PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 4.0
 """The pause after a batch as a multiple of its duration, without and with other writers."""
 _MIN_WORK, _MAX_PAUSE = 0.003, 5.0
 """Seconds. Of a batch's duration, up to `_MIN_WORK` always counts as work for etcd."""

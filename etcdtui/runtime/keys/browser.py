@@ -43,8 +43,8 @@ them.
 """
 _BUSY_DIVISOR = 64
 """Divisor for the page size while other clients are writing."""
-_BUSY_SCAN_KEYS = 200
-"""The page size of a scan while other clients are writing."""
+_BUSY_SCAN_KEYS, _BUSY_SCAN_PAUSE = 200, 0.008
+"""The page size of a scan, and the seconds between its pages, while other clients are writing."""
 _WRITE_ACTIVITY_WINDOW = 2.0
 """Other clients are assumed to be writing for this many seconds after the revision changes."""
 _PAUSE_FACTOR, _LEADER_PAUSE_FACTOR = 1.0, 10.0
@@ -320,7 +320,9 @@ class KeyReader:
                 while page := cursor.next(limit):
                     yield from page.keys
                     start, limit = page.keys[-1].key + b"\0", _next_limit(page, limit)
-                    limit = min(limit, _BUSY_SCAN_KEYS) if self.others_write else limit
+                    if self.others_write:
+                        limit = min(limit, _BUSY_SCAN_KEYS)
+                        time.sleep(_BUSY_SCAN_PAUSE)
                     cursor.pass_keys(page, len(page.keys))
                 return
             except EtcdError as error:

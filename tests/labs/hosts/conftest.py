@@ -17,6 +17,7 @@ DISCOVERING = {
     "test_attacks",
     "test_backups",
     "test_outages",
+    "test_purge",
     "test_salvage",
     "test_single_seed",
 }
