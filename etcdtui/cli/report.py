@@ -28,7 +28,7 @@ from etcdtui.runtime.history import History, history_file
 SAMPLE_DURATION = 2.0
 """Seconds to observe the members before reporting their current state."""
 _CHART_WIDTH = 40
-"""In characters."""
+"""The width of a chart in characters."""
 
 
 def report(args: argparse.Namespace) -> int:

@@ -167,7 +167,7 @@ class ClusterFacts:
 
     certificates: tuple[CertificateFact, ...] = ()
     settings: Mapping[str, MemberSettings] = field(default_factory=dict)
-    """By `EndpointRow.name`."""
+    """The settings of each member, by `EndpointRow.name`."""
     unchecked: tuple[Unchecked, ...] = ()
     certificate_count: int = 0
     """The number of different certificates that were read. `condensed` preserves it."""

@@ -44,7 +44,7 @@ class DefragRule:
 
     free_percent: int = MIN_FREE_PERCENT
     free: int = MIN_FREE
-    """In bytes."""
+    """The minimum free space in bytes."""
 
     def sentence(self) -> str:
         """Describe the selected members, for example ``members with at least 45 % and 105 MB free``."""

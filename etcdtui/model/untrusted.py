@@ -7,9 +7,9 @@ from functools import cache
 from typing import Any
 
 MAX_JSON_LENGTH = 16 << 20
-"""In characters. The largest legitimate documents are pod lists."""
+"""Limit in characters. The largest legitimate documents are pod lists."""
 MAX_YAML_LENGTH = 512 << 10
-"""In characters. YAML parses 100 times slower than JSON, and configuration files are only a few kB."""
+"""Limit in characters. YAML parses 100 times slower than JSON, and configuration files are small."""
 
 MAX_LINE_BYTES = 64 << 10
 """Longer log lines are truncated."""

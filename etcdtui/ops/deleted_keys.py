@@ -52,11 +52,11 @@ class Origin(NamedTuple):
     """The deletion that a file belongs to."""
 
     cluster_id: str
-    """In hexadecimal."""
+    """The cluster ID in hex."""
     revision: int
     """The revision at which the keys were read. Normally the next revision deleted them."""
     time: float
-    """Of the deletion, in Unix seconds."""
+    """The time of the deletion, in Unix seconds."""
     command: str
 
 

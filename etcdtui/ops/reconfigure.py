@@ -79,7 +79,7 @@ class NodeChange:
     producer: str = ""
     verifier: str = ""
     args: Args = field(default_factory=dict)
-    """For the producer and the verifier. They are stored, so they must be JSON values and not secret."""
+    """Arguments of the producer and the verifier. They are stored, so they must be JSON and not secret."""
     timeout: float = 30.0
     """Seconds to wait for the verifier."""
     settings: Changes = field(default_factory=dict)

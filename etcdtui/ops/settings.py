@@ -289,7 +289,7 @@ def profile_step(
     )
     try:
         if file is None:
-            raise UsageError("it is not in a file")
+            raise UsageError("the profile is not in a configuration file")
         writer.check_writable(file)
         written, old = writer.with_bootstrap_values(file, provider.profile.name, changes)
     except EtcdtuiError as error:

@@ -179,7 +179,7 @@ class Release:
     """A version of etcd that a provider can run."""
 
     version: str
-    """For example ``3.5.1``."""
+    """The etcd version, for example ``3.5.1``."""
     where: str
     """The path, directory or image."""
 

@@ -94,7 +94,7 @@ class Gap:
     lacks: Mapping[str, int]
     """The number of committed entries that each lagging node lacks, starting with the newest data."""
     can_lead: bool
-    """Whether the keeper would win an election in which all nodes take part."""
+    """Whether the node with those entries would win an election in which all nodes take part."""
 
     def sentence(self) -> str:
         """Describe how many entries each node lacks."""

@@ -33,7 +33,7 @@ ALL_HOSTS_CONNECT_TIMEOUT = 30.0
 DEFAULT_STATEFULSET_NAME = "etcd"
 """Name of a new StatefulSet if the profile has none."""
 PASSWORD_COMMAND_TIMEOUT = 60.0
-"""Generous, because the user may have to unlock a password store."""
+"""The timeout is long because the user may have to unlock a password store."""
 
 
 class OpenCluster(NamedTuple):

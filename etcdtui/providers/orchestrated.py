@@ -124,7 +124,7 @@ class Orchestrated(Protocol):
         """Check everything that a restore needs, and clean up."""
 
     def describe_read_database(self, node: str) -> str:
-        """Describe `read_database`."""
+        """Return the calls that `read_database` makes, for the review."""
 
     def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
         """Return the size in bytes and the contents of a stopped node's database.

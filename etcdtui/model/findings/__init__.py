@@ -68,7 +68,7 @@ def combine(snapshot: ClusterState, results: Iterable[Finding]) -> tuple[Finding
 _PLANNED_FOR_MEMBER = frozenset({"members", "learners", "nodes", "index lag", "membership", "removed member"})
 """Checks that a member fails while a plan stops, starts or adds it."""
 _PLANNED_FOR_CLUSTER = frozenset({"members", "quorum", "leader agreement", "number of voters"})
-"""Checks that the cluster fails meanwhile."""
+"""Checks that the cluster as a whole fails during such a plan."""
 
 
 def _without_planned(snapshot: ClusterState, results: Iterable[Finding]) -> Iterator[Finding]:

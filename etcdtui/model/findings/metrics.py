@@ -18,7 +18,7 @@ from etcdtui.model.text import duration, plural, sanitize, si_bytes
 MAX_AGE = 30.0
 """Seconds after which measurements are ignored."""
 MIN_SLOW_WRITES = 3
-"""A single slow write is not a finding."""
+"""The minimum number of slow writes for a finding, so that a single outlier is ignored."""
 CRITICAL_LATENCY = 1.0
 """The p99 latency in seconds above which the finding is critical."""
 MAX_ROUND_TRIP = 0.15

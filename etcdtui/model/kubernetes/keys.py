@@ -41,7 +41,7 @@ _BUILT_IN_GROUPS = frozenset(
 class KubernetesKey(NamedTuple):
     root: bytes
     resource: str
-    """As in the key, such as ``deployments``, ``services/specs`` or ``example.com/widgets``."""
+    """The resource in the key, such as ``deployments``, ``services/specs`` or ``example.com/widgets``."""
     namespace: str
     """Empty for a cluster-scoped object."""
     name: str

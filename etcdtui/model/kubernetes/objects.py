@@ -81,7 +81,7 @@ class Metadata(NamedTuple):
 
     uid: str
     created: float
-    """In Unix seconds; 0 if it is missing."""
+    """The creation time in Unix seconds; 0 if it is missing."""
     labels: Mapping[str, str]
     managers: tuple[str, ...]
     owner_uids: tuple[str, ...]

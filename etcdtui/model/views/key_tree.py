@@ -17,7 +17,7 @@ class Entry(NamedTuple):
     """The number of keys under the prefix; 1 for a key."""
     is_prefix: bool = False
     mod_revision: int = 0
-    """Only set for a key."""
+    """The mod revision of a key. A prefix has none."""
     lease: int = 0
 
 

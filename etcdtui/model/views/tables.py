@@ -206,7 +206,7 @@ NODE_COLUMN = Column(
 )
 """The service manager's status, if it reports more than that etcd is running."""
 MAX_NODE_CELL_LENGTH = 24
-"""In characters. Needed because host names can be fully qualified."""
+"""Node cells are cut after this many characters, because fully qualified host names are long."""
 
 
 def _node_column(title: str) -> Column:

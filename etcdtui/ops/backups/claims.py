@@ -24,7 +24,7 @@ from etcdtui.ops.engine.store import Owner, current
 
 HEARTBEAT_INTERVAL = 10.0
 _MISSED_HEARTBEATS = 4
-"""A claim expires after this many."""
+"""A claim expires after this many missed heartbeats."""
 _SETTLE_DELAY = 1.0
 """Seconds until a concurrent write by another recorder is visible."""
 _RELEASED = b"released"

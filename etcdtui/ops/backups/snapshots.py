@@ -53,7 +53,7 @@ _MIN_FREE_BYTES = 4 << 20
 _FSYNC_EVERY_BYTES = 64 << 20
 _WRITER = "etcdtui"
 _PARTIAL_PREFIX = ".etcdtui-snapshot-"
-"""Of the names of files that are still being written."""
+"""Marks the names of files that are still being written."""
 FORMAT = 1
 """The format of records. Records of the first releases have none."""
 NO_CHECKSUM = "without a checksum, as a copy of a member's database"
@@ -69,11 +69,11 @@ class SnapshotStatus:
     """A verified snapshot."""
 
     size: int
-    """In bytes, including the checksum."""
+    """The file size in bytes, including the checksum."""
     sha256: str
-    """In hex. For a file without a checksum, the checksum that it would have."""
+    """The SHA-256 in hex. For a file without a checksum, the checksum that it would have."""
     hash: int | None = None
-    """As in ``etcdutl snapshot status``. This and the next two fields are None if they are unknown."""
+    """The hash that ``etcdutl snapshot status`` prints. This and the next two fields may be unknown."""
     revision: int | None = None
     entries: int | None = None
     """All revisions of all keys, plus etcd's own records."""
@@ -102,7 +102,7 @@ class Origin:
 
     cluster: str
     cluster_id: str
-    """In hex."""
+    """The cluster ID in hex."""
     member: str
     version: str
     time: float
@@ -407,7 +407,7 @@ def oldest_first(snapshots: Iterable[Saved]) -> tuple[Saved, ...]:
 # -- etcdutl ----------------------------------------------------------------------------------
 
 _ETCDUTL_TIMEOUT = 600.0
-"""Long, because etcdutl reads the whole snapshot."""
+"""The timeout is long because etcdutl reads the whole snapshot."""
 _VERSION = re.compile(r"(?:etcdctl|etcdutl)\s+version:\s*(\d+)\.(\d+)(\S*)", re.IGNORECASE)
 
 

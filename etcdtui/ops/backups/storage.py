@@ -151,9 +151,9 @@ class _RetryPolicy(NamedTuple):
 
 
 _QUICK = _RetryPolicy(2, 0.1, 30, 180)
-"""For small requests, so that a wrong address is reported soon."""
+"""Short timeouts for small requests, so that a wrong address is reported soon."""
 _TRANSFER = _RetryPolicy(10, 1, 600, 840)
-"""For snapshot data. The retry timeout exceeds the request timeout, so that a part is retried even if it
+"""Timeouts for snapshot data. The retry timeout is the longer one, so that a part is retried even if it
 fails late on a slow link. A retry reuses the signature, which S3 accepts for 900 s."""
 
 

@@ -22,7 +22,7 @@ from etcdtui.ops.backups.storage import AccessDenied, Directory, NotFound, Stora
 
 _RECORD_SUFFIX = ".json"
 _SNAPSHOT_SUFFIXES = (".db", f".db{encryption.SUFFIX}")
-"""Of generated names. Retention ignores a file that the operator gave another suffix."""
+"""The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
 _MAX_RECORD_BYTES = 1 << 16
 _PARALLEL_READS = 16
 

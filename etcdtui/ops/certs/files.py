@@ -231,7 +231,7 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
 def record_round(args: Args, context: Context) -> str:
     """Store that a round is complete. Args: ``round``, ``needs_restart``, ``message``."""
     rotation = Rotation.load(context.provider)
-    # Only a repeated last step finds no state.
+    # The state is missing only if the last step is being repeated.
     if rotation.cas:
         rotation.rounds, rotation.needs_restart = args["round"], args.get("needs_restart", False)
         rotation.save(context.provider)

@@ -46,9 +46,9 @@ class _Planner:
         trusted = inventory.certificates(*(inventory.member_cas or inventory.client_cas))
         anchors = (trust_anchor(leaf.chain, trusted) for leaf in inventory.leaves.values() if leaf.chain)
         self.new = {old: new for old, new in stored.items() if old in trusted or new in trusted}
-        """The new CA for each old one, as far as it exists."""
+        """The new CA for each old CA, if it has been created."""
         if not rotation.rounds:
-            # An undone first round leaves CAs behind whose keys are gone.
+            # After an undo of round 1, the state may list new CAs whose keys no longer exist.
             self.new = {old: new for old, new in self.new.items() if inventory.key_of(new)}
         is_running = bool(self.new and rotation.rounds)
         self.old = list(self.new if is_running else dict.fromkeys(filter(None, anchors)))

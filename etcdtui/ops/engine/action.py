@@ -35,7 +35,7 @@ class Request:
     snapshot: ClusterState
     provider: Provider
     row: EndpointRow | None = None
-    """The target row of a `Scope.NODE_COLUMN_PREFIX` action."""
+    """The target row of a `Scope.NODE` action."""
     options: Mapping[str, Any] = field(default_factory=dict)
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)

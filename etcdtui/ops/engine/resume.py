@@ -225,7 +225,7 @@ def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterState) -> No
             raise UsageError(f"member {member:x}, which was added as {name}, has been removed since", hint)
         row = snapshot.row_of_node(node) if node else None
         if member is None and row is not None and row.member is not None:
-            raise UsageError(f"{name} has been added as member {row.member.hex_id} since", hint)
+            raise UsageError(f"{name} has since been added as member {row.member.hex_id}", hint)
 
 
 def serves_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> bool:

@@ -17,7 +17,7 @@ class Remark(NamedTuple):
 
     kind: Literal["refused", "warning", "effect", "passed"]
     text: str
-    """Sanitized."""
+    """The text of the line, safe to print on a terminal."""
 
 
 def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:

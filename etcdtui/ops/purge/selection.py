@@ -103,7 +103,7 @@ class Selection:
         """By kind and namespace, or by the next segment of the key."""
         self.writers = Counter[str]()
         self.risks: dict[str, Tally] = {}
-        """By the names in `RISKS`."""
+        """The affected keys for each risk in `RISKS`."""
         self.roots = set[bytes]()
         """The Kubernetes roots of the selected objects."""
 

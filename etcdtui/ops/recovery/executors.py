@@ -55,8 +55,8 @@ def _unarchive(args: Args, context: Context) -> str:
     provider, node = context.provider, args["node"]
     result = archivable(provider).unarchive(node, args["shelf"])
     if held := stored_data(provider, node):
-        # The node may have been seen with newer data, which was just undone. Allow it to start with this
-        # data.
+        # The undo has replaced the newer data that the node was last seen with.
+        # Allow it to start with the older data.
         accept(node, held)
     return result
 

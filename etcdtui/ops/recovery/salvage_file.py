@@ -56,7 +56,9 @@ def find_files(path: Path, wal_dir: Path | None = None) -> tuple[Path, list[Path
     except OSError as error:
         raise UsageError(f"{error.filename}: cannot be read: {error.strerror}") from None
     if not wal and not database.is_file():
-        raise UsageError(f"{path}: has neither member/snap/db nor a WAL file", "name an etcd data directory")
+        raise UsageError(
+            f"{path}: has neither member/snap/db nor a WAL file", "specify an etcd data directory"
+        )
     return database, wal
 
 

@@ -59,7 +59,7 @@ class Source(NamedTuple):
 
     then: Moment
     name: str
-    """For messages, such as ``revision 7``."""
+    """The name of the source in messages, such as ``revision 7``."""
     log: DeletionLog | None = None
     time_of: Callable[[int], float | None] = lambda _revision: None
     """Returns the time of a revision in Unix seconds, if it is known."""

@@ -19,7 +19,7 @@ from etcdtui.ops.undelete.compare import Source
 from etcdtui.ops.undelete.objects import body_of, field, is_terminating, read_volume
 
 _NOT_YET = 1 << 62
-"""Stands for the revision that will remove a terminating object."""
+"""A placeholder for the future revision that will remove a terminating object."""
 _CONDITIONS_SIZE = 500
 """A namespace grows by more bytes than this when the namespace controller adds its conditions."""
 
@@ -32,11 +32,11 @@ class Deletion(NamedTuple):
     began: int = 0
     """The revision that made the object terminating; otherwise the same as `revision`."""
     group: int = 0
-    """`began` of the cause, or of the key itself. Keys with the same number belong to one deletion."""
+    """The revision at which the whole deletion began. Keys with the same value belong to one deletion."""
     cause: bytes = b""
     """The namespace, definition or owner whose deletion led to this one."""
     time: float | None = None
-    """In Unix seconds."""
+    """The time of the deletion, in Unix seconds."""
 
 
 _UNKNOWN = Deletion()

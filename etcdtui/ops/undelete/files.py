@@ -33,7 +33,7 @@ _BINDING_ANNOTATIONS = ("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bou
 _JOB_LABELS = ("controller-uid", "batch.kubernetes.io/controller-uid")
 _OWN_SUFFIXES = re.compile(r"\.(?=(yaml|value)$)")
 _MAX_NAME, _MAX_PATH = 200, 600
-"""Characters of a file name, and of a path below the directory."""
+"""The maximum length of a file name, and of a path below the directory."""
 _NOTES = {
     "PersistentVolume": (
         "{} written with reclaim policy Retain, so that applying cannot erase a disk. Set the original "

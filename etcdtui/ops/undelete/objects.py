@@ -9,7 +9,7 @@ from etcdtui.model.kubernetes.objects import decode, identity
 from etcdtui.model.text import sanitize
 
 _MAX_NAME = 400
-"""Characters of a key in a message."""
+"""The maximum length of a key in a message."""
 
 
 def field(tree: Any, *path: str) -> Any:

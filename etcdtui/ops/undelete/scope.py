@@ -17,7 +17,7 @@ from etcdtui.ops.undelete.deletions import Deletions
 from etcdtui.ops.undelete.objects import body_of, field, read_volume, uid_of
 
 OWN_PREFIX = b"/etcdtui/"
-"""etcdtui's change lock and write probe are below it."""
+"""The prefix of etcdtui's own keys: the change lock and the write probe."""
 _ALWAYS_SHORT_LIVED = ("events", "leases", "masterleases", "peerserverleases", "ipaddresses")
 _MAX_OWNER_DEPTH = 8
 

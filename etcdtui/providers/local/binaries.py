@@ -30,7 +30,7 @@ def _how_to_install() -> str:
 class Binary:
     path: str
     version: str
-    """For example ``3.5.1``."""
+    """The etcd version, for example ``3.5.1``."""
 
 
 def find_etcd(cache_dir: Path, search_path: str | None = None) -> Binary:

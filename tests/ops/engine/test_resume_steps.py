@@ -120,7 +120,7 @@ def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
     [
         (left("d--", member("add", 7), node("start", 7, member=7), START), UP, "member 7, which was added a"),
         (left("d-", member("add", 7), START), UP, ""),
-        (left("d-", member("add", 2, known=False), START), UP, "n2 has been added as member 2 since"),
+        (left("d-", member("add", 2, known=False), START), UP, "n2 has since been added as member 2"),
         (left("--", member("add", 2, known=False), START), replace(UP, members_known=False), ""),
         (left("--", member("add", 2, known=False), START), replace(UP, members_error="no answer"), ""),
         (left("--", member("add", 7, known=False), START), UP, ""),
