@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
@@ -67,7 +67,8 @@ def log_findings(snapshot: ClusterState, row: EndpointRow, lines: Sequence[str])
             yield from startup.explain(snapshot, row, error)
         elif error:
             yield startup.unknown_failure(row, error)
-    for finding in complaints(row.name, lines, snapshot.wall_time, snapshot.facts):
+    hosts = slow_clients.member_hosts(snapshot)
+    for finding in complaints(row.name, lines, snapshot.wall_time, snapshot.facts, hosts):
         # The crashes of a member that is down are part of the finding about that.
         if status is not None or finding.check != "restarts":
             yield finding
@@ -94,12 +95,17 @@ def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
 
 
 def complaints(
-    name: str, lines: Iterable[str], now: float, facts: ClusterFacts | None = None
+    name: str,
+    lines: Iterable[str],
+    now: float,
+    facts: ClusterFacts | None = None,
+    hosts: Mapping[str, str] | None = None,
 ) -> Iterator[Finding]:
     """Yield the errors that a member logged repeatedly in the hour before the Unix time `now`.
 
     Args:
         lines: oldest first. A line without a timestamp has the time of the previous line.
+        hosts: names for the addresses of clients.
     """
     matches: dict[_Symptom, list[str]] = {}
     recent = list(last_hour(lines, now))
@@ -114,7 +120,10 @@ def complaints(
             text = f"{sanitize(name, 60)} {symptom.text} {count}"
             if symptom.check == "slow requests":
                 groups = slow_clients.top_groups((line for _, line in recent), 2)
-                text += "".join(f"; {group.describe()}" for group in groups) + "; see diagnose --clients"
+                text += (
+                    "".join(f"; {group.describe(hosts or {})}" for group in groups)
+                    + "; see diagnose --clients"
+                )
             yield Finding(symptom.check, symptom.severity, text)
 
 

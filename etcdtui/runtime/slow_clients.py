@@ -49,9 +49,9 @@ class Group(NamedTuple):
     requests: int
     response_size: int
 
-    def describe(self, names: Mapping[str, str] | None = None) -> str:
+    def describe(self, names: Mapping[str, str]) -> str:
         """Return the group as text. `names` has the results of `resolve`."""
-        name = (names or {}).get(self.address)
+        name = names.get(self.address)
         client = f"{self.address} ({name})" if name else self.address or "address not logged"
         amount = f"{plural(self.requests, 'request')}, {si_bytes(self.response_size)} returned"
         return sanitize(f"{client}: {self.keys}: {amount}", 400)
@@ -104,13 +104,20 @@ def top_groups(lines: Iterable[str], count: int) -> list[Group]:
     return largest[:count] if client is None or client in largest[:count] else [*largest[: count - 1], client]
 
 
-def resolve(session: OpenCluster, snapshot: ClusterState, addresses: set[str]) -> dict[str, str]:
-    """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
+def member_hosts(snapshot: ClusterState) -> dict[str, str]:
+    """Name the addresses of the members' hosts. This sends no request to the overloaded cluster."""
     names = dict.fromkeys(("127.0.0.1", "::1"), "the member's own host, or a tunnel")
     for member in snapshot.members:
         for url in (*member.client_urls, *member.peer_urls):
             with contextlib.suppress(ValueError):
                 names.setdefault(urlsplit(url).hostname or "", f"host of {member.label}")
+    names.pop("", None)
+    return names
+
+
+def resolve(session: OpenCluster, snapshot: ClusterState, addresses: set[str]) -> dict[str, str]:
+    """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
+    names = member_hosts(snapshot)
     wanted, reader = addresses - {"", "127.0.0.1", "::1"}, KeyReader(session)
     with contextlib.suppress(EtcdtuiError):
         for root in ROOTS if wanted else ():
@@ -125,7 +132,6 @@ def resolve(session: OpenCluster, snapshot: ClusterState, addresses: set[str]) -
                     if any(address.encode(errors="replace") in kv.value for address in wanted):
                         owned = {name} if label == "API server" else _addresses_of(body_of(kv.value))
                         names |= dict.fromkeys(wanted & owned, f"{label} {name}")
-    names.pop("", None)
     return names
 
 

@@ -9,8 +9,10 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.etcd.rpc import dial
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime import floods, slow_clients
+from etcdtui.runtime.log_findings import log_findings
 from tests.cli.test_purge import put_all, secret
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import raise_alarm, running
@@ -117,12 +119,19 @@ def test_requests_are_grouped_by_client_and_range_and_counted_once():
     ]
 
 
+def test_finding_names_the_host_of_the_top_client():
+    lines = [applied(PODS % "")] * 200 + [stats("10.0.0.7:1", PODS % "")]
+    member = Member(1, "n2", ("http://10.0.0.7:2380",), ())
+    (finding,) = log_findings(ClusterState("c", members=(member,)), EndpointRow("http://n1:2379"), lines)
+    assert "10.0.0.7 (host of n2): /registry/pods/*" in finding.message
+
+
 def test_damaged_lines_raise_nothing():
     generator = random.Random(1)
     for _ in range(2000):
         line = list(generator.choice((OLD, stats("a:1", PODS), applied(PODS))))
         line[generator.randrange(len(line))] = generator.choice(('"', "\\", "", "{", "\x1b"))
-        assert all("\x1b" not in group.describe() for group in slow_clients.top_groups(["".join(line)], 3))
+        assert all("\x1b" not in group.describe({}) for group in slow_clients.top_groups(["".join(line)], 3))
 
 
 def test_addresses_resolve_to_running_pods_and_nodes(monkeypatch):
