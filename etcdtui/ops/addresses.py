@@ -16,7 +16,6 @@ from etcdtui.model.settings import listen_addresses
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
-from etcdtui.ops.certs.renew import changes_adding_names
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
@@ -176,6 +175,9 @@ def plan_change_address(request: Request) -> Plan:
     names = {
         name: list(dict.fromkeys((move.address, *move.listening.values()))) for name, move in moves.items()
     }
+    # Imported here, because cryptography loads slowly.
+    from etcdtui.ops.certs.renew import changes_adding_names
+
     certificates = change_steps(request, changes_adding_names(request, names), Restart.NONE, tag="-names")
     if state.members_known and quorum_status(state).has_quorum:
         plan = _with_quorum(request, moves, node_changes, edits, has_more=bool(certificates))
