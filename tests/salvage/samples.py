@@ -16,6 +16,7 @@ import etcdtui.etcd.rpc  # noqa: F401  (sets what etcd3 needs before it is impor
 import grpc
 from etcd3 import etcdrpc as pb
 
+from etcdtui.etcd.salvage import read_wal
 from tests.support import tools
 from tests.support.etcd import make_cluster, raise_alarm, running
 
@@ -206,6 +207,13 @@ def serving(root, version, snapshot):
         cluster.close()
 
 
+def wal_ends_at_a_sector_boundary(data_dir):
+    """This is true for one in 64 intact files. Salvage must then assume that a sector may be missing."""
+    with max(data_dir.glob("member/wal/*.wal")).open("rb") as stream:
+        records = read_wal._records(stream.fileno(), os.fstat(stream.fileno()).st_size)
+        return max(end for *_, end in records) % read_wal.BLOCK == 0
+
+
 def make_sample(root, version, age, writes=400):
     """Write to a new member, and kill it while its database is behind its WAL."""
     with contextlib.ExitStack() as stack:
@@ -235,6 +243,8 @@ def make_sample(root, version, age, writes=400):
         writer.write(writes // 2)
         writer.compact()
         writer.write(writes)
+        while wal_ends_at_a_sector_boundary(cluster.procs[0].data_dir):
+            writer.write(1)
         dump = writer.dump()
         cluster.close()
         writer.channel.close()
