@@ -35,7 +35,9 @@ def test_compact_by_age_finds_the_revision_in_the_history(
 
     def planned() -> Any:
         given = {"last": 3600.0, "physical": True}
-        return planning.prepared(cast(Session, Options()), 1, Namespace(action="compact"), given)
+        return planning.prepared(
+            cast(Session, Options()), 1, Namespace(action="compact", dry_run=True), given
+        )
 
     with pytest.raises(UsageError, match=r"no record of the revision at .*\(use --keep or --revision"):
         planned()
@@ -54,7 +56,7 @@ def test_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytes
     read = iter([nameless, known])
     monkeypatch.setattr(planning, "wait_for_snapshot", lambda _session, _timeout: next(read))
     monkeypatch.setattr(planning, "CHECK_INTERVAL", 0)
-    asked = Namespace(action="remove-member", node="n2")
+    asked = Namespace(action="remove-member", node="n2", dry_run=True)
     planned: Any = planning.prepared(cast(Session, Options()), 1, asked, {"a": 1})
     assert planned == {"a": 1}
     assert next(read, None) is None

@@ -260,7 +260,7 @@ def test_auth_is_enabled_and_disabled_from_the_command_line(cli: Cli, tmp_path: 
 class HangingMember:
     """A fake session and clock in which a running remote member never responds."""
 
-    far = True
+    connects_first = True
 
     def __init__(self) -> None:
         self.now, self.looks = 0.0, list[float]()
