@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, Node, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import describe_node, node_detail
@@ -142,7 +142,10 @@ def _member_down(args: Args, snapshot: ClusterState) -> CheckResult:
     if node is not None and args.get("run") and node.run not in ("", args["run"]):
         text = f"the old process has exited; {describe_node(node)}: its service manager has restarted it"
         return CheckResult(True, text)
-    if node is not None and node.run_state.has_process:
+    # After a kill, the kubelet may back off for minutes before it starts a static pod again.
+    is_starting = node is not None and node.run_state is RunState.STARTING and node.pid is None
+    is_pending = is_starting and "run" in args and pid is not None
+    if node is not None and node.run_state.has_process and not is_pending:
         return CheckResult(False, f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}")
     if row is not None and (row.reading.answered or row.state is State.NOT_PERMITTED):
         return CheckResult(False, f"{sanitize(row.name)} still answers")

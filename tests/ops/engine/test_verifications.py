@@ -104,6 +104,14 @@ def test_kill_is_verified_if_the_service_manager_restarted_the_process() -> None
     assert "service manager has restarted it" in progress.text
 
 
+def test_kill_is_verified_while_the_kubelet_backs_off_but_a_stop_is_not() -> None:
+    down = simple(3, down=(2,))
+    nodes = [replace(n, run_state=RunState.STARTING, pid=None) if n.name == "n2" else n for n in down.nodes]
+    pending = replace(down, nodes=tuple(nodes))
+    assert see("member-down", pending, node="n2", member=2, pid=4702, run="").done
+    assert not see("member-down", pending, node="n2", member=2, pid=4702).done
+
+
 def test_member_that_denies_access_is_not_down() -> None:
     readings = {url(1): answer(1), url(2): silent(State.NOT_PERMITTED)}
     snapshot = picture(
