@@ -16,6 +16,7 @@ from typing import Any
 from etcdtui.errors import NodeError
 from etcdtui.model.setting_values import file_values
 from etcdtui.model.settings import changed_flags, of_argv
+from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission
@@ -25,7 +26,6 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
 from etcdtui.providers.ssh.host.config_file import changed_file
-from etcdtui.providers.ssh.host.settings import variable
 
 Json = dict[str, Any]
 Contents = Mapping[str, str | None]
@@ -189,12 +189,12 @@ def _change(
             fields[key], is_set = changed_flags(["", *fields[key]], {name: value})[1:], True
         elif any(map(is_in, fields[key])):
             fields[key], is_set = [_in_script(word, name, value) for word in fields[key]], True
-    if any(entry["name"] == variable(name) for entry in fields["env"]):
-        changed = [{"name": variable(name), "value": value}] if value is not None else []
-        entries = (changed if entry["name"] == variable(name) else [entry] for entry in fields["env"])
+    if any(entry["name"] == variable_of(name) for entry in fields["env"]):
+        changed = [{"name": variable_of(name), "value": value}] if value is not None else []
+        entries = (changed if entry["name"] == variable_of(name) else [entry] for entry in fields["env"])
         fields["env"], is_set = [entry for group in entries for entry in group], True
     for path, text in files.items():
-        if path.endswith(f"/{variable(name)}"):
+        if path.endswith(f"/{variable_of(name)}"):
             files[path], is_set = value, True
         elif not is_direct and path.startswith("configmap/") and text and is_in(text):
             files[path], is_set = _in_script(text, name, value), True
@@ -202,7 +202,7 @@ def _change(
         if uses_flags:
             fields["args" if fields["args"] else "command"].append(f"--{name}={value}")
         else:
-            fields["env"].append({"name": variable(name), "value": value})
+            fields["env"].append({"name": variable_of(name), "value": value})
 
 
 def _in_script(text: str, name: str, value: str | None) -> str:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.setting_values import file_values
 from etcdtui.model.text import sanitize
+from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
 from etcdtui.providers.ssh.host import detect, settings
 from etcdtui.providers.ssh.host.config_file import changed_file
@@ -97,7 +98,7 @@ def _require_editable(host: Host, source: settings.Source) -> None:
 def _require_plain_flags(host: Host, source: settings.Source, changes: Changes) -> None:
     variables = parse_variables(command_in(source.manifest_text).env)
     if held := sorted(changes.keys() & variables.keys()):
-        reason = f"sets {settings.variable(held[0])} as a variable"
+        reason = f"sets {variable_of(held[0])} as a variable"
     elif re.search(r"""^\s*- ["']?-\w*c["']?\s*$|, *["']?-c["']?,""", source.manifest_text, re.MULTILINE):
         reason = "starts etcd in a script"
     else:

@@ -14,6 +14,7 @@ from urllib.parse import urlsplit, urlunsplit
 from etcdtui.errors import NodeError
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings import changed_flags
+from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.ssh.host.config_file import changed_file, dump, load
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
@@ -34,11 +35,6 @@ Changes = Mapping[str, str | None]
 
 ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
 """kubeadm reads the client URLs from this annotation, not from the command line."""
-
-
-def variable(name: str) -> str:
-    """Return the environment variable for a flag, such as ``ETCD_DATA_DIR`` (``pkg/flags/flag.go``)."""
-    return f"ETCD_{name.upper().replace('-', '_')}"
 
 
 def for_data_only(settings: Mapping[str, str]) -> Changes:
@@ -63,9 +59,9 @@ def assignment(name: str, value: str, *, plain: bool = False) -> str:
         plain: omit the quotes if systemd does not need them.
     """
     if plain and re.fullmatch(r"[\w./:,=+@\[\]-]+", value):
-        return f"{variable(name)}={value}"
+        return f"{variable_of(name)}={value}"
     quoted = value.replace("\\", "\\\\").replace('"', '\\"')
-    return f'{variable(name)}="{quoted}"'
+    return f'{variable_of(name)}="{quoted}"'
 
 
 def changed_environment(text: str, changes: Changes) -> str:
@@ -73,7 +69,7 @@ def changed_environment(text: str, changes: Changes) -> str:
     out, left = [], dict(changes)
     # docker and other tools treat quotes as part of the value, so keep an unquoted file unquoted.
     set_to = partial(assignment, plain=bool(text.strip()) and '"' not in text)
-    names = {variable(name): name for name in changes}
+    names = {variable_of(name): name for name in changes}
     for line, key, _ in environment_lines(text.replace("\r\n", "\n")):
         name = names.get(key)
         if name is None:
@@ -307,7 +303,7 @@ def _require_variables(source: Source, flags: Changes) -> None:
             raise NodeError(
                 f"{source.unit}: --{name} is in the command line of {source.argv[0]}, "
                 "which etcdtui does not edit",
-                f"set {variable(name)} there instead, or change the flag manually",
+                f"set {variable_of(name)} there instead, or change the flag manually",
             )
 
 
