@@ -50,7 +50,7 @@ class SettingsReport:
     members: dict[str, dict[str, dict[str, Any]]]
     """By member and setting: ``value``, ``source``, and ``running`` if the process has another value."""
     errors: dict[str, str]
-    """The reason by member, for those that could not be read."""
+    """The error for each member whose settings could not be read."""
     has_sources: bool
 
     @property

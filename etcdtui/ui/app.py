@@ -365,7 +365,7 @@ class BrowserApp(EtcdtuiApp):
     CSS = "Sheet #sheet { margin: 0; }"
     """The browser fills the screen, to hide the header with the cluster health."""
     warnings: tuple[str, ...] = ()
-    """What was skipped in a damaged file."""
+    """Messages about the parts of a damaged file that were skipped."""
 
     def _begin(self) -> None:
         from etcdtui.ui.screens.keys import KeysScreen

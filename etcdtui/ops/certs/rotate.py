@@ -133,7 +133,7 @@ class _Planner:
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
         notes += inventory.other_certificates(self.old, self.leaves)
         if self.is_offline:
-            # A restarted member cannot join those that trust only the old CA, so health is checked last.
+            # A restarted member cannot join members that trust only the old CA, so health is checked last.
             restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]
             steps += file_steps(request, self._bundle_changes([HERE], drop=self.is_expired), "-drop")
             steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
@@ -158,7 +158,7 @@ class _Planner:
         notes = ["clients with a certificate of the old CA are rejected from now on"]
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
         notes += (
-            f"warning: except those that present it as an intermediate CA, because "
+            f"warning: clients that present the old CA as an intermediate are still accepted, because "
             f"{sanitize(describe(root).subject, 120)} stays trusted"
             for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old)
             if root is not None

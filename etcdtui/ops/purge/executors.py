@@ -29,11 +29,11 @@ SAVE, DELETE = "purge.save", "purge.delete"
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
 """By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
 _BUSY_BATCH_KEYS = 20
-"""While other clients write. etcd applies one request at a time, so their writes wait for a whole batch."""
+"""The batch size while other clients write. etcd applies requests in turn, so they wait for each batch."""
 _PAUSE_FACTOR, _BUSY_PAUSE_FACTOR = 0.25, 4.0
 """The pause after a batch as a multiple of its duration, without and with other writers."""
 _MIN_WORK, _MAX_PAUSE = 0.003, 5.0
-"""Seconds. Of a batch's duration, up to `_MIN_WORK` always counts as work for etcd."""
+"""Seconds of a batch that always count as load for etcd, and the longest pause after a batch."""
 _BUSY_DURATION = 2.0
 """Seconds for which another client counts as writing after its last write."""
 _RETRY_INTERVAL, _RETRY_TIMEOUT = 1.0, 60.0
