@@ -28,8 +28,7 @@ from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import locate
 from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.guards import is_temporary
-from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
+from etcdtui.ops.engine.retry import retry_if_temporary
 from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
@@ -130,18 +129,17 @@ def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> 
 
     Raises GuardRefused if there is no quorum and stale data is not allowed.
     """
-    deadline = time.monotonic() + GUARD_WAIT
-    while True:
-        snapshot = wait_for_snapshot(session, timeout)
+
+    def require_quorum(snapshot: ClusterState) -> ClusterState:
         quorum = quorum_status(snapshot)
         if quorum.has_quorum or allow_stale or not snapshot.answers:
             return snapshot
-        if not is_temporary(snapshot) or time.monotonic() >= deadline:
-            raise GuardRefused(
-                f"{sanitize(snapshot.name)}: {quorum.sentence()}; recent writes may be missing",
-                "save it anyway with --allow-stale",
-            )
-        time.sleep(CHECK_INTERVAL)
+        raise GuardRefused(
+            f"{sanitize(snapshot.name)}: {quorum.sentence()}; recent writes may be missing",
+            "save it anyway with --allow-stale",
+        )
+
+    return retry_if_temporary(require_quorum, partial(wait_for_snapshot, session, timeout))
 
 
 def _progress_printer(expected: int) -> Callable[[int], None]:

@@ -12,7 +12,7 @@ from typing import Any
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
-from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
@@ -24,6 +24,7 @@ from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, READ_ONLY_VERBS, only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.retry import retry_if_temporary
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.registry import actions_for
@@ -74,22 +75,41 @@ class ActionService:
     ) -> Plan:
         """Plan an action against the latest cluster state. Raises UsageError or GuardRefused.
 
+        If the action is refused during an election, or while a running member does not respond, this blocks
+        for a few seconds and tries again.
+
         Args:
             options: the values of the action's fields, either parsed or as typed.
         """
+        session = self._session
+        first = session.snapshot()
+
+        def attempt(snapshot: ClusterState) -> Plan:
+            current = row if row is None or snapshot is first else snapshot.row_by_key(row.key) or row
+            return self._plan(action_id, snapshot, current, options)
+
+        try:
+            return retry_if_temporary(attempt, lambda: session.fresh(FRESH_SNAPSHOT_TIMEOUT), first)
+        except (UsageError, GuardRefused) as error:
+            self._check_other_console(error)
+            raise
+
+    def _plan(
+        self,
+        action_id: str,
+        snapshot: ClusterState,
+        row: EndpointRow | None,
+        options: Mapping[str, Any] | None,
+    ) -> Plan:
         action = self._action(action_id)
-        if row is not None and row.node is not None and self._session.snapshot().is_foreign(row):
+        if row is not None and row.node is not None and snapshot.is_foreign(row):
             raise GuardRefused(
                 f"{sanitize(row.node.name)} runs the etcd of another cluster: {sanitize(row.node.detail)}",
                 "use a profile of that cluster",
             )
         values = engine_action.values(action, options or {})
-        try:
-            request = self._request(row, values, uuid.uuid4().hex[:12])
-            plan = action.plan(replace(request, reader=self._session.reader, scan=self._session.scan))
-        except (UsageError, GuardRefused) as error:
-            self._check_other_console(error)
-            raise
+        session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])
+        plan = action.plan(replace(request, snapshot=snapshot, reader=session.reader, scan=session.scan))
         public = engine_action.without_secret_values(action, values)
         plan = replace(plan, target="" if row is None else row.key, options=public)
         interrupted = (
@@ -209,7 +229,7 @@ class ActionService:
             return ""
         node = plan.steps[0].args.get("node", "") if plan.steps else ""
         try:
-            self.prepare(plan.action, snapshot.row_of_node(node), plan.options)
+            self._plan(plan.action, snapshot, snapshot.row_of_node(node), plan.options)
         except AlreadyDone as done:
             return done.message
         except EtcdtuiError:

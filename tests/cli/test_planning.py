@@ -55,7 +55,6 @@ def test_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytes
     )
     read = iter([nameless, known])
     monkeypatch.setattr(planning, "wait_for_snapshot", lambda _session, _timeout: next(read))
-    monkeypatch.setattr(planning, "CHECK_INTERVAL", 0)
     asked = Namespace(action="remove-member", node="n2", dry_run=True)
     planned: Any = planning.prepared(cast(Session, Options()), 1, asked, {"a": 1})
     assert planned == {"a": 1}

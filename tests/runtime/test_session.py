@@ -8,6 +8,7 @@ import subprocess
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -141,6 +142,23 @@ def test_election_after_killing_the_leader_appears_in_the_timeline(
 
         # The timeline is updated after the snapshot is published.
         wait_until(told, "the new leader is reported")
+
+
+def test_planning_waits_for_an_election_to_finish(
+    local: LocalProvider, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A real election is too short to hit reliably, so the last poll is edited to show no leader."""
+    with opened(local, tmp_path) as (session, watch):
+        _, shot = watch.until(ready(3))
+        rows = tuple(
+            replace(row, reading=replace(row.reading, status=replace(row.reading.status, leader=0)))
+            for row in shot.rows
+        )
+        electing = replace(shot, rows=rows)
+        assert not quorum_status(electing).has_quorum
+        monkeypatch.setattr(session, "snapshot", lambda: electing)
+        plan = session.prepare("remove-member", row_named(electing, "n3"))
+        assert plan.target == row_named(shot, "n3").key
 
 
 def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvider, tmp_path: Path) -> None:

@@ -24,13 +24,10 @@ from typing import Any
 import yaml
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.errors import GuardRefused, MembersUnknown
 from etcdtui.model.bootstrap import KubeBootstrap
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.guards import is_temporary
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
@@ -77,18 +74,11 @@ def names(place: Place, pod: str = "etcd-0") -> list[str]:
 
 
 def prepared(session: Session, action: str, name: str = "", **options: Any) -> Plan:
-    """Plan an action that must be possible. Like the CLI, retry temporary refusals such as an election."""
-    deadline = time.monotonic() + GUARD_WAIT
-    while True:
-        shot = session.fresh(5)
-        row = shot.find(name) if name else None
-        assert row is not None or not name, f"there is no {name}"
-        try:
-            return session.prepare(action, row, options)
-        except (GuardRefused, MembersUnknown):
-            if not is_temporary(shot) or time.monotonic() >= deadline:
-                raise
-        time.sleep(CHECK_INTERVAL)
+    """Plan an action against a fresh cluster state."""
+    shot = session.fresh(5)
+    row = shot.find(name) if name else None
+    assert row is not None or not name, f"there is no {name}"
+    return session.prepare(action, row, options)
 
 
 def hurried(plan: Plan) -> Plan:
