@@ -245,6 +245,25 @@ def test_manually_stopped_container_can_be_started(hosts: Lab, tmp_path: Path) -
         cluster.down()
 
 
+def test_container_that_outlived_its_unit_is_stopped(hosts: Lab, tmp_path: Path) -> None:
+    """kubespray's wrapper uses `--restart=on-failure`, so Docker can restart etcd without the unit."""
+    cluster = LayoutCluster(hosts, (KUBESPRAY, UNIT, UNIT))
+    try:
+        cluster.up()
+        with opened(hosts, tmp_path) as seen:
+            seen.settled()
+            hosts["n1"].run("sh", "-c", "systemctl stop etcd; docker start etcd")
+            seen.until(lambda _: "outside of the unit" in seen.row("n1").node.detail)
+            seen.settled()
+            assert "docker stop" in seen.session.prepare("stop-node", seen.row("n1")).steps[0].call
+            stop(seen, "n1")
+            assert hosts["n1"].run("docker", "ps", "-q") == ""
+            seen.done("start-node", "n1")
+            assert hosts["n1"].run("systemctl", "is-active", "etcd").strip() == "active"
+    finally:
+        cluster.down()
+
+
 def test_starting_a_stopped_k0s_node_is_refused_with_the_k0s_command(hosts: Lab, tmp_path: Path) -> None:
     """The console has never seen the node running."""
     cluster = LayoutCluster(hosts, (K0S, UNIT, UNIT))

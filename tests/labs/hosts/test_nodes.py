@@ -233,7 +233,8 @@ def test_drift_between_unit_process_and_data_is_reported(
         seen.provider.hosts()["n1"].probe(full=True)
         seen.until(lambda s: "outside of the unit" in detail_of(s, "n1"))
         assert "n1: an etcd runs on its data outside of the unit" in drift_of(seen)
-        lab["n1"].run("pkill", "-9", "-x", "etcd")
+        seen.done("stop-node", "n1")
+        assert lab["n1"].run("pgrep", "-x", "etcd", check=False) == ""
         seen.until(lambda s: "it does not start at boot" in detail_of(s, "n1"))
         lab["n1"].run("mv", "/var/lib/etcd/default", "/var/lib/etcd/kept")
         seen.provider.hosts()["n1"].probe(full=True)

@@ -17,10 +17,10 @@ from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, i
 from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
-from etcdtui.providers.ssh.host.probe import stopped_manifest
+from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
 from etcdtui.providers.ssh.host.settings import for_data_only
 from etcdtui.providers.ssh.host.status import describe
-from etcdtui.providers.ssh.host.supervision import Action
+from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -119,6 +119,20 @@ def _supervisor_command(host: Host, verb: str) -> Command:
     argv = [detected.service if word == "ID" else word for word in words]
     # These commands block until etcd has exited, which can take the whole stop timeout.
     return Command(argv, root=True, timeout=SUPERVISOR_TIMEOUT)
+
+
+def _end_stray(process: Process, verb: str, unit: str) -> Command:
+    """Return the command that stops or kills an etcd outside its unit, which systemctl does not reach."""
+    argv = ["kill", "-KILL" if verb == "kill" else "-TERM", str(process.pid)]
+    if verb == "kill":
+        return Command(argv, root=True)
+    runtime, container = supervisor_of(replace(process, runner=""))
+    if runtime is not None and runtime.container:
+        # After a signal, the runtime would restart the container.
+        argv = [container if word == "ID" else word for word in runtime.commands[Action.STOP].split()]
+    # Stop the unit too, because systemd may be about to restart it.
+    script = f"{shlex.join(['systemctl', 'stop', '--no-block', unit])} && {shlex.join(argv)}"
+    return Command(["sh", "-c", script], root=True, timeout=SUPERVISOR_TIMEOUT)
 
 
 def _runs_as_other_user(host: Host) -> bool:
@@ -296,6 +310,8 @@ class Service:
         """
         host, detected = self.host, self.host.etcd
         host.require(Action(verb))
+        if verb != "start" and (stray := self._stray_process(pid)) is not None:
+            return _end_stray(stray, verb, detected.unit)
         match detected.manager, verb:
             case ServiceManager.UNKNOWN, _:
                 raise NodeError(
@@ -323,6 +339,22 @@ class Service:
                 return _start_process(host)
         root = detected.manager is ServiceManager.STATIC_POD or _runs_as_other_user(host)
         return Command(["kill", "-KILL" if verb == "kill" else "-TERM", str(pid or "PID")], root)
+
+    def _stray_process(self, pid: int | None) -> Process | None:
+        """Return the process if it uses the data directory of a unit that is not running.
+
+        Someone has started it manually, or Docker has restarted the unit's container after the unit exited.
+        """
+        host = self.host
+        ended = host.unit_property("ActiveState") in ("inactive", "failed")
+        if pid is None or not (ended or host.unit_property("SubState") == "auto-restart"):
+            return None
+        # Only a full probe reads a container's mounts. Another cluster's container may use the same path.
+        for process in host.probe(PROBE_WAIT, full=True).processes:
+            data_dir = process.on_host({"data-dir": process.data_dir}).get("data-dir")
+            if process.pid == pid and data_dir and data_dir == host.etcd.data_dir:
+                return process
+        return None
 
     def describe_command(self, verb: str, pid: int | None) -> str:
         """Describe the command for ``start``, ``stop`` or ``kill`` in a review. Raises NodeError."""
