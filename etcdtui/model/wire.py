@@ -1,4 +1,4 @@
-"""Decodes the protobuf wire format without a schema. The input comes from etcd values and is untrusted."""
+"""Decodes and encodes the protobuf wire format without a schema. The input to decode is untrusted."""
 
 from __future__ import annotations
 
@@ -117,3 +117,23 @@ def readable(data: bytes) -> str | None:
     except UnicodeDecodeError:
         return None
     return text if text.isprintable() or all(c.isprintable() or c in "\n\r\t" for c in text) else None
+
+
+def encode(*fields: tuple[int, int | bytes]) -> bytes:
+    """Return a protobuf message. Like etcd, it omits empty fields."""
+    return b"".join(
+        _encode_varint(number << 3) + _encode_varint(value)
+        if isinstance(value, int)
+        else _encode_varint(number << 3 | BYTES) + _encode_varint(len(value)) + value
+        for number, value in fields
+        if value
+    )
+
+
+def _encode_varint(value: int) -> bytes:
+    value &= (1 << 64) - 1
+    encoded = bytearray()
+    while value > 127:
+        encoded.append(value & 127 | 128)
+        value >>= 7
+    return bytes((*encoded, value))

@@ -277,7 +277,8 @@ def _without_quorum(
     if absent := recovery_steps.unmanaged_members(request):
         raise GuardRefused(f"{', '.join(absent)} has no node in this profile", "add its host first")
     pairs = recovery_steps.pairs_of(request)
-    indexes = {name: data.committed for name, data in recovery_steps.held_data(provider, pairs).items()}
+    held = recovery_steps.held_data(provider, pairs)
+    indexes = {name: data.committed for name, data in held.items()}
     indexes |= {
         n.name: row.reading.status.raft_index
         for row, n in pairs
@@ -289,6 +290,9 @@ def _without_quorum(
         )
     # Elections without a quorum raise the term, so only the commit index shows who has every write.
     survivor = max(sorted(indexes), key=indexes.__getitem__)
+    if held.keys() >= indexes.keys():
+        # The last acknowledged write may be in some logs without being marked as committed in any.
+        survivor = max(sorted(held), key=lambda name: held[name].progress)
     recovery = plan_recover_quorum(replace(request, options={"node": survivor}))
     # Without its old address a member cannot start as it was, so stopping has no undo.
     stops = [replace(step, guards=(), undo=None) for step in recovery.steps if step.verb == "node.stop"]
@@ -334,11 +338,14 @@ def _check_newest(args: Args, context: Context) -> str:
 
     A running etcd may not have flushed its commit index yet, so the choice at planning time can be wrong.
     """
-    indexes = {name: data.committed for name, data in read_data(context.provider, args["nodes"]).items()}
+    held = read_data(context.provider, args["nodes"])
+    indexes = {name: data.committed for name, data in held.items()}
     if unread := [name for name in args["nodes"] if name not in indexes]:
         raise NodeError(f"the data of {', '.join(unread)} cannot be read")
     newest = max(indexes, key=indexes.__getitem__)
-    if indexes[newest] > indexes[args["node"]]:
+    # As in an election, the most up-to-date log has every committed entry.
+    has_best_log = held[args["node"]].progress == max(data.progress for data in held.values())
+    if indexes[newest] > indexes[args["node"]] and not has_best_log:
         raise NodeError(f"{newest} has newer data than {args['node']}", "run change-address again")
     return f"{args['node']} has raft index {indexes[newest]}"
 

@@ -17,7 +17,7 @@ from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File, Parts, read_database
-from etcdtui.etcd.storage.wal import read_wal
+from etcdtui.etcd.storage.wal import CommitRecord, commit_record, read_wal
 from etcdtui.model.text import sanitize, si_bytes
 
 DATABASE = "snap/db"
@@ -59,6 +59,8 @@ class StoredData:
     """The highest raft index that the files prove to be committed."""
     archived: str = ""
     """The location to which a restore or recovery moved the missing data; empty if unknown."""
+    commit: CommitRecord | None = None
+    """The record that a recovery appends to the WAL to keep the entries after `committed`."""
 
     @property
     def empty(self) -> bool:
@@ -152,11 +154,14 @@ def inspect(node: str, files: DataFiles) -> StoredData:
     if not logs:
         return StoredData(files.path)
     try:
-        log, committed = read_wal(_open(files, logs[-1], listing[logs[-1]][0]), logs[-1])
+        wal = _open(files, logs[-1], listing[logs[-1]][0])
+        log, committed = read_wal(wal, logs[-1])
         if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
         database = read_database(_open(files, DATABASE, size))
+        committed = max(committed, database.applied)
+        commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
         hint = "replace the member, or restore a snapshot"
         raise NodeError(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
@@ -165,7 +170,7 @@ def inspect(node: str, files: DataFiles) -> StoredData:
     return StoredData(
         files.path, *log, database.revision, max(0, unapplied), size, latest,
         database.members, database.peers, len(database.removed),
-        unapplied < 0, max(committed, database.applied),
+        unapplied < 0, committed, commit=commit,
     )  # fmt: skip
 
 

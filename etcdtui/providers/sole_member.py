@@ -13,6 +13,7 @@ from dataclasses import dataclass
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.storage.wal import CommitRecord
 from etcdtui.model.membership import cluster_id, member_id, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import force_new_cluster_is_safe, parse_version
@@ -54,6 +55,8 @@ class SoleMember:
     """Whether there is space to work on a copy."""
     applies: bool = True
     """Whether the WAL has entries that the database has not applied."""
+    commit: CommitRecord | None = None
+    """The record to append to the WAL, so that etcd also applies the entries after its commit index."""
 
 
 def choose(
@@ -81,9 +84,10 @@ def choose(
         if not founders:
             kept, founds = new_token, cluster_id([member_id(own.split(","), new_token)])
         flags = restore_flags(name, founders or {name: own}, kept)
-        return SoleMember(means.tool, tuple(flags), kept, founds, means.copies > 1, held.replayed > 0)
+        undoable, applies = means.copies > 1, held.replayed > 0
+        return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit)
     if sound:
-        return SoleMember(token=token, undoable=means.copies > 0)
+        return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit)
     lacks = "there is no space for a copy of its data"
     if not means.tool:
         lacks = sanitize(means.why, 200) or "there is no etcdutl or etcdctl that restores data"
@@ -127,6 +131,17 @@ def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
     ]  # fmt: skip
 
 
+COMMIT = '[ -z "$2" ] || printf "$4" | dd of="$1/member/$2" bs=1 seek="$3" conv=notrunc 2>/dev/null'
+"""Writes a `CommitRecord`. Arguments: the data directory, then `commit_arguments`."""
+
+
+def commit_arguments(commit: CommitRecord | None) -> list[str]:
+    """Return the file, the offset and the bytes as octal escapes; empty strings if there is no record."""
+    if commit is None:
+        return ["", "", ""]
+    return [commit.file, str(commit.offset), "".join(f"\\{byte:03o}" for byte in commit.frame)]
+
+
 _ISOLATED_FLAGS = " ".join(
     f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1")
 )
@@ -136,6 +151,7 @@ SCRIPT = (
     r"""
 set -e
 data=$1 archive=$2 copied=$3 applies=$4 etcd=$5 tool=$6 bump=$7 name=$8; shift 8
+wal=$1 offset=$2 record=$3; shift 3
 [ ! -e "$data/member" ] || exit 0
 like=$archive/member # the account that etcd runs as
 if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; chown --reference="$like" -- "$data"; fi
@@ -178,6 +194,7 @@ if [ "$applies" = 1 ]; then
         cp -a --reflink=auto -- "$archive/member" "$from/member"
         chown --reference="$like" -- "$from"
     fi
+    $as sh -c 'COMMIT' sh "$from" "$wal" "$offset" "$record"
     alone "$from"
 fi
 if [ -n "$tool" ]; then
@@ -193,13 +210,14 @@ sync
 mv -nT -- "$from/member" "$data/member"
 """.replace("PART", PART)
     .replace("READY", READY)
+    .replace("COMMIT", COMMIT)
     .replace("FLAGS", _ISOLATED_FLAGS)
 )
 """Creates the data of a single-member cluster from archived data.
 
 Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
 WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; the revision bump; the member's
-name; the restore flags.
+name; `commit_arguments`; the restore flags.
 """
 TIMEOUT = 3600.0
 """Generous, because the database is copied twice and etcd may have to replay a long WAL."""
@@ -208,13 +226,14 @@ TIMEOUT = 3600.0
 def arguments(data_dir: str, archive: str, sole: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
     """Return the arguments of `SCRIPT`."""
     switches = str(int(sole.undoable)), str(int(sole.applies))
-    return [data_dir, archive, *switches, etcd, sole.tool, str(bump), name, *sole.flags]
+    commit = commit_arguments(sole.commit)
+    return [data_dir, archive, *switches, etcd, sole.tool, str(bump), name, *commit, *sole.flags]
 
 
 def describe(data_dir: str, archive: str, sole: SoleMember) -> str:
     """Describe the actions of `SCRIPT` in one line."""
     source = f"a copy of {archive}" if sole.undoable else archive
-    alone = f"etcd --force-new-cluster on {source}, without clients"
+    alone = f"commit the last WAL entries and run etcd --force-new-cluster on {source}, without clients"
     if not sole.tool:
         return f"{alone}; mv member {data_dir}/"
     restore = [sole.tool, "snapshot", "restore", "member/snap/db", "--skip-hash-check", *sole.flags]

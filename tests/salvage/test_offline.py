@@ -14,7 +14,8 @@ import pytest
 
 from etcdtui.etcd.salvage import read_wal
 from etcdtui.etcd.salvage.pages import write_database
-from etcdtui.etcd.salvage.store import encode, revision_key
+from etcdtui.etcd.salvage.store import revision_key
+from etcdtui.model.wire import encode
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.recovery.salvage_file import salvage_files
 from tests.cli.command import one_line
@@ -151,7 +152,7 @@ def test_random_bytes_in_the_files_cause_no_crash(samples, tmp_path):
 
 def test_checksums_work_without_the_optional_package(samples, tmp_path, monkeypatch):
     monkeypatch.setitem(sys.modules, "google_crc32c", None)
-    monkeypatch.setattr(read_wal, "_crc32c", read_wal._crc32c.__wrapped__)
+    monkeypatch.setattr(read_wal, "crc32c", read_wal.crc32c.__wrapped__)
     assert salvage_files(samples("young").data_dir, tmp_path / "out.db").verdict == "complete"
 
 

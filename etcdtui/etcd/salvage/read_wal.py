@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import contextlib
-import functools
 import os
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from importlib import import_module
 from pathlib import Path
 
 from etcdtui.etcd.salvage.store import Store, decode
 from etcdtui.etcd.storage.database import BLOCK
-from etcdtui.etcd.storage.wal import CRC, ENTRY, METADATA, RECORD_START, SNAPSHOT, STATE
+from etcdtui.etcd.storage.wal import CRC, ENTRY, METADATA, RECORD_START, SNAPSHOT, STATE, crc32c
 from etcdtui.model.space import WAL_SEGMENT_BYTES
 
 _MAX_RECORD_BYTES = 64 << 20
@@ -84,7 +82,7 @@ def _add(wal: Wal, store: Store, kind: int, data: bytes) -> None:
 
 def _records(descriptor: int, size: int) -> Iterator[tuple[int, bytes, int]]:
     """Yield the type, data and end offset of each record. The type is 0 for a damaged part."""
-    extend, at, checksum = _crc32c(), 0, 0
+    extend, at, checksum = crc32c(), 0, 0
     while at < size:
         if frame := _frame(descriptor, at):
             kind, stored, data, length = frame
@@ -120,22 +118,3 @@ def _frame(descriptor: int, at: int) -> tuple[int, int, bytes, int] | None:
             if [type(fields.get(number, b"")) for number in (1, 2, 3)] == [int, int, bytes]:
                 return fields[1], fields[2], fields.get(3, b""), 8 + length + -length % 8
     return None
-
-
-@functools.cache
-def _crc32c() -> Callable[[int, bytes], int]:
-    """Return a function that extends a CRC-32C. The optional package google-crc32c is much faster."""
-    with contextlib.suppress(ImportError):
-        fast: Callable[[int, bytes], int] = import_module("google_crc32c").extend
-        return fast
-    table = list(range(256))
-    for _ in range(8):
-        table = [value >> 1 ^ 0x82F63B78 * (value & 1) for value in table]
-
-    def extend(checksum: int, data: bytes) -> int:
-        checksum ^= 0xFFFFFFFF
-        for byte in data:
-            checksum = table[checksum & 255 ^ byte] ^ checksum >> 8
-        return checksum ^ 0xFFFFFFFF
-
-    return extend

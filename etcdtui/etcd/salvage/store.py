@@ -46,26 +46,6 @@ def repeated(data: bytes, field: int) -> list[bytes]:
     return [value for number, _, value in wire.fields(data) if number == field]
 
 
-def encode(*fields: tuple[int, int | bytes]) -> bytes:
-    """Return a protobuf message. Like etcd, it omits empty fields."""
-    return b"".join(
-        _varint(number << 3) + _varint(value)
-        if isinstance(value, int)
-        else _varint(number << 3 | wire.BYTES) + _varint(len(value)) + value
-        for number, value in fields
-        if value
-    )
-
-
-def _varint(value: int) -> bytes:
-    value &= (1 << 64) - 1
-    encoded = bytearray()
-    while value > 127:
-        encoded.append(value & 127 | 128)
-        value >>= 7
-    return bytes((*encoded, value))
-
-
 def revision_key(main: int, sub: int = 0) -> bytes:
     """Return a revision as etcd stores it."""
     return struct.pack(">QcQ", main, b"_", sub)

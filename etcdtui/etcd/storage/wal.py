@@ -5,26 +5,48 @@ A WAL file is a sequence of frames. Each frame has an 8-byte length, a protobuf 
 
 from __future__ import annotations
 
+import contextlib
+import functools
 import re
 import struct
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from importlib import import_module
 from itertools import islice
+from typing import NamedTuple
 
 from etcdtui.etcd.storage.database import CHUNK, File
+from etcdtui.model.wire import encode
 
 METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
 RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
 
 
+class _Frame(NamedTuple):
+    kind: int
+    data: bytes
+    """The first bytes of the record's data."""
+    checksum: int
+    end: int
+    """The offset of the next frame."""
+
+
+class CommitRecord(NamedTuple):
+    """A record that marks the last entries of a WAL as committed, and the place to write it."""
+
+    file: str
+    offset: int
+    frame: bytes
+
+
 def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     """Return (cluster ID, member ID, last term, last index) and the last committed index."""
-    head = {kind: data for kind, data in islice(_frames(file, 0), 3) if kind == METADATA}
+    head = {kind: data for kind, data, *_ in islice(_frames(file, 0), 3) if kind == METADATA}
     ids = _integer_fields(head[METADATA]) if METADATA in head else {}
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
     start = _find_frame_before(file, file.filled())
-    for kind, data in _frames(file, start):
+    for kind, data, *_ in _frames(file, start):
         fields = _integer_fields(data)
         if kind == ENTRY:
             term, index = fields.get(2, 0), fields.get(3, 0)
@@ -35,11 +57,50 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     while start and not committed:
         # Many entries can follow the last HardState record, so search further back.
         start = _find_frame_before(file, start)
-        states = (_integer_fields(data) for kind, data in _frames(file, start) if kind == STATE)
+        states = (_integer_fields(data) for kind, data, *_ in _frames(file, start) if kind == STATE)
         committed = max((state.get(3, 0) for state in states), default=0)
     if not ids.get(1):
         raise ValueError(f"{name} has no member ID")
     return (ids.get(2, 0), ids[1], term, max(index, 0)), committed
+
+
+def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
+    """Return a HardState record that commits the entries after the index `committed`.
+
+    ``--force-new-cluster`` drops these entries, although clients may have been told that they were written:
+    a member learns of a commit one message later, and only persists it with the next entry.
+
+    The record stops before the first change of the membership, which could remove this member. The result is
+    None if there is nothing to commit, or if the file does not end with a complete record.
+    """
+    start = filled = file.filled()
+    while True:
+        start = _find_frame_before(file, start)
+        frames = list(_frames(file, start))
+        entries = [_integer_fields(frame.data) for frame in frames if frame.kind == ENTRY]
+        if not start or min(entry.get(3, 0) for entry in entries) <= committed + 1:
+            break
+    log: dict[int, dict[int, int]] = {}
+    for entry in entries:
+        # A new leader can overwrite the uncommitted entries of an earlier term.
+        while log and next(reversed(log)) >= entry.get(3, 0):
+            log.popitem()
+        log[entry.get(3, 0)] = entry
+    index = committed
+    while index + 1 in log and not log[index + 1].get(1):
+        index += 1
+    if index == committed:
+        return None
+    last = frames[-1]
+    if last.end < filled or any(file.read(last.end, min(8, file.size - last.end))):
+        return None
+    terms = (_integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
+    term = max([log[index].get(2, 0), *terms])
+    state = encode((1, term), (3, index))
+    record = encode((1, STATE), (2, crc32c()(last.checksum, state)), (3, state))
+    padding = -len(record) % 8
+    head = struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56)
+    return CommitRecord(name, last.end, head + record + bytes(padding))
 
 
 def _find_frame_before(file: File, offset: int) -> int:
@@ -48,22 +109,21 @@ def _find_frame_before(file: File, offset: int) -> int:
     while offset > distance:
         for match in RECORD_START.finditer(file.read(offset - distance, distance)):
             at = offset - distance + match.start() - 8
-            if at % 8 == 0 and any(kind == ENTRY for kind, _ in islice(_frames(file, at), 8)):
+            if at % 8 == 0 and any(frame.kind == ENTRY for frame in islice(_frames(file, at), 8)):
                 return at
         distance *= 8
     return 0
 
 
-def _frames(file: File, at: int) -> Iterator[tuple[int, bytes]]:
-    """Yield the type and the first bytes of every record, starting with the frame at an offset."""
+def _frames(file: File, at: int) -> Iterator[_Frame]:
+    """Yield every frame, starting at an offset."""
     while frame := _read_frame(file, at):
-        kind, data, length = frame
-        yield kind, data
-        at += length
+        yield frame
+        at = frame.end
 
 
-def _read_frame(file: File, at: int) -> tuple[int, bytes, int] | None:
-    """Return the record's type, its first bytes and the frame's length; None if no frame starts there."""
+def _read_frame(file: File, at: int) -> _Frame | None:
+    """Return the frame at an offset; None if no frame starts there."""
     if at + 8 > file.size:
         return None
     (head,) = struct.unpack("<Q", file.read(at, 8))
@@ -77,14 +137,14 @@ def _read_frame(file: File, at: int) -> tuple[int, bytes, int] | None:
     record = file.read(at + 8, min(length, 128))
     if not RECORD_START.match(record):
         return None
-    _, data_tag = _varint(record, 3)
+    checksum, data_tag = _varint(record, 3)
     data = b""
     if data_tag < length:
         size, begin = _varint(record, data_tag + 1)
         if record[data_tag] != 0x1A or begin + size != length:
             return None
         data = record[begin:]
-    return record[1], data, 8 + length + (padding & 7)
+    return _Frame(record[1], data, checksum, at + 8 + length + (padding & 7))
 
 
 def _varint(data: bytes, at: int) -> tuple[int, int]:
@@ -104,3 +164,22 @@ def _integer_fields(data: bytes) -> dict[int, int]:
     while at < len(data) and data[at] & 7 == 0:
         fields[data[at] >> 3], at = _varint(data, at + 1)
     return fields
+
+
+@functools.cache
+def crc32c() -> Callable[[int, bytes], int]:
+    """Return a function that extends a CRC-32C. The optional package google-crc32c is much faster."""
+    with contextlib.suppress(ImportError):
+        fast: Callable[[int, bytes], int] = import_module("google_crc32c").extend
+        return fast
+    table = list(range(256))
+    for _ in range(8):
+        table = [value >> 1 ^ 0x82F63B78 * (value & 1) for value in table]
+
+    def extend(checksum: int, data: bytes) -> int:
+        checksum ^= 0xFFFFFFFF
+        for byte in data:
+            checksum = table[checksum & 255 ^ byte] ^ checksum >> 8
+        return checksum ^ 0xFFFFFFFF
+
+    return extend

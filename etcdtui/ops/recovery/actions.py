@@ -237,7 +237,7 @@ def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, bo
     row, node = pair
     status = row.reading.status if row is not None and row.is_voter and row.reading.answered else None
     if status is not None and status.raft_term:
-        # A running member reports its committed index. Later entries in its log would be dropped.
+        # A running member reports its commit index. Its log may have a few more entries.
         return status.raft_term, status.raft_index, True
     data = held.get(node.name)
     return (data.raft_term, data.raft_index, False) if data is not None else (0, 0, False)
@@ -357,15 +357,16 @@ def _writes_lost_by_recovery(
 ) -> tuple[str, ...]:
     """Describe the writes that will be lost and the data on each node."""
     name = sanitize(chosen[1].name)
-    term, index, answers = _data_rank(held, chosen)
+    term, index, _ = _data_rank(held, chosen)
     consequences = [
-        f"writes that {name} does not know to be committed will be lost, even acknowledged ones: "
+        f"writes that never reached {name} will be lost, even acknowledged ones: "
         + (f"it has raft index {index} in term {term}" if index else "its raft index is unknown"),
     ]
-    if not answers:
+    own = held.get(chosen[1].name)
+    if own is not None and own.commit is None and own.raft_index > own.committed:
         consequences.append(
-            "after a SIGKILL or a power failure, its most recent writes may be lost too: "
-            "raft only persists the commit index together with the next write"
+            f"warning: its entries after raft index {own.committed} are lost too: "
+            "its WAL ends in an incomplete record or in an uncommitted change of the membership"
         )
     for pair in pairs:
         other = _data_rank(held, pair)

@@ -113,8 +113,6 @@ def test_recovery_stops_a_looping_unit_and_uses_the_current_peer_url(hosts, tmp_
     cluster, (n1, n2, n3) = LabCluster(hosts, ("unit",) * 3), hosts.nodes
     cluster.up()
     cluster.etcdctl(n1, "put", "color", "blue")
-    # etcd persists the commit index with the next write, and a recovery keeps only committed entries.
-    cluster.etcdctl(n1, "put", "later", "write")
     unit = "/etc/systemd/system/kvstore.service"
     for machine in (n3, n2, n1):
         cluster.stays_dead(machine)

@@ -165,9 +165,7 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
             "restore.rehearse", "nodes.stop", "data.salvage", *["data.shelve"] * 3, *["node.restore"] * 3,
             "nodes.start", "wait", "hash.compare", "write.prove",
         ]  # fmt: skip
-        assert plan.consequences[0].startswith(
-            "writes that etcd-0 does not know to be committed will be lost"
-        )
+        assert plan.consequences[0].startswith("writes that never reached etcd-0 will be lost")
         carried_out(console.session, plan)
         assert place.etcdctl("get", "color", "--print-value-only", pod="etcd-2").strip() == "blue-2"
 

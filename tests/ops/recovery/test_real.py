@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
 import shutil
+import signal
 from dataclasses import replace
 from pathlib import Path
 
@@ -276,6 +278,29 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         assert "3 members hold the same data" in done(result).message
         for name in provider.node_names():
             assert [value(provider, name, f"key{number}".encode()) for number in range(3)] == ["x"] * 3
+
+
+@pytest.mark.timeout(120)
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path: Path, version: str) -> None:
+    """A leader without followers stores a write but cannot commit it, as if it had died just before."""
+    with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
+        leader = ready(session).leader_row.name
+        others = [name for name in provider.node_names() if name != leader]
+        api = provider.dial(node(provider, leader).client_urls[0])
+        api.put(b"color", b"blue", 20)
+        for pid in [node(provider, name).pid for name in others]:
+            os.kill(pid, signal.SIGKILL)
+        with contextlib.closing(api), pytest.raises(EtcdError):
+            api.put(b"color", b"green", 1)
+        provider.kill_node(leader)
+        for name in others:
+            shutil.rmtree(tmp_path / "c" / name)
+        data = provider.inspect_data(leader)
+        if data.raft_index == data.committed:
+            pytest.skip("the leader stepped down before the write reached it")
+        done(do(session, "recover-quorum", leader, override=NAME))
+        assert value(provider, leader) == "green"
 
 
 @pytest.mark.timeout(120)

@@ -70,10 +70,6 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
     with demo(tmp_path, 3, version=version) as provider:
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
-        # etcd drops WAL entries that are not marked as committed, and the commit index is only flushed with
-        # the next entry. Write more keys so that "color" is safe.
-        for number in range(3):
-            etcdctl(provider, "put", "later", str(number))
         _read_from(provider, "n1")
         for name in ("n3", "n2", "n1"):
             provider.kill_node(name)

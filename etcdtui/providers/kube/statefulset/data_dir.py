@@ -25,6 +25,7 @@ from etcdtui.providers.kube.statefulset.helper_pod import (
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
+from etcdtui.providers.sole_member import COMMIT, commit_arguments
 
 NOTE = "as-it-started"
 """File in the archive that holds a copy of the pod's configuration file. Empty if the pod has none."""
@@ -378,9 +379,10 @@ class DataDir:
     def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
         helper = self._pods.create(node)
         path = f"{helper.place.data_dir}/member/snap/db"
-        if self._inspect(helper).replayed:
-            # After a SIGKILL, the WAL can contain committed writes that are not in the database yet.
+        if (data := self._inspect(helper)).replayed:
+            # After a SIGKILL, the WAL can contain acknowledged writes that are not in the database yet.
             self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
+            self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
             self._pods.apply_log(helper, APPLIED)
             path = f"{APPLIED}/member/snap/db"
         size = self._pods.script(helper, '[ ! -e "$1" ] || wc -c <"$1"', path).out.strip()

@@ -1,0 +1,76 @@
+"""Commit records for generated WALs. This does not prove that etcd accepts them; tests/ops/recovery does."""
+
+import random
+import struct
+
+import pytest
+
+from etcdtui.etcd.salvage.read_wal import _records
+from etcdtui.etcd.salvage.store import decode
+from etcdtui.etcd.storage.database import File
+from etcdtui.etcd.storage.wal import ENTRY, METADATA, STATE, commit_record, crc32c
+from etcdtui.model.wire import encode
+
+NAME = "0000000000000000-0000000000000000.wal"
+MEMBERSHIP_CHANGE = 1
+
+
+def wal_of(records):
+    content, checksum = b"", 0
+    for kind, data in [(METADATA, encode((1, 7), (2, 9))), *records]:
+        checksum = crc32c()(checksum, data)
+        record = encode((1, kind), (2, checksum), (3, data))
+        padding = -len(record) % 8
+        content += (
+            struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56) + record + bytes(padding)
+        )
+    return content
+
+
+def entry(term, index, kind=0, size=10):
+    return ENTRY, encode((1, kind), (2, term), (3, index), (4, b"x" * size))
+
+
+def record_for(content, committed):
+    content += bytes(200_000)
+
+    def read(parts):
+        return [content[first * 512 : (first + count) * 512] for first, count in parts]
+
+    return commit_record(File(read, NAME, len(content)), NAME, committed)
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_record_commits_the_final_log_up_to_a_membership_change(seed, tmp_path):
+    generator = random.Random(seed)
+    records, kinds, term, committed = [], [], 2, 0
+    for _ in range(generator.randrange(1, 120)):
+        if generator.random() < 0.1:
+            # A new leader overwrites some uncommitted entries.
+            term += 1
+            del kinds[generator.randint(committed, len(kinds)) :]
+        kinds.append(MEMBERSHIP_CHANGE if generator.random() < 0.03 else 0)
+        records.append(entry(term, len(kinds), kinds[-1], generator.choice([1, 100, 9000])))
+        if generator.random() < 0.1:
+            committed = generator.randint(committed, len(kinds))
+            records.append((STATE, encode((1, term), (3, committed))))
+    expected = [*kinds, MEMBERSHIP_CHANGE].index(MEMBERSHIP_CHANGE, committed)
+    content = wal_of(records)
+
+    record = record_for(content, committed)
+
+    if expected == committed:
+        assert record is None
+        return
+    assert record.offset == len(content)
+    (tmp_path / NAME).write_bytes(content + record.frame)
+    with (tmp_path / NAME).open("rb") as stream:
+        *_, (kind, data, _) = _records(stream.fileno(), len(content + record.frame))
+    assert (kind, decode(data)[3]) == (STATE, expected)
+
+
+def test_damage_before_later_entries_is_not_overwritten():
+    start = wal_of([entry(2, 1), entry(2, 2)])
+    whole = wal_of([entry(2, 1), entry(2, 2), entry(2, 3), entry(2, 4)])
+    assert record_for(whole, 1).offset == len(whole)
+    assert record_for(start + b"\xff" * 8 + whole[len(start) + 8 :], 1) is None
