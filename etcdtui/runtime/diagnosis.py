@@ -14,6 +14,7 @@ from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.events import Severity
+from etcdtui.model.facts import COMPARED_SETTINGS
 from etcdtui.model.findings import combine, startup
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
@@ -37,8 +38,9 @@ DIAGNOSIS_TIMEOUT = 5.0
 """Seconds for all sources together. A source that takes longer is reported as not checked."""
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
-_STEP_DOWN_TIMEOUT = 2.5
-"""A leader without a quorum steps down within two election timeouts, which is 2 s by default."""
+_STEP_DOWN_MARGIN = 0.5
+_MAX_STEP_DOWN_WAIT = 4.0
+"""Seconds; it must leave time for a status request within `DIAGNOSIS_TIMEOUT`."""
 _CHECK_DISK = "check its disk (dmesg, iostat -x)"
 _LAST_LINES = 20
 _MAX_CLIENTS = 10
@@ -198,19 +200,31 @@ def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> 
 def _stale_term(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Find a member whose raft loop is blocked: it still answers, but with the leader of an old term.
 
-    A member that is only cut off from its peers forgets its leader after an election timeout.
+    A member that is only cut off from its peers forgets its leader within two election timeouts.
     """
     before, leadership = row.reading.answer, snapshot.leadership
     if before is None or leadership is None or not before.leader or before.raft_term >= leadership[0]:
         return
     if row not in cut_off(snapshot) or not snapshot.is_ours(before):
         return
-    time.sleep(_STEP_DOWN_TIMEOUT)
+    wait = 2 * _election_timeout(snapshot, row) + _STEP_DOWN_MARGIN
+    terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {leadership[0]}"
+    if wait > _MAX_STEP_DOWN_WAIT:
+        text = f"{sanitize(row.name, 60)} is stuck, or was cut off less than {wait:g} s ago: {terms}"
+        yield warning("stuck member", text, row=row.key, manual=f"if this stays, {_CHECK_DISK}")
+        return
+    time.sleep(wait)
     after = session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
     if (after.raft_term, after.leader) == (before.raft_term, before.leader):
-        terms = f"it stays in raft term {after.raft_term}, while the quorum is in term {leadership[0]}"
         text = f"{sanitize(row.name, 60)} is stuck: {terms}"
         yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
+
+
+def _election_timeout(snapshot: ClusterState, row: EndpointRow) -> float:
+    """Return a member's election timeout in seconds; etcd's default if its settings are unknown."""
+    settings = snapshot.facts.settings.get(row.name) if snapshot.facts else None
+    value = settings.get("election-timeout") if settings else ""
+    return int(value if value.isdecimal() else COMPARED_SETTINGS["election-timeout"]) / 1000
 
 
 def _member_lists(session: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:

@@ -1,0 +1,37 @@
+"""A member that stays in an old raft term. The session is a fake, so no disk is blocked here."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from etcdtui.model.events import Severity
+from etcdtui.model.facts import ClusterFacts, MemberSettings
+from etcdtui.model.upgrade_settings import Setting
+from etcdtui.runtime import diagnosis
+from tests.ops.worlds import answer, member, node, picture, url
+
+
+@pytest.mark.parametrize(
+    ("timeout", "waits", "severity", "message"),
+    [
+        ("", [2.5], Severity.CRITICAL, "n1 is stuck: it stays in raft term 5"),
+        ("1500", [3.5], Severity.CRITICAL, "n1 is stuck: it stays in raft term 5"),
+        ("5000", [], Severity.WARNING, "n1 is stuck, or was cut off less than 10.5 s ago"),
+    ],
+)
+def test_former_leader_gets_two_election_timeouts_to_step_down(
+    timeout, waits, severity, message, monkeypatch
+):
+    readings = {url(1): answer(1, leader=1, term=5), **{url(n): answer(n, leader=2, term=6) for n in (2, 3)}}
+    state = picture(tuple(map(member, (1, 2, 3))), tuple(map(node, (1, 2, 3))), readings)
+    values = {"election-timeout": Setting("election-timeout", timeout, "unit")} if timeout else {}
+    state = replace(state, facts=ClusterFacts(settings={"n1": MemberSettings(values)}))
+    reader = SimpleNamespace(status=lambda _timeout: readings[url(1)].status)
+    slept = []
+    monkeypatch.setattr(diagnosis, "time", SimpleNamespace(sleep=slept.append))
+
+    (finding,) = diagnosis._stale_term(SimpleNamespace(reader=lambda _url: reader), state, state.find("n1"))
+
+    assert (slept, finding.severity) == (waits, severity)
+    assert finding.message.startswith(message)
