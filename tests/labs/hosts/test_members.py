@@ -95,8 +95,9 @@ def test_member_with_a_lost_disk_is_replaced_on_the_same_host(
         seen.settled()
         old = seen.row("n3").member_id
         lab["n3"].run("sh", "-c", f"pkill -9 -x etcd; rm -rf {DATA['process']}/member")
+        # If n3 was the leader, the election must not count as a write gap of the replacement.
+        seen.until(lambda s: not seen.row("n3").reading.answered and s.leader_id not in (None, old))
         with written(seen):
-            seen.until(lambda _: not seen.row("n3").reading.answered)
             seen.done("replace-member", "n3")
             assert names(seen) == {"n1", "n2", "n3"}
             assert seen.row("n3").member_id != old
