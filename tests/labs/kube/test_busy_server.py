@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from itertools import count
+import threading
 from pathlib import Path
 from typing import Any
 
@@ -17,10 +17,12 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
 def test_plan_survives_429_responses(three: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    send, requests, refused = Api._send_once, count(), list[str]()
+    send, thread, refused = Api._send_once, threading.local(), list[str]()
 
     def busy(self: Api, shown: Any, method: str, *rest: Any) -> Any:
-        if next(requests) % 2:
+        # Alternate per thread, so that every request is refused once, whatever the poller sends meanwhile.
+        thread.refuses = not getattr(thread, "refuses", False)
+        if thread.refuses:
             refused.append(method)
             error = ApiError("too many requests", status=429)
             error.retry_after = 0.1
