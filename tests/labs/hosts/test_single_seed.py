@@ -86,7 +86,7 @@ class Kubespray(LabCluster):
         ]  # fmt: skip
         machine.write("/etc/etcd.env", "\n".join(lines) + "\n", 0o640)
         unit = "Type=notify\nEnvironmentFile=-/etc/etcd.env\nExecStart=/opt/etcd/etcd\nRestart=always"
-        machine.write("/etc/systemd/system/etcd.service", f"[Service]\n{unit}\nRestartSec=3s\n")
+        machine.write("/etc/systemd/system/etcd.service", f"[Service]\n{unit}\nRestartSec=10s\n")
         machine.run("systemctl", "daemon-reload")
 
 
