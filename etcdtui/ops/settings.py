@@ -77,6 +77,9 @@ def _logged_values(provider: Provider, node: str) -> dict[str, str]:
     """Return the settings that etcd logged at its last start, if that line is still near the end."""
     with contextlib.suppress(EtcdtuiError, ValueError):
         for line in reversed(provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()):
+            if "etcdmain: etcd Version" in line:
+                # etcd 3.4's default logger omits the settings, so any earlier line is from another process.
+                break
             if '"starting an etcd server"' in line:
                 fields = json.loads(line[line.index("{") :])
                 return {name: str(value).lower() for name, value in fields.items()}

@@ -301,8 +301,7 @@ def test_snapshot_is_restored_with_a_host_powered_off(
             ready(session, 2)
             assert value(session) == {"blue"}
             off.power(True)
-            wait_until(lambda: not any(n.unreachable for n in session.fresh(5).nodes), "it is back", 60)
-            done(do(session, "replace-member", off.name))
+            replaced(session, off.name)
             ready(session, 3)
             assert value(session) == {"blue"}
             session.writer(session.fresh(5).members[0].id).put(b"color", b"red", 5)

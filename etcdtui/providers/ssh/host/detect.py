@@ -77,6 +77,8 @@ class DetectedService:
     binary: str = ""
     settings: Mapping[str, str] = field(default_factory=dict)
     """etcd's settings, keyed by flag name."""
+    next_settings: Mapping[str, str] = field(default_factory=dict)
+    """The flags and variables of a unit, which may have changed since etcd started. Empty if unknown."""
     uid: int = -1
     """The user ID of the process, or -1 if unknown."""
     why: str = ""
@@ -332,8 +334,11 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
         settings = {**settings, "data-dir": "", "wal-dir": "", **detected.settings}
     if row is not None:
         settings.setdefault("data-dir", row.data)
+    # A configuration file need not be read again: `settings` already has its current content.
+    next_settings = read_settings(start.argv, start.env, lambda _: "") if is_server(start.program) else {}
     return DetectedService(
         manager=ServiceManager.SYSTEMD, unit=detected.unit, argv=argv, settings=settings, supervisor=row,
+        next_settings=next_settings,
         binary=process.exe if process and process.exe else start.program,
         others=others_in(probe.beside, detected.unit, process), contained=contained,
         tied="it was started by systemd-run: stopping it removes its unit"

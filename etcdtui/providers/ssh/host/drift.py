@@ -44,11 +44,12 @@ def _starts_empty(host: EtcdHost) -> bool:
     kept = host.configured.command or host.etcd.refusal(Action.CONFIGURE)[0]
     if not host.etcd.data_dir or host.available or kept:
         return False
-    state = host.etcd.settings.get("initial-cluster-state", "")
+    settings = {**host.etcd.settings, **host.etcd.next_settings}
+    state = settings.get("initial-cluster-state", "")
     if state == "existing":
         # For a manually started process, the next start uses the saved command line, not the current flags.
         is_manual = host.etcd.manager is ServiceManager.PROCESS
-        return not is_manual and "initial-cluster" in for_data_only(host.etcd.settings)
+        return not is_manual and "initial-cluster" in for_data_only(settings)
     # Without root, a missing setting may just be in a file that we cannot read.
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
