@@ -556,6 +556,7 @@ class ClusterState:
             lambda r: r.member is not None and r.member.name == word,
             lambda r: r.member_id is not None and f"{r.member_id:x}" == word.lower().removeprefix("0x"),
             lambda r: bool(r.endpoint) and word in (r.endpoint, r.endpoint.split("://")[-1]),
+            lambda r: r.node is not None and r.node.name == word,
         ):
             matches = [row for row in self.rows if match(row)]
             if len(matches) == 1:

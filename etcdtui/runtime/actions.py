@@ -27,6 +27,7 @@ from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_if_temporary
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
+from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -46,6 +47,21 @@ def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
     changing = (step for step in plan.steps if step.verb not in _CHECKING)
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
+
+
+def _refuse_other_cluster(action_id: str, snapshot: ClusterState, row: EndpointRow) -> None:
+    """Raise GuardRefused if the action would touch the etcd of another cluster."""
+    node, status = row.node, row.reading.status
+    if node is None or status is None or not snapshot.is_foreign(row):
+        return
+    name = sanitize(node.name)
+    if not was_replaced_by(status.cluster_id, snapshot.cluster_id):
+        raise GuardRefused(
+            f"{name} runs the etcd of another cluster: {sanitize(node.detail)}",
+            "use a profile of that cluster; if a restore has replaced it, stop etcd on the host first",
+        )
+    if action_id not in ("replace-member", "stop-node", "kill-node"):
+        raise GuardRefused(f"{name} has the data from before a restore or recovery", "replace it")
 
 
 class ActionService:
@@ -102,11 +118,8 @@ class ActionService:
         options: Mapping[str, Any] | None,
     ) -> Plan:
         action = self._action(action_id)
-        if row is not None and row.node is not None and snapshot.is_foreign(row):
-            raise GuardRefused(
-                f"{sanitize(row.node.name)} runs the etcd of another cluster: {sanitize(row.node.detail)}",
-                "use a profile of that cluster",
-            )
+        if row is not None:
+            _refuse_other_cluster(action_id, snapshot, row)
         values = engine_action.values(action, options or {})
         session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])
         plan = action.plan(replace(request, snapshot=snapshot, reader=session.reader, scan=session.scan))
@@ -206,6 +219,8 @@ class ActionService:
             result = self._undo_failed(plan, result, progress)
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
+        if plan.founds is not None and result.steps_done:
+            record_successor(plan.clusters, plan.founds)
         if plan.clusters or plan.founds is not None:
             # As a side effect, listing retires the plans that this restore or recovery has superseded.
             self.interrupted()

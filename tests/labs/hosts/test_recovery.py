@@ -184,7 +184,12 @@ def value(session: Session) -> set[str]:
 
 def replaced(session: Session, name: str) -> None:
     """Wait until a rebooted host has been probed, then replace its former member."""
-    wait_until(lambda: any(n.name == name and n.peer_urls for n in session.fresh(5).nodes), "it is known", 60)
+
+    def is_probed() -> bool:
+        node = session.fresh(5).node(name)
+        return node is not None and bool(node.peer_urls) and node.run_state != "unknown"
+
+    wait_until(is_probed, "the host is probed", 60)
     done(do(session, "replace-member", name))
 
 
