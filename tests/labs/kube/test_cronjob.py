@@ -182,7 +182,8 @@ def test_cronjob_saves_a_snapshot_of_a_kubeadm_control_plane(
     try:
         there = {**storage, "AWS_ENDPOINT_URL": f"http://{address}:{PORT}"}
         run_once(system, done.stdout, there, tmp_path / "variables")
-        assert only_snapshot(cli, f"{address}:{PORT}")["revision"] == row["revision"]
+        # An empty store is at revision 1, but its snapshot has revision 0, as etcdutl reports it.
+        assert max(only_snapshot(cli, f"{address}:{PORT}")["revision"], 1) == row["revision"]
     finally:
         kinds = "cronjob/etcdtui-prod job/now configmap/etcdtui-prod serviceaccount/etcdtui-prod"
         system.run("delete", "--ignore-not-found", *kinds.split(), "secret/etcdtui-prod-storage")

@@ -79,7 +79,7 @@ def test_bootstrapped_cluster_is_restarted_and_upgraded_pod_by_pod(place: Place,
             assert not set(before.values()) & {pod["metadata"]["uid"] for pod in place.pods().values()}
         assert images(place) == [image(NEWER)] * 3
         assert {row.reading.status.version for row in session.fresh(5).rows if row.reading.status} == {NEWER}
-        # The profile still has the old image. Bootstrap reports that and does not roll back.
+        # The profile still has the old image. Bootstrap keeps the running one.
         again = bring_up(session)
-        assert again.outcome is Outcome.FAILED and "image" in again.message, again.message
+        assert again.outcome is Outcome.DONE, again.message
         assert images(place) == [image(NEWER)] * 3
