@@ -39,12 +39,14 @@ test-busy: $(DEV) tools compiled
 
 # The long tests, then the tests on real systemd hosts and on a real Kubernetes. Needs root on Debian 12. Building the
 # labs takes some minutes the first time.
+RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"
 	$(MAKE) --no-print-directory test-discovery
 	$(BIN)/python -m pytest -m "hosts and not discovery"
-	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile
+	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile --ignore $(RESTARTS_API_SERVER)
+	$(BIN)/python -m pytest $(RESTARTS_API_SERVER)
 
 # The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
 test-discovery: $(DEV) lab-hosts

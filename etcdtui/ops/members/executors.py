@@ -18,7 +18,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.membership import MIN_CONNECTED, NOT_FOUND, UNHEALTHY, initial_cluster
-from etcdtui.model.quorum import transferee
+from etcdtui.model.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
@@ -145,6 +145,7 @@ def _remove(args: Args, context: Context) -> str:
         lambda api: api.member_remove(member.id, CALL_TIMEOUT),
         lambda shot: not shot.members_error and find(args, shot.members) is None,
         before_retry=lambda: _require_quorum(change, context),
+        exclude=member.id,
     )
     confirmed_by = _confirm_removal({"member": member.id}, context)
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
@@ -204,16 +205,21 @@ def _send(
     happened: Callable[[ClusterState], bool],
     retry_on: Sequence[str] = (UNHEALTHY,),
     before_retry: Callable[[], None] = lambda: None,
+    exclude: int | None = None,
 ) -> None:
     """Send a change once. If the response is lost, check whether the change took effect.
 
     Members that have just started can respond to etcdtui before they are connected to each other. etcd then
     refuses the change without applying it, so the request is retried until PEER_CONNECT_TIMEOUT.
 
+    The retries go to each healthy voter in turn. After a pod has restarted with a new address, a late timeout
+    for its old address can make the leader count it as disconnected until its next restart.
+
     Args:
         happened: returns whether the cluster state shows the change.
         retry_on: etcd errors after which the request is retried.
         before_retry: raises GuardRefused if a retry is no longer safe.
+        exclude: the ID of a member that must not receive the request.
 
     Raises OutcomeUnknown if the response was lost and the change has not taken effect yet.
     """
@@ -230,12 +236,20 @@ def _send(
                 report_progress(f"etcd refused the change, retrying: {error.message}")
             time.sleep(RETRY_INTERVAL)
             before_retry()
+            member = _next_voter(context.snapshot(), member, exclude)
     except (DeadlineExceeded, Unreachable, Refused) as error:
         if happened(context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
             return
         if isinstance(error, Refused) and not is_transient(error):
             raise
         raise OutcomeUnknown(error.message, error.hint) from error
+
+
+def _next_voter(snapshot: ClusterState, previous: int, exclude: int | None) -> int:
+    """Return the ID of the healthy voter that follows `previous`, in a cycle; `previous` if there is none."""
+    healthy = (row.member_id for row in snapshot.voters if is_healthy_voter(snapshot, row))
+    ids = sorted(member for member in healthy if member is not None and member != exclude)
+    return next((member for member in ids if member > previous), ids[0] if ids else previous)
 
 
 def _require_quorum(change: Args, context: Context) -> None:

@@ -64,8 +64,15 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "add-member", "", lambda c: c.fail("member.add", BUSY, times=3), DONE, ADD, SAME,
     ),
     "a member with its peer URL was removed a moment ago": (
-        "add-member", "", lambda c: c.fail("member.add", Refused("gone", details=NOT_FOUND), times=2),
+        "add-member", "", lambda c: c.fail("member.add", Refused("gone", details=NOT_FOUND), times=3),
         DONE, ADD, SAME,
+    ),
+    "only the leader counts a voter as disconnected": (
+        "add-member", "", lambda c: c.fail("member.add", BUSY),
+        DONE, ["n2: add n51 as a learner", *ADD[1:]], SAME,
+    ),
+    "a refused removal is not retried on the member that leaves": (
+        "remove-member", "n3", lambda c: c.fail("member.remove", BUSY, times=2), DONE, REMOVE, "",
     ),
     "the members never connect": (
         "add-member", "", lambda c: c.fail("member.add", BUSY, times=999), FAILED, [], "unhealthy cluster",
