@@ -243,12 +243,14 @@ def make_sample(root, version, age, writes=400):
         writer.write(writes // 2)
         writer.compact()
         writer.write(writes)
-        while wal_ends_at_a_sector_boundary(cluster.procs[0].data_dir):
-            writer.write(1)
         dump = writer.dump()
         cluster.close()
         writer.channel.close()
     data_dir = cluster.procs[0].data_dir
+    # Check only after etcd has exited, because it can append records after the last write.
+    if wal_ends_at_a_sector_boundary(data_dir):
+        (root / "again").mkdir()
+        return make_sample(root / "again", version, age, writes + 1)
     assert {key: value for key, value, *_ in dump[0]} == writer.values
     if age == "old":
         # etcd purges the oldest file once there are five.
