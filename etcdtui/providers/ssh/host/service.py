@@ -115,8 +115,7 @@ def _supervisor_command(host: Host, verb: str) -> Command:
         raise NodeError(
             f"{host.name}: cannot determine what started etcd", "set `unit` or `pid_file` in the profile"
         )
-    words = detected.supervisor.commands[Action(verb)].split()
-    argv = [detected.service if word == "ID" else word for word in words]
+    argv = detected.supervisor.argv(Action(verb), detected.service)
     # These commands block until etcd has exited, which can take the whole stop timeout.
     return Command(argv, root=True, timeout=SUPERVISOR_TIMEOUT)
 
@@ -129,7 +128,7 @@ def _end_stray(process: Process, verb: str, unit: str) -> Command:
     runtime, container = supervisor_of(replace(process, runner=""))
     if runtime is not None and runtime.container:
         # After a signal, the runtime would restart the container.
-        argv = [container if word == "ID" else word for word in runtime.commands[Action.STOP].split()]
+        argv = runtime.argv(Action.STOP, container)
     # Stop the unit too, because systemd may be about to restart it.
     script = f"{shlex.join(['systemctl', 'stop', '--no-block', unit])} && {shlex.join(argv)}"
     return Command(["sh", "-c", script], root=True, timeout=SUPERVISOR_TIMEOUT)

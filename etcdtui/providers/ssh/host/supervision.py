@@ -53,6 +53,10 @@ class Supervisor:
     instead: Mapping[Action, str] = field(default_factory=dict)
     """Manual instructions for each unsupported action."""
 
+    def argv(self, action: Action, service: str) -> list[str]:
+        """Return the command for an action on a container or service."""
+        return [service if word == "ID" else word for word in self.commands[action].split()]
+
 
 def _container(name: str, tool: str) -> Supervisor:
     remove = f"remove the member, then `{tool} rm` its container"
