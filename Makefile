@@ -37,9 +37,11 @@ test-busy: $(DEV) tools compiled
 	@for core in $$(seq $$(nproc)); do setsid sh -c "while kill -0 $$$$ 2>/dev/null; do :; done" & done; \
 	for run in $$(seq $(or $(RUNS),10)); do echo "run $$run"; $(MAKE) --no-print-directory test || exit; done
 
+# This test restarts the API server, so no other Kubernetes test may run at the same time.
+RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
+
 # The long tests, then the tests on real systemd hosts and on a real Kubernetes. Needs root on Debian 12. Building the
 # labs takes some minutes the first time.
-RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"

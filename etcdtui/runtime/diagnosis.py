@@ -39,8 +39,9 @@ DIAGNOSIS_TIMEOUT = 5.0
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
 _STEP_DOWN_MARGIN = 0.5
+"""Seconds added to the two election timeouts that a cut-off leader needs to step down."""
 _MAX_STEP_DOWN_WAIT = 4.0
-"""Seconds; it must leave time for a status request within `DIAGNOSIS_TIMEOUT`."""
+"""Maximum seconds to wait for a leader to step down. It must be shorter than `DIAGNOSIS_TIMEOUT`."""
 _CHECK_DISK = "check its disk (dmesg, iostat -x)"
 _LAST_LINES = 20
 _MAX_CLIENTS = 10
