@@ -134,6 +134,9 @@ def _lock(copy: Path) -> None:
 
 def _release(copy: Path, plans: Path) -> None:
     if (descriptor := _locks.pop(copy, None)) is not None:
+        # Closing is not enough, because a child process that is just starting shares the descriptor.
+        with contextlib.suppress(OSError):
+            fcntl.flock(descriptor, fcntl.LOCK_UN)
         os.close(descriptor)
         _delete_unused(copy.parent, PlanStore(plans))
 
@@ -156,6 +159,9 @@ def _delete_unused(cache: Path, plans: PlanStore) -> None:
         descriptor = os.open(cache, os.O_RDONLY)
         stack.callback(os.close, descriptor)
         try:
+            # Wait for a cleanup in another thread or process. It may have read the plans before one ended.
+            fcntl.flock(descriptor, fcntl.LOCK_SH)
+            fcntl.flock(descriptor, fcntl.LOCK_UN)
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             return

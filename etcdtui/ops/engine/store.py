@@ -278,15 +278,22 @@ class PlanStore:
 
     def entries(self) -> tuple[StoredPlan, ...]:
         """Return running and interrupted plans, oldest first. Unreadable files are listed in `problems`."""
-        self.problems.clear()
-        plans = []
-        for path in self._files():
+        plans: list[StoredPlan] = []
+        problems: list[str] = []
+        try:
+            paths = self._files()
+        except StoreError as error:
+            paths, problems = [], [str(error)]
+        for path in paths:
             try:
                 plans.append(self._read(path))
             except StoreError as error:
-                # The owning console may have just moved the file.
-                if path.exists():
-                    self.problems.append(str(error))
+                if not os.path.lexists(path):
+                    # The plan has just finished, or was replaced by a plan that the listing does not have.
+                    return self.entries()
+                problems.append(str(error))
+        # Replace the list in one operation, because a session's threads share it.
+        self.problems[:] = problems
         return tuple(sorted(plans, key=lambda entry: entry.saved))
 
     def finished(self) -> tuple[StoredPlan, ...]:
@@ -300,8 +307,8 @@ class PlanStore:
             return []
         except OSError as error:
             # This happens, for example, if a console run with sudo created the directory.
-            self.problems.append(f"the stored plans in {self.directory} cannot be read: {error.strerror}")
-            return []
+            text = f"the stored plans in {self.directory} cannot be read: {error.strerror}"
+            raise StoreError(text) from error
 
     def get(self, plan_id: str) -> StoredPlan | None:
         """Return the running or interrupted plan with this ID, or None. Raises StoreError."""
