@@ -18,7 +18,9 @@ def test_blocked_tasks_do_not_delay_other_tasks() -> None:
     release.set()
 
 
-def test_short_tasks_stay_within_the_thread_limit() -> None:
+def test_short_tasks_stay_within_the_thread_limit(monkeypatch) -> None:
+    # On a busy machine, a thread that waits for the CPU would count as blocked.
+    monkeypatch.setattr("etcdtui.shared_threads.BLOCKED_THRESHOLD", 5.0)
     shared, threads, left = SharedThreads(), set[int](), threading.Semaphore(0)
 
     def work() -> None:

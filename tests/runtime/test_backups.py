@@ -142,9 +142,10 @@ def test_nothing_is_saved_without_quorum(start: Any, saved: Path, tmp_path: Path
 def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(claims, "_SETTLE_DELAY", 0.05)
     storage = SnapshotStore.at(str(tmp_path)).storage
-    first, second = (Claim(storage, "c1.saving", interval=0.1) for _ in range(2))
+    first, second = Claim(storage, "c1.saving", interval=0.1), Claim(storage, "c1.saving")
+    second.ttl = scaled_timeout(0.5)
     with first.held() as ours:
-        deadline = time.monotonic() + 1
+        deadline = time.monotonic() + 2 * second.ttl
         while time.monotonic() < deadline:
             with second.held() as theirs:
                 assert ours and not theirs

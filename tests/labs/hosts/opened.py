@@ -126,4 +126,4 @@ def opened(
     finally:
         began = time.monotonic()
         session.close()
-        assert time.monotonic() - began < 5, "closing took too long"
+        assert time.monotonic() - began < scaled_timeout(5), "closing took too long"

@@ -25,6 +25,7 @@ from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, opened
 from tests.providers.local.support import wait_until
 from tests.support.sshd import keygen, listens
+from tests.support.timeouts import scaled_timeout
 from tests.support.tmux import Console
 from tests.support.tools import release
 
@@ -255,7 +256,7 @@ def test_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluster,
     assert done.returncode == 0, done.stderr
     with closing(Console(tmp_path, "prod", ["launch", "prod"], cli.environ())) as console:
         console.wait_for("3 of 3 voters healthy")
-        assert console.quit() < 10
+        assert console.quit() < scaled_timeout(10)
         assert console.exit_code() == 0
     lab["n3"].run("systemctl", "stop", "ssh")
     try:

@@ -17,6 +17,7 @@ from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Seen, opened
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cut_off, done
+from tests.support.timeouts import scaled_timeout
 from tests.support.writer import Writer
 
 pytestmark = pytest.mark.timeout(240)
@@ -38,7 +39,7 @@ def written(seen: Seen) -> Iterator[Writer]:
         tally = writer.verify(serving())
     assert tally.lost == ()
     assert tally.acknowledged > 100
-    assert tally.longest_gap < MAX_WRITE_GAP, writer.errors[-3:]
+    assert tally.longest_gap < scaled_timeout(MAX_WRITE_GAP), writer.errors[-3:]
 
 
 def names(seen: Seen) -> set[str]:

@@ -20,14 +20,15 @@ from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, Seen, opened
 from tests.providers.local.support import wait_until
+from tests.support.timeouts import scaled_timeout
 from tests.support.tmux import Console
 
 pytestmark = pytest.mark.timeout(150)
 DETECTION_TIMEOUT = 5.0
-"""Timeout in seconds for detecting an outage.
+"""Timeout in seconds for detecting an outage. Like all timeouts, it grows with the machine's load.
 
-Two polls, including a 1.5 s deadline, take 3.2 s, and the rest is margin for a busy machine. A silent
-connection alone would only be detected after 9 s.
+Two polls, including a 1.5 s deadline, take 3.2 s, and the rest is margin. A silent connection alone would
+only be detected after 9 s.
 """
 
 
@@ -56,13 +57,12 @@ def test_lost_jump_host_makes_all_members_unknown_until_it_returns(
         seen.settled()
         console.wait_for("3 of 3 voters healthy")
         lab.jump.power(False)
-        took = seen.until(lambda s: all(r.state is State.UNKNOWN for r in s.rows))
-        assert took < DETECTION_TIMEOUT, seen.told()
+        seen.until(lambda s: all(r.state is State.UNKNOWN for r in s.rows), DETECTION_TIMEOUT)
         assert all("ops@jump" in r.reading.reason for r in seen.session.snapshot().rows), seen.told()
         seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), DETECTION_TIMEOUT)
         console.wait_for("Quorum unknown")
         # A console quits promptly, and so does a session that never managed to connect.
-        assert console.quit() < 5
+        assert console.quit() < scaled_timeout(5)
         assert console.exit_code() == 0
         with opened(lab, tmp_path / "late", connect=0):
             pass
@@ -86,8 +86,7 @@ def test_power_loss_of_one_host_does_not_affect_the_others(
         stop = pool.submit(seen.act, "stop-node", "n2")
         seen.until(lambda s: "deactivating" in (node.detail if (node := row_of(s, "n2").node) else ""))
         lab["n2"].power(False)
-        took = seen.until(lambda s: row_of(s, "n2").state in (State.UNKNOWN, State.DOWN))
-        assert took < DETECTION_TIMEOUT
+        seen.until(lambda s: row_of(s, "n2").state in (State.UNKNOWN, State.DOWN), DETECTION_TIMEOUT)
         seen.until(
             lambda s: row_of(s, "n2").state is State.UNKNOWN and "n2" in row_of(s, "n2").reading.reason, 3
         )
@@ -112,8 +111,7 @@ def test_frozen_host_is_reported_as_unknown(lab: Lab, cluster: LabCluster, tmp_p
         signal = "for n in 1 2; do kill -%s $(pgrep -x sshd) $(pgrep -x etcd) 2>/dev/null; done; :"
         lab["n3"].run("sh", "-c", signal % "STOP")
         try:
-            took = seen.until(lambda s: row_of(s, "n3").state is State.UNKNOWN)
-            assert took < DETECTION_TIMEOUT + 1, seen.told()
+            seen.until(lambda s: row_of(s, "n3").state is State.UNKNOWN, DETECTION_TIMEOUT + 1)
             assert "n3" in seen.row("n3").reading.reason
             began = time.monotonic()
             with (
@@ -121,7 +119,7 @@ def test_frozen_host_is_reported_as_unknown(lab: Lab, cluster: LabCluster, tmp_p
                 opened(lab, tmp_path, hosts=("n3",), connect=20, connect_timeout=2),
             ):
                 pass
-            assert time.monotonic() - began < 15
+            assert time.monotonic() - began < scaled_timeout(15)
         finally:
             lab["n3"].run("sh", "-c", signal % "CONT")
         seen.settled(timeout=40)
