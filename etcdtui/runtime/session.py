@@ -234,7 +234,7 @@ class Session:
 
     def keep_history(self) -> None:
         """Store states, events and metrics on disk for a day. Errors are reported in the timeline."""
-        from etcdtui.runtime.history import History, history_file
+        from etcdtui.runtime.history import MAX_QUEUED_WRITES, History, history_file
 
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
@@ -251,6 +251,9 @@ class Session:
             return
         self.subscribe(record)
         self.subscribe_events(history.note)
+        # Polling may have begun already. The history skips duplicates.
+        for event in self.events()[-MAX_QUEUED_WRITES // 2 :]:
+            history.note(event)
 
     def start_background_tasks(self, on_saved: Callable[[str], None] | None = None) -> None:
         """Start the background tasks: certificate and settings checks, backup monitoring and alerts.

@@ -21,7 +21,7 @@ from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.history import UNCHANGED_RECORD_INTERVAL, History
 from tests.providers.local.support import wait_until
 from tests.support.consoles import session_on
-from tests.support.etcd import running
+from tests.support.etcd import free_ports, running
 from tests.support.history import Written
 from tests.ui.scripted import healthy, leader_killed
 
@@ -158,6 +158,20 @@ def test_history_of_a_real_cluster_is_read_back(tmp_path: Path, monkeypatch: pyt
             os.kill(cluster.procs[0].pid, signal.SIGKILL)
             wait_until(lambda: down(history.moment(time.time())) == 1, "its loss was recorded")
             assert down(next(history.changes(0, time.time()))) == 0
+
+
+def test_events_before_the_recording_began_are_recorded(tmp_path):
+    """`record` starts its session before it opens the history, so the first poll can come first."""
+    with session_on(EndpointsProvider("lab", (f"http://127.0.0.1:{free_ports(1)[0]}",)), tmp_path) as session:
+        session.note(Severity.WARNING, "early")
+        session.keep_history()
+        session.note(Severity.WARNING, "late")
+
+        def texts():
+            return [event.text for event in session.history.events(time.time()) if event.kind == "action"]
+
+        wait_until(lambda: "late" in texts(), "the later event is recorded")
+        assert texts() == ["early", "late"]
 
 
 def down(snapshot: ClusterState | None) -> int:
