@@ -161,6 +161,14 @@ def test_planning_waits_for_an_election_to_finish(
         assert plan.target == row_named(shot, "n3").key
 
 
+def test_planning_waits_for_the_member_list(local, tmp_path, monkeypatch):
+    with opened(local, tmp_path) as (session, watch):
+        _, shot = watch.until(ready(3))
+        unread = replace(shot, members=(), members_known=False, members_error="no endpoint answers")
+        monkeypatch.setattr(session, "snapshot", lambda: unread)
+        assert {"node.stop", "node.start"} <= {step.verb for step in session.prepare("rolling-restart").steps}
+
+
 def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import GuardRefused, MembersUnknown, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import quorum_status, transferee
 from etcdtui.model.text import sanitize
@@ -50,12 +50,13 @@ def plan_order(snapshot: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -
     """Order the nodes: unhealthy members first, then learners, followers and the leader.
 
     Raises:
-        UsageError: if no node is known or the member list is unknown.
+        MembersUnknown: if the member list is unknown.
+        UsageError: if no node is known.
         GuardRefused: if there is no quorum.
     """
     name = sanitize(snapshot.name)
     if not snapshot.members_known:
-        raise UsageError(f"{name}: the member list is not known", sanitize(snapshot.members_error))
+        raise MembersUnknown(f"{name}: the member list is not known", sanitize(snapshot.members_error))
     if stable_for < MIN_HEALTHY_PERIOD:
         raise UsageError(
             f"--pause {stable_for:g}: etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
