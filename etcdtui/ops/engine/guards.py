@@ -266,11 +266,12 @@ def is_down(snapshot: ClusterState, row: EndpointRow) -> bool:
 def is_temporary(snapshot: ClusterState) -> bool:
     """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
-    This is true if a node is running but not responding, the member list timed out, or an election is in
-    progress. Members are polled one after another, so during an election they can report different leaders.
+    This is true if a poll is pending, a node is running but not responding, the member list timed out, or an
+    election is in progress. Members are polled one after another, so during an election they can report
+    different leaders.
     """
     unread = snapshot.members_error or not snapshot.members_known
-    if snapshot.answers and unread and not snapshot.members_denied:
+    if snapshot.is_pending or (snapshot.answers and unread and not snapshot.members_denied):
         return True
     silent = any(
         row.node is not None and row.node.run_state is RunState.RUNNING and not row.reading.answered

@@ -180,7 +180,7 @@ class TunneledEndpoint:
         self, host: EtcdHost, name: str, args: tuple[Any, ...], kwargs: dict[str, Any], reading: bool
     ) -> Any:
         for last in (False, True):
-            inner = self._ready(host)
+            inner, unprobed = self._ready(host), host.unprobed()
             try:
                 answer = getattr(inner, name)(*args, **kwargs)
             except (Unreachable, DeadlineExceeded) as error:
@@ -193,6 +193,10 @@ class TunneledEndpoint:
                     self._provider.forbidden(host, reason.message)
                     self._reconnect()
                     continue
+                may_be_wrong_url = reading and not isinstance(reason, ProviderError | CertificateRefused)
+                if may_be_wrong_url and isinstance(unprobed, NotYet):
+                    # The host had not been probed yet, so the URL was only a guess.
+                    raise unprobed from None
                 if not isinstance(reason, ProviderError):
                     host.set_trouble(reason.message)
                 raise reason from None
@@ -226,9 +230,6 @@ class TunneledEndpoint:
                 if not connection.answers(LIVENESS_TIMEOUT):
                     label = connection.hop.label
                     return ProviderError(f"no answer from {label}, the connection may be lost")
-            if isinstance(why := host.unprobed(), NotYet):
-                # The host has not been probed yet, so the URL was only a guess.
-                return why
         return error
 
     def _ready(self, host: EtcdHost) -> EtcdWriter:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls, SshHost, SshProfile
-from etcdtui.errors import EtcdtuiError, NodesLocked, ProviderError, UsageError
+from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
@@ -394,14 +394,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return up[0] if up else next(iter(hosts.values()))
 
     def _verify_default_url(self, host: EtcdHost) -> None:
-        """Probe a host to confirm its guessed default URL. Raises ProviderError if the guess was wrong."""
+        """Probe a host to confirm its guessed default URL. Raises NotYet if the guess was wrong."""
         host.connection.transport(1.0)
         host.start_probe()
         host.wait(1.0)
         if why := host.unprobed():
             raise why
         if self._default_url(host) not in self._urls(host):
-            raise ProviderError(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
+            raise NotYet(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         if self._tls is not None:

@@ -122,6 +122,7 @@ def test_refusal_is_temporary_if_the_next_poll_may_differ() -> None:
     unread = picture(members, nodes, well, known=False)
     assert is_temporary(replace(unread, members_error="no endpoint answers"))
     assert not is_temporary(replace(unread, members_error="root alone may", members_denied=True))
+    assert is_temporary(picture((), (), {url(1): replace(silent(), pending=True)}, known=False))
     # An endpoint of another cluster and a stopped node are not temporary conditions.
     assert not is_temporary(picture(members, nodes, {**well, url(3): answer(3, 3, 9, cluster=7)}))
     ended = (*nodes[:2], node(3, RunState.STOPPED))

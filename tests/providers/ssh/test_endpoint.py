@@ -212,6 +212,18 @@ def test_endpoint_dialed_before_the_host_was_probed_is_redialed(server: Sshd, tm
         cluster.close()
 
 
+def test_refusal_is_pending_while_the_host_is_being_probed(server, tmp_path):
+    """Until then the URL is a guess, so a slow host must not make its member look down."""
+    pki = make_pki(tmp_path / "pki")
+    files = TlsPaths(pki.ca, pki.client_cert, pki.client_key)
+    with provider(server, tmp_path, connect=False, tls=files) as ssh:
+        api = ssh.dial(f"https://127.0.0.1:{free_ports(1)[0]}")
+        refused(api, "detecting how etcd is run")
+        assert isinstance(failure(api), ProviderError)
+        ssh.connect(10)
+        refused(api, "connection refused: nothing listens on")
+
+
 def _answers(api: EtcdWriter) -> bool:
     with suppress(DeadlineExceeded, Unreachable):
         return bool(api.status(WAIT).version)
