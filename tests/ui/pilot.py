@@ -47,6 +47,15 @@ async def until(pilot: Pilot[int], condition: Callable[[], object], timeout: flo
     await pilot.pause()
 
 
+async def escape_until(pilot: Pilot[int], condition: Callable[[], object]) -> None:
+    """Press Esc until the condition is true. The number of presses varies, because Esc also stops a read."""
+    for _ in range(20):
+        if condition():
+            return
+        await pilot.press("escape")
+    await until(pilot, condition)
+
+
 async def shows(app: EtcdtuiApp, pilot: Pilot[int], *words: str) -> str:
     """Wait until the screen shows all of the words, and return the screen's text."""
     await until(pilot, lambda: all(word in screen_text(app) for word in words))

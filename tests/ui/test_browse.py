@@ -14,7 +14,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.app import BrowserApp
 from tests.support.etcd import running
 from tests.support.timeouts import scaled_timeout
-from tests.ui.pilot import screen_text, shows, until
+from tests.ui.pilot import escape_until, screen_text, shows
 
 
 @pytest.mark.parametrize("name", ["backup.db", "data directory"])
@@ -55,6 +55,5 @@ async def test_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
         await shows(app, pilot, "newer", "version 2")
         await pilot.press("left_square_bracket")
         await shows(app, pilot, "value 7", "an earlier revision")
-        await pilot.press("escape", "escape", "escape", "escape")
-        await until(pilot, lambda: app.return_code is not None or not app.is_running)
+        await escape_until(pilot, lambda: app.return_code is not None or not app.is_running)
     session.close()

@@ -22,7 +22,7 @@ from etcdtui.ui.app import EtcdtuiApp
 from tests.etcd.test_newer_fields import text
 from tests.model.test_stored_values import POD, metadata, stored
 from tests.support.etcd import EtcdCluster, running
-from tests.ui.pilot import screen_text, shows, until
+from tests.ui.pilot import escape_until, screen_text, shows, until
 
 SECRET = stored(b"v1", b"Secret", metadata(b"token") + text(2, text(1, b"password") + text(2, b"hunter2")))
 
@@ -119,8 +119,7 @@ async def test_navigate_prefixes_and_search_keys(
         await pilot.press("escape", "escape")
         await find(app, pilot, "/registry/po")
         await shows(app, pilot, "pods/", "1 key")
-        await pilot.press("escape", "escape", "escape")
-        await until(pilot, lambda: app.screen is app.main)
+        await escape_until(pilot, lambda: app.screen is app.main)
 
 
 async def test_secret_value_is_hidden_until_revealed(
@@ -207,8 +206,9 @@ async def test_closing_screens_before_their_data_arrives_does_not_crash(
             "r o o",
         ):
             await pilot.press(*({"[": "left_square_bracket"}.get(key, key) for key in keys.split()))
-        for key in "escape", "escape", "escape", "escape", "b", "escape", "b":
-            await pilot.press(key)
+        for _ in range(2):
+            await escape_until(pilot, lambda: app.screen is app.main)
+            await pilot.press("b")
         await pilot.pause(0.5)
         await shows(app, pilot, "6 keys")
         assert api.read_range(*prefix_range(b""), 5, count_only=True).count == 6
