@@ -99,12 +99,14 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
             probed or this machine is overloaded. It stops waiting if no endpoint responds, unless the nodes
             are running and the connection is slow.
     """
-    began = time.monotonic()
+    began = last_pending = time.monotonic()
     left = usual = 2 * timeout + 0.5
     while True:
         snapshot = session.fresh(left)
-        pending = snapshot.is_pending
-        left = began + (max(usual, PENDING_WAIT) if pending else usual) - time.monotonic()
+        pending, now = snapshot.is_pending, time.monotonic()
+        # The member list can only be read after the pending polls, so the usual time starts then.
+        last_pending = now if pending else last_pending
+        left = (began + max(usual, PENDING_WAIT) if pending else last_pending + usual) - now
         # Wait out an election: it is brief and must not be reported as a lost quorum.
         settled = _complete(snapshot) and is_settled(snapshot) and not pending
         settled = settled and not (session.connects_first and _may_still_respond(snapshot))

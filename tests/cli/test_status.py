@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import signal
+from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
@@ -305,6 +306,19 @@ def test_member_is_not_reported_unknown_while_its_host_is_probed(monkeypatch: py
     shown = cli_session.wait_for_snapshot(cast(Session, busy), 1.5)
     assert problems(shown) == []
     assert busy.now < 7
+
+
+def test_member_list_is_awaited_after_a_slow_probe(monkeypatch):
+    """The member list can only be read once a member responds, so it comes one poll after the probe."""
+
+    class SlowMemberList(BusyHosts):
+        def fresh(self, timeout):
+            state = super().fresh(timeout)
+            return replace(state, members_known=self.now > self.examined + 1)
+
+    busy = SlowMemberList()
+    monkeypatch.setattr(cli_session, "time", busy)
+    assert cli_session.wait_for_snapshot(busy, 1.5).members_known
 
 
 def test_wait_for_unknown_hosts_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:

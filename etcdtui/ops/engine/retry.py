@@ -23,12 +23,14 @@ def retry_if_temporary(
         poll: returns a new cluster state.
         first: the state for the first attempt; None to poll for it.
     """
-    deadline = time.monotonic() + GUARD_WAIT
+    deadline = None
     snapshot = first or poll()
     while True:
         try:
             return attempt(snapshot)
         except (GuardRefused, MembersUnknown):
+            # Count from the first refusal, because planning itself can be slow.
+            deadline = deadline or time.monotonic() + GUARD_WAIT
             if not is_temporary(snapshot) or time.monotonic() >= deadline:
                 raise
         time.sleep(CHECK_INTERVAL)
