@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import shutil
+import threading
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,6 +18,7 @@ from etcdtui.etcd.rpc import dial
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, Proc, running
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD
 
 ROOT = Credentials("root", "secret-of-root")
@@ -141,7 +143,10 @@ def test_token_of_the_previous_cluster_is_not_sent_to_its_replacement(
         for n in range(50):
             filler.put(b"filler", b"%d" % n, 10)
         assert etcd.hash_kv(20).hash
+        disconnected = threading.Event()
+        etcd.on_disconnect(disconnected.set)
         proc.kill()
+        assert disconnected.wait(scaled_timeout(20))
         shutil.rmtree(proc.data_dir)
         proc.start()
         cluster.wait_healthy()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import threading
 from collections.abc import Iterator
+from contextlib import closing
 from typing import Any
 
 import pytest
@@ -23,6 +24,7 @@ from tests.model.test_stored_values import POD
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, running
 from tests.support.keys import QUICK, fill, objects
+from tests.support.timeouts import scaled_timeout
 
 KEYS = 20_000
 
@@ -159,8 +161,9 @@ def test_writes_are_counted_by_prefix_and_manager(session: Session, api: EtcdWri
 
     writer = threading.Thread(target=write)
     writer.start()
-    *_, (total, most) = count_writes(watch, 0.5)
+    with closing(count_writes(watch, scaled_timeout(20))) as counts:
+        total, most = next(count for count in counts if count[0] > 5)
     stop.set()
     writer.join()
-    assert total == most[0].puts > 5
+    assert total == most[0].puts
     assert (most[0].prefix, most[0].managers) == (b"busy/", ("kubelet",))
