@@ -71,18 +71,21 @@ class ObjectStorage:
         """Start it, and wait until it answers."""
         off = dict.fromkeys(("MINIO_BROWSER", "MINIO_UPDATE", "MINIO_CALLHOME_ENABLE"), "off")
         own = {"MINIO_ROOT_USER": "tester", "MINIO_ROOT_PASSWORD": SECRET, "HOME": str(self.folder.parent)}
-        self.process = subprocess.Popen(
-            [self._binary, "server", "--quiet", "--anonymous", "--address", f"127.0.0.1:{self.port}",
-             str(self.folder)],
-            env={**off, **own}, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-        )  # fmt: skip
+        log = self.folder.with_suffix(".log")
+        with log.open("ab") as output:
+            self.process = subprocess.Popen(
+                [self._binary, "server", "--quiet", "--anonymous", "--address", f"127.0.0.1:{self.port}",
+                 str(self.folder)],
+                env={**off, **own}, stdout=output, stderr=output,
+            )  # fmt: skip
         began = time.monotonic()
         while True:
             try:
                 socket.create_connection(("127.0.0.1", self.port), 1).close()
                 return
             except OSError:
-                assert time.monotonic() < began + scaled_timeout(30) and self.process.poll() is None
+                assert self.process.poll() is None, f"MinIO exited: {log.read_text()[-2000:]}"
+                assert time.monotonic() < began + scaled_timeout(30), "MinIO does not listen"
                 time.sleep(0.02)
 
     def kill(self) -> None:
