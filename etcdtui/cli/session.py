@@ -104,7 +104,7 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
     while True:
         snapshot = session.fresh(left)
         pending, now = snapshot.is_pending, time.monotonic()
-        # The member list can only be read after the pending polls, so the usual time starts then.
+        # The member list can only be read once no poll is pending, so restart the timeout until then.
         last_pending = now if pending else last_pending
         left = (began + max(usual, PENDING_WAIT) if pending else last_pending + usual) - now
         # Wait out an election: it is brief and must not be reported as a lost quorum.

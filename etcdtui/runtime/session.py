@@ -251,7 +251,7 @@ class Session:
             return
         self.subscribe(record)
         self.subscribe_events(history.note)
-        # Polling may have begun already. The history skips duplicates.
+        # Record earlier events too, but leave room in the queue for new ones. The history skips duplicates.
         for event in self.events()[-MAX_QUEUED_WRITES // 2 :]:
             history.note(event)
 

@@ -114,7 +114,7 @@ def test_health_respects_its_timeout(tmp_path: Path, cli: Cli) -> None:
     assert done.returncode == 5
     report = json.loads(done.stdout)
     assert [endpoint["health"] for endpoint in report] == [False] * 3
-    # The defaults would be etcdctl's: 2 s to connect and 5 s to read. A read that was abandoned has no time.
+    # The defaults would be etcdctl's: 2 s to connect and 5 s to read. "took" is null for an unfinished read.
     assert max(endpoint["took"] or 0 for endpoint in report) < scaled_timeout(1.9)
 
 

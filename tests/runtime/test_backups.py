@@ -142,10 +142,10 @@ def test_nothing_is_saved_without_quorum(start: Any, saved: Path, tmp_path: Path
 def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(claims, "_SETTLE_DELAY", 0.05)
     storage = SnapshotStore.at(str(tmp_path)).storage
-    first, second = Claim(storage, "c1.saving", interval=0.1), Claim(storage, "c1.saving")
-    second.ttl = scaled_timeout(0.5)
+    interval = scaled_timeout(0.1)
+    first, second = (Claim(storage, "c1.saving", interval=interval) for _ in range(2))
     with first.held() as ours:
-        deadline = time.monotonic() + 2 * second.ttl
+        deadline = time.monotonic() + 10 * interval
         while time.monotonic() < deadline:
             with second.held() as theirs:
                 assert ours and not theirs

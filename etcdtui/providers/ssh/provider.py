@@ -394,7 +394,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return up[0] if up else next(iter(hosts.values()))
 
     def _verify_default_url(self, host: EtcdHost) -> None:
-        """Probe a host to confirm its guessed default URL. Raises NotYet if the guess was wrong."""
+        """Probe a host to confirm its guessed default URL.
+
+        Raises NotYet if the probe has not finished or the guess was wrong, and ProviderError if it failed.
+        """
         host.connection.transport(1.0)
         host.start_probe()
         host.wait(1.0)
