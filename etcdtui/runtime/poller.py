@@ -368,9 +368,11 @@ class Poller:
         }
         direct = {url: reading for url, reading in known.readings.items() if url not in keep}
         wanted = (*wanted_urls(self.provider.seeds(), known.members, direct), *(keep & known.readings.keys()))
-        for url in [u for u in self._workers if u not in wanted]:
-            self._workers.pop(url).close()
-            self._known.readings.pop(url, None)
+        for url in [u for u in known.readings if u not in wanted]:
+            del known.readings[url]
+            # A seed has no worker if the provider replaced it before `start`.
+            if url in self._workers:
+                self._workers.pop(url).close()
         for url in wanted:
             if url not in self._workers and not self._closed:
                 self._known.readings.setdefault(url, Reading())

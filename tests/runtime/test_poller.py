@@ -113,6 +113,17 @@ def test_frozen_member_is_reported_down_after_the_timeout(cluster: EtcdCluster) 
         watch.until(settled(3), since=time.monotonic())
 
 
+def test_seed_that_changes_before_the_start_leaves_no_row() -> None:
+    """An SSH host's URL is a guess until the host has been probed, which can finish at any moment."""
+    seeds = ["http://127.0.0.1:1"]
+    provider = EndpointsProvider("test", seeds)
+    provider.seeds = lambda: tuple(seeds)
+    with contextlib.closing(Poller(provider, lambda _: None)) as poller:
+        seeds[:] = ["http://127.0.0.1:2"]
+        poller.start()
+        assert [row.endpoint for row in poller.fresh(scaled_timeout(10)).rows] == seeds
+
+
 def test_member_is_not_down_because_this_machine_is_too_busy() -> None:
     provider, silent = EndpointsProvider("test", ["127.0.0.1:1"]), DeadlineExceeded("no answer")
     poller = Poller(provider, lambda _: None)
