@@ -13,6 +13,7 @@ from etcdtui.model.events import Event, Severity, between
 from etcdtui.model.findings import findings
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.runner import StepPhase
 from etcdtui.ops.engine.store import PlanStore, StepStatus
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime.planned_work import PlannedWork
@@ -175,6 +176,18 @@ def test_real_plans_raise_no_warning_in_another_session(tmp_path: Path) -> None:
         Session(provider, profile="demo", refresh=0.1, timeout=scaled_timeout(5)) for _ in range(2)
     )
     polls: list[ClusterState] = []
+
+    def run(action, options, verb, event):
+        """Run an action. Its step `verb` waits for the event, because it could finish between two polls."""
+        plan = actor.prepare(action, actor.fresh(10).rows[0] if action == "restart-node" else None, options)
+
+        def hold(progress):
+            if progress.phase is StepPhase.RUN and plan.steps[progress.step_index].verb == verb:
+                wait_until(lambda: any(seen.text == event for seen in watcher.events()), event)
+
+        result = actor.execute(plan, override="demo", progress=hold)
+        assert result.outcome is Outcome.DONE, result.message
+
     try:
         watcher.watch_plans()
         for session in (actor, watcher):
@@ -183,10 +196,9 @@ def test_real_plans_raise_no_warning_in_another_session(tmp_path: Path) -> None:
                 lambda session=session: session.snapshot().leader_id and session.events(), "a leader", 30
             )
         watcher.subscribe(lambda snapshot: polls.append(snapshot) if watcher.can_judge(snapshot) else None)
-        for action, options in (("restart-node", {}), ("scale", {"voters": 2}), ("scale", {"voters": 1})):
-            row = actor.fresh(10).rows[0] if action == "restart-node" else None
-            result = actor.execute(actor.prepare(action, row, options), override="demo")
-            assert result.outcome is Outcome.DONE, result.message
+        run("restart-node", {}, "node.start", "n1: starting as planned")
+        run("scale", {"voters": 2}, "node.start", "n2: joining as planned")
+        run("scale", {"voters": 1}, "member.remove", "n2: stopping as planned")
     finally:
         actor.close()
         watcher.close()
