@@ -72,6 +72,11 @@ class StoredData:
         """The raft term and index, in the order in which an election compares them."""
         return self.raft_term, self.raft_index
 
+    @property
+    def recovered_index(self) -> int:
+        """The raft index of the last entry that a recovery from this data keeps."""
+        return self.commit.last_index if self.commit is not None else self.committed
+
     def sentence(self) -> str:
         if self.empty:
             archived = f"; an operation has archived its data in {sanitize(self.archived)}"

@@ -1,14 +1,13 @@
 """Commit records for generated WALs. This does not prove that etcd accepts them; tests/ops/recovery does."""
 
 import random
-import struct
 
 import pytest
 
 from etcdtui.etcd.salvage.read_wal import _records
 from etcdtui.etcd.salvage.store import decode
 from etcdtui.etcd.storage.database import File
-from etcdtui.etcd.storage.wal import ENTRY, METADATA, STATE, commit_record, crc32c
+from etcdtui.etcd.storage.wal import ENTRY, METADATA, STATE, commit_record, crc32c, frame_of, read_wal
 from etcdtui.model.wire import encode
 
 NAME = "0000000000000000-0000000000000000.wal"
@@ -19,11 +18,7 @@ def wal_of(records):
     content, checksum = b"", 0
     for kind, data in [(METADATA, encode((1, 7), (2, 9))), *records]:
         checksum = crc32c()(checksum, data)
-        record = encode((1, kind), (2, checksum), (3, data))
-        padding = -len(record) % 8
-        content += (
-            struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56) + record + bytes(padding)
-        )
+        content += frame_of(kind, data, checksum)
     return content
 
 
@@ -31,13 +26,17 @@ def entry(term, index, kind=0, size=10):
     return ENTRY, encode((1, kind), (2, term), (3, index), (4, b"x" * size))
 
 
-def record_for(content, committed):
-    content += bytes(200_000)
+def file_of(content, preallocated=200_000):
+    content += bytes(preallocated)
 
     def read(parts):
         return [content[first * 512 : (first + count) * 512] for first, count in parts]
 
-    return commit_record(File(read, NAME, len(content)), NAME, committed)
+    return File(read, NAME, len(content))
+
+
+def record_for(content, committed):
+    return commit_record(file_of(content), NAME, committed)
 
 
 @pytest.mark.parametrize("seed", range(30))
@@ -62,11 +61,33 @@ def test_record_commits_the_final_log_up_to_a_membership_change(seed, tmp_path):
     if expected == committed:
         assert record is None
         return
-    assert record.offset == len(content)
+    assert (record.offset, record.last_index) == (len(content), expected)
     (tmp_path / NAME).write_bytes(content + record.frame)
     with (tmp_path / NAME).open("rb") as stream:
         *_, (kind, data, _) = _records(stream.fileno(), len(content + record.frame))
     assert (kind, decode(data)[3]) == (STATE, expected)
+
+
+@pytest.mark.parametrize("seed", range(200))
+def test_record_replaces_a_torn_write(seed):
+    generator = random.Random(seed)
+    sizes = [generator.choice([1, 100, 700, 9000, 70_000]) for _ in range(generator.randint(3, 8))]
+    records = [entry(2, index, size=size + generator.randrange(512)) for index, size in enumerate(sizes, 1)]
+    synced, whole = wal_of(records[:-1]), wal_of(records)
+    borders = [len(synced), *(at for at in range(0, len(whole) - 8, 512) if at > len(synced))]
+    at = generator.choice([generator.choice(borders), *borders[:2]])
+    hole = 512 - at % 512
+    file = generator.choice(
+        [file_of(whole[:at]), file_of(whole[:at], 0), file_of(whole[:at] + bytes(hole) + whole[at + hole :])]
+    )
+    record = commit_record(file, NAME, generator.randrange(len(records) - 1))
+    assert (record.offset, record.last_index) == (len(synced), len(records) - 1)
+    assert read_wal(file, NAME)[0][2:] == (2, len(records) - 1)
+
+
+def test_value_of_zeros_is_not_a_torn_write():
+    content = wal_of([entry(2, 1), (ENTRY, encode((2, 2), (3, 2), (4, bytes(2000))))])
+    assert record_for(content, 1).last_index == 2
 
 
 def test_damage_before_later_entries_is_not_overwritten():

@@ -11,10 +11,10 @@ import re
 import struct
 from collections.abc import Callable, Iterator
 from importlib import import_module
-from itertools import islice
+from itertools import islice, pairwise
 from typing import NamedTuple
 
-from etcdtui.etcd.storage.database import CHUNK, File
+from etcdtui.etcd.storage.database import BLOCK, CHUNK, File
 from etcdtui.model.wire import encode
 
 METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
@@ -27,6 +27,8 @@ class _Frame(NamedTuple):
     data: bytes
     """The first bytes of the record's data."""
     checksum: int
+    data_range: tuple[int, int]
+    """The offset and the size of all of the record's data."""
     end: int
     """The offset of the next frame."""
 
@@ -37,6 +39,9 @@ class CommitRecord(NamedTuple):
     file: str
     offset: int
     frame: bytes
+    """The record's frame and an empty length, which hides the remains of a torn write from etcd."""
+    last_index: int
+    """The raft index of the last entry that it commits."""
 
 
 def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
@@ -46,7 +51,10 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
     start = _find_frame_before(file, file.filled())
-    for kind, data, *_ in _frames(file, start):
+    if start and _lacks_a_sector(file, start):
+        # Verifying this frame needs the checksum of the one before it.
+        start = _find_frame_before(file, start)
+    for kind, data, *_ in _complete_frames(file, start):
         fields = _integer_fields(data)
         if kind == ENTRY:
             term, index = fields.get(2, 0), fields.get(3, 0)
@@ -70,15 +78,17 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     ``--force-new-cluster`` drops these entries, although clients may have been told that they were written:
     a member learns of a commit one message later, and only persists it with the next entry.
 
-    The record stops before the first change of the membership, which could remove this member. The result is
-    None if there is nothing to commit, or if the file does not end with a complete record.
+    The record stops before the first change of the membership, which could remove this member. It replaces a
+    torn write, which etcd would drop anyway. The result is None if there is nothing to commit, or if the file
+    has other damage.
     """
-    start = filled = file.filled()
+    start = file.filled()
     while True:
         start = _find_frame_before(file, start)
-        frames = list(_frames(file, start))
+        frames = list(_complete_frames(file, start))
         entries = [_integer_fields(frame.data) for frame in frames if frame.kind == ENTRY]
-        if not start or min(entry.get(3, 0) for entry in entries) <= committed + 1:
+        # The first frame's checksum cannot be verified, so start before the entries to commit.
+        if not start or any(0 < entry.get(3, 0) <= committed for entry in entries):
             break
     log: dict[int, dict[int, int]] = {}
     for entry in entries:
@@ -92,15 +102,20 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     if index == committed:
         return None
     last = frames[-1]
-    if last.end < filled or any(file.read(last.end, min(8, file.size - last.end))):
+    if not _lacks_a_sector(file, last.end):
         return None
     terms = (_integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
     term = max([log[index].get(2, 0), *terms])
     state = encode((1, term), (3, index))
-    record = encode((1, STATE), (2, crc32c()(last.checksum, state)), (3, state))
+    frame = frame_of(STATE, state, crc32c()(last.checksum, state))
+    return CommitRecord(name, last.end, frame + bytes(8), index)
+
+
+def frame_of(kind: int, data: bytes, checksum: int) -> bytes:
+    """Return the frame of a record."""
+    record = encode((1, kind), (2, checksum), (3, data))
     padding = -len(record) % 8
-    head = struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56)
-    return CommitRecord(name, last.end, head + record + bytes(padding))
+    return struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56) + record + bytes(padding)
 
 
 def _find_frame_before(file: File, offset: int) -> int:
@@ -122,29 +137,65 @@ def _frames(file: File, at: int) -> Iterator[_Frame]:
         at = frame.end
 
 
-def _read_frame(file: File, at: int) -> _Frame | None:
-    """Return the frame at an offset; None if no frame starts there."""
+def _complete_frames(file: File, at: int) -> Iterator[_Frame]:
+    """Like `_frames`, but stop before a frame that was only partly written, as in a power failure."""
+    checksum = None
+    for frame in _frames(file, at):
+        if (
+            checksum is not None
+            and frame.kind != CRC
+            and _lacks_a_sector(file, at)
+            and crc32c()(checksum, file.read(*frame.data_range)) != frame.checksum
+        ):
+            return
+        yield frame
+        at, checksum = frame.end, frame.checksum
+
+
+def _lacks_a_sector(file: File, at: int) -> bool:
+    """Return whether the frame at an offset has only zeros in one of its sectors, or is cut off.
+
+    etcd takes such a frame for a torn write if it is also invalid. Any other invalid frame is damage.
+    """
     if at + 8 > file.size:
-        return None
+        return True
+    if (lengths := _read_lengths(file, at)) is None:
+        return False
+    start, end = at + 8, at + 8 + sum(lengths)
+    if start == end or end > file.size:
+        return True
+    borders = (start, *range(start - start % BLOCK + BLOCK, end, BLOCK), end)
+    content = file.read(start, end - start)
+    return any(not any(content[left - start : right - start]) for left, right in pairwise(borders))
+
+
+def _read_lengths(file: File, at: int) -> tuple[int, int] | None:
+    """Return the lengths of a frame's record and padding; None if they are invalid."""
     (head,) = struct.unpack("<Q", file.read(at, 8))
     length, padding = head & (1 << 56) - 1, head >> 56
-    if (
-        not 4 <= length <= file.size - at - 8
-        or (padding and padding & ~7 != 0x80)
-        or (length + (padding & 7)) % 8
-    ):
+    if (padding and padding & ~7 != 0x80) or (length + (padding & 7)) % 8:
+        return None
+    return length, padding & 7
+
+
+def _read_frame(file: File, at: int) -> _Frame | None:
+    """Return the frame at an offset; None if no frame starts there."""
+    if at + 8 > file.size or (lengths := _read_lengths(file, at)) is None:
+        return None
+    length, padding = lengths
+    if not 4 <= length <= file.size - at - 8:
         return None
     record = file.read(at + 8, min(length, 128))
     if not RECORD_START.match(record):
         return None
     checksum, data_tag = _varint(record, 3)
-    data = b""
+    begin = length
     if data_tag < length:
         size, begin = _varint(record, data_tag + 1)
         if record[data_tag] != 0x1A or begin + size != length:
             return None
-        data = record[begin:]
-    return _Frame(record[1], data, checksum, at + 8 + length + (padding & 7))
+    data_range = at + 8 + begin, length - begin
+    return _Frame(record[1], record[begin:], checksum, data_range, at + 8 + length + padding)
 
 
 def _varint(data: bytes, at: int) -> tuple[int, int]:

@@ -363,10 +363,10 @@ def _writes_lost_by_recovery(
         + (f"it has raft index {index} in term {term}" if index else "its raft index is unknown"),
     ]
     own = held.get(chosen[1].name)
-    if own is not None and own.commit is None and own.raft_index > own.committed:
+    if own is not None and own.raft_index > own.recovered_index:
         consequences.append(
-            f"warning: its entries after raft index {own.committed} are lost too: "
-            "its WAL ends in an incomplete record or in an uncommitted change of the membership"
+            f"warning: its entries after raft index {own.recovered_index} are lost too: "
+            "its WAL is damaged there, or continues with an uncommitted change of the membership"
         )
     for pair in pairs:
         other = _data_rank(held, pair)

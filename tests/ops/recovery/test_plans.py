@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
 
 from etcdtui.errors import UsageError
+from etcdtui.etcd.storage.wal import CommitRecord
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.recovery import actions
+from etcdtui.ops.recovery.steps import pairs_of
+from etcdtui.providers.data_dir import StoredData
 from tests.ops.worlds import PlanningProvider, simple
 
 
@@ -46,3 +50,12 @@ def test_survivor_with_the_highest_raft_index_is_proposed() -> None:
     assert actions.survivors(request)[:2] == ("n5", "n4")
     with pytest.raises(UsageError, match=r"no member answers.*choose the node to recover from: n1, n2"):
         actions.plan_recover_quorum(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
+
+
+@pytest.mark.parametrize(("commits", "kept"), [(None, 7), (8, 8), (9, None)])
+def test_review_names_the_entries_that_the_recovery_drops(commits, kept):
+    pairs = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
+    commit = commits and CommitRecord("0.wal", 0, b"", commits)
+    held = {"n1": StoredData("/data", 1, 1, raft_term=2, raft_index=9, committed=7, commit=commit)}
+    review = " ".join(actions._writes_lost_by_recovery(held, pairs, pairs[0]))
+    assert re.findall(r"after raft index (\d+) are lost too", review) == ([str(kept)] if kept else [])

@@ -13,9 +13,11 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import EtcdError, NodeError, UsageError
+from etcdtui.etcd.storage.wal import ENTRY, frame_of
 from etcdtui.model.cluster import RunState
 from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.model.versions import Version, force_new_cluster_is_safe, parse_version
+from etcdtui.model.wire import encode
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers import sole_member
@@ -280,9 +282,21 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
             assert [value(provider, name, f"key{number}".encode()) for number in range(3)] == ["x"] * 3
 
 
+def append_torn_entry(node_dir, data):
+    """Append an entry to the WAL as a power failure leaves it: one of its sectors was never written."""
+    entry = encode((2, data.raft_term), (3, data.raft_index + 1), (4, b"x" * 3000))
+    frame = bytearray(frame_of(ENTRY, entry, checksum=1))
+    sector = 1024 - data.commit.offset % 512
+    frame[sector : sector + 512] = bytes(512)
+    with next(node_dir.glob(f"**/member/{data.commit.file}")).open("r+b") as wal:
+        wal.seek(data.commit.offset)
+        wal.write(frame)
+
+
 @pytest.mark.timeout(120)
+@pytest.mark.parametrize("torn", [False, True], ids=["whole", "torn"])
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path: Path, version: str) -> None:
+def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path, version, torn) -> None:
     """A leader without followers stores a write but cannot commit it, as if it had died just before."""
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         leader = ready(session).leader_row.name
@@ -299,6 +313,8 @@ def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path: Pa
         data = provider.inspect_data(leader)
         if data.raft_index == data.committed:
             pytest.skip("the leader stepped down before the write reached it")
+        if torn:
+            append_torn_entry(tmp_path / "c" / leader, data)
         done(do(session, "recover-quorum", leader, override=NAME))
         assert value(provider, leader) == "green"
 
