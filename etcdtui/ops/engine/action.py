@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.errors import UsageError
+from etcdtui.errors import MembersUnknown, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.health import Remedy
@@ -119,6 +119,13 @@ def target(request: Request, action: str) -> tuple[EndpointRow, Node]:
     if row.node is None:
         raise UsageError(f"cannot {action} {sanitize(row.name)}: no node is known to run it")
     return row, row.node
+
+
+def require_member_list(snapshot: ClusterState) -> None:
+    """Raise MembersUnknown unless the member list has been read."""
+    if not snapshot.members_known:
+        problem = f"{sanitize(snapshot.name)}: the member list is not known"
+        raise MembersUnknown(problem, sanitize(snapshot.members_error))
 
 
 def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:

@@ -5,14 +5,14 @@ from __future__ import annotations
 import contextlib
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, EtcdtuiError, MembersUnknown, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.setting_values import compacts
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.maintenance import steps as maintenance_steps
@@ -163,10 +163,7 @@ COMPACT = Action(
 def plan_defrag(request: Request) -> Plan:
     """Plan to defragment the followers, then transfer leadership and defragment the former leader."""
     snapshot, options = request.snapshot, request.options
-    if not snapshot.members_known:
-        raise MembersUnknown(
-            f"{sanitize(snapshot.name)}: the member list is not known", sanitize(snapshot.members_error)
-        )
+    require_member_list(snapshot)
     rule = DefragRule(_percent(options.get("min_free_percent")), _bytes(options.get("min_free_bytes")))
     rows = [
         row

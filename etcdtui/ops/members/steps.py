@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
-from etcdtui.errors import GuardRefused, MembersUnknown, ProviderError, UsageError
+from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.membership import MIN_CONNECTED
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
@@ -15,7 +15,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade_settings import learners_allowed
 from etcdtui.model.versions import learner_fault, parse_version
 from etcdtui.ops import nodes
-from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.action import Request, require_member_list
 from etcdtui.ops.engine.data_checks import check_removal
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, wait_step
@@ -46,8 +46,7 @@ def can_grow(provider: Provider) -> bool:
 def require_known_members(snapshot: ClusterState) -> None:
     """Check that the membership is known and can change. Raises MembersUnknown or GuardRefused."""
     name = sanitize(snapshot.name)
-    if not snapshot.members_known:
-        raise MembersUnknown(f"{name}: the member list is not known", sanitize(snapshot.members_error))
+    require_member_list(snapshot)
     if snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:
         text = f"{name}: {quorum_status(snapshot).sentence()}"
         raise GuardRefused(

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from etcdtui.errors import GuardRefused, MembersUnknown, UsageError
+from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import quorum_status, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import Version, minor_version
 from etcdtui.ops import nodes
+from etcdtui.ops.engine.action import require_member_list
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling.checks import is_healthy
@@ -55,8 +56,7 @@ def plan_order(snapshot: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -
         GuardRefused: if there is no quorum.
     """
     name = sanitize(snapshot.name)
-    if not snapshot.members_known:
-        raise MembersUnknown(f"{name}: the member list is not known", sanitize(snapshot.members_error))
+    require_member_list(snapshot)
     if stable_for < MIN_HEALTHY_PERIOD:
         raise UsageError(
             f"--pause {stable_for:g}: etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
