@@ -242,7 +242,7 @@ class EtcdtuiApp(AppActions):
 
     def on_snapshot_ready(self, message: SnapshotReady) -> None:
         """Draw a snapshot and update open panels."""
-        if not self.screen_stack or message.source is not self.session:
+        if not self.is_running or message.source is not self.session:
             # The console is closing or has switched to another cluster.
             return
         if self.past.at is None:
@@ -303,7 +303,7 @@ class EtcdtuiApp(AppActions):
     def on_event_happened(self, message: EventHappened) -> None:
         """Add an event to the timeline unless it is already there."""
         # While the console exits, events can still arrive after its screens have been removed.
-        if message.source is not self.session or not self.screen_stack:
+        if message.source is not self.session or not self.is_running:
             return
         if self.past.at is None and not any(message.event is early for early in self._early):
             self.main.timeline.add([message.event])

@@ -91,7 +91,9 @@ class InputApp(App[ReturnType]):
             self.theme = spec.name
 
     def on_from_thread(self, message: FromThread) -> None:
-        message.callback()
+        # While the console exits, its screens are removed before its last messages are handled.
+        if self.is_running:
+            message.callback()
 
     def run_or_raise(self) -> ReturnType | None:
         """Run the app. After a crash, re-raise the error so that the entry point writes a crash report."""

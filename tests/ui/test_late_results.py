@@ -14,7 +14,7 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ui import prompter, widgets
+from etcdtui.ui import prompter, threads, widgets
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.screens import (
     action,
@@ -207,3 +207,21 @@ async def test_timeline_drops_the_lines_of_discarded_events(monkeypatch: pytest.
         monkeypatch.undo()
         timeline.add([Event(NOW + at, "action", Severity.OK, "short") for at in range(50, 1050)])
         assert len(timeline._lines) == 1000
+
+
+async def test_result_that_arrives_while_the_console_closes_is_dropped() -> None:
+    screens = []
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        close_screens = app._close_all
+
+        def post_result():
+            threads.post(app, lambda: screens.append(app.screen))
+
+        async def close_all():
+            await close_screens()
+            post_result()
+
+        app._close_all = close_all
+        post_result()
+        await until(pilot, lambda: screens)
+    assert len(screens) == 1
