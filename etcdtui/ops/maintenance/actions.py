@@ -356,10 +356,14 @@ def plan_free_space(request: Request) -> Plan:
         # A later step has this guard too. Check it first, so that the plan is refused before any change.
         alone = Check("defrag-target", {"member": rows[0].member_id})
         compact = replace(compact, guards=(*compact.guards, alone))
+    disarm = maintenance_steps.disarm_step("NOSPACE", quota)
+    if not has_alarm:
+        # Clients can still fill the quota while the plan runs. If they do not, a full database is no error.
+        disarm = replace(disarm, title=f"{disarm.title} if it has been raised", guards=())
     steps = (
         *_after_snapshot(request, compact),
         *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
-        *([maintenance_steps.disarm_step("NOSPACE", quota)] if has_alarm else []),
+        disarm,
         maintenance_steps.verify_writes_step(request.plan_id),
         maintenance_steps.alarm_stays_off_step("NOSPACE", ALARM_WATCH_PERIOD),
     )

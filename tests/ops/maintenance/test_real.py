@@ -309,6 +309,19 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
         assert any("the nodes are locked until the plan ends" in text for text in lock)
 
 
+def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Path) -> None:
+    quota = ("--quota-backend-bytes=16000000",)
+    with cluster(tmp_path / "c", 1, "3.5", quota) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        fill(provider, 10)
+        session.fresh(3)
+        plan = prepare(session, "free-space", options={"before_alarm": True, "pause": 0.0})
+        wait_until(lambda: fill(provider, 1, until_full=True) or session.fresh(3).alarms, "the alarm", 40)
+        result = session.execute(plan, override=session.snapshot().name)
+        assert result.outcome is Outcome.DONE, result.message
+        assert session.fresh(3).alarms == ()
+
+
 @pytest.mark.timeout(120)
 @pytest.mark.slow
 def test_interrupted_free_space_can_be_resumed(tmp_path: Path) -> None:
