@@ -21,7 +21,6 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.providers import pki
 from etcdtui.providers.base import Credentialed, Provider
 from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
-from etcdtui.providers.facts import HANDSHAKE_TIMEOUT
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles, node_files
 from etcdtui.providers.reissue import pem, public_pem, reissue, sign_with
@@ -29,6 +28,8 @@ from etcdtui.providers.tls import clean_pem
 from etcdtui.providers.tls_files import HasKubeadm, MountsTlsFiles
 
 MOUNT_REFRESH_INTERVAL = 1.0
+HANDSHAKE_TIMEOUT = 5.0
+"""Long enough for a slow jump host, because a timeout skips a port's check or rolls a node back."""
 
 
 class _ThisMachine(LocalFiles):

@@ -6,7 +6,7 @@ import contextlib
 import posixpath
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -19,7 +19,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.facts import Role
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import HasNodes, Provider
 from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
 from etcdtui.providers.reissue import public_pem
 from etcdtui.providers.tls import clean_pem
@@ -107,6 +107,18 @@ def member_rows(request: Request) -> dict[str, EndpointRow]:
     return dict(sorted(rows.items()))
 
 
+def _with_urls(rows: dict[str, EndpointRow], provider: Provider) -> dict[str, EndpointRow]:
+    """Add the URLs of nodes that were not yet probed at the last poll. Certificate checks need them."""
+    lacking = [name for name, row in rows.items() if not (row.member or (row.node and row.node.peer_urls))]
+    if not lacking or not isinstance(provider, HasNodes):
+        return rows
+    return rows | {
+        node.name: replace(rows[node.name], node=node, endpoint=node.client_urls[0])
+        for node in provider.nodes()
+        if node.name in lacking and node.client_urls
+    }
+
+
 def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
     """Return a member's https URLs by the role of the certificate that is presented there."""
     source = row.member or row.node
@@ -141,6 +153,7 @@ class Inventory:
             self.layouts: dict[str, TlsLayout] = dict(
                 zip(names, pool.map(provider.tls_layout, names), strict=True)
             )
+        self.rows = _with_urls(self.rows, request.provider)
         self.files: dict[File, PublicFile] = {}
         self.leaves: dict[File, Leaf] = {}
         self.member_cas: dict[File, None] = {}

@@ -3,12 +3,14 @@
 import contextlib
 import json
 import os
+import re
 import signal
 import subprocess
+from dataclasses import replace
 
 import pytest
 
-from etcdtui.ops.certs import files, renew
+from etcdtui.ops.certs import files, inventory, renew
 from tests.cli.command import Cli
 from tests.ops.certs.support import DAY, Authority, run
 from tests.providers.local.support import wait_until
@@ -203,6 +205,20 @@ def test_supplied_files_are_checked_before_the_first_step(cluster, tmp_path):
     cluster.certs("renew", "--yes", f"--from={tmp_path}")
     for file in tmp_path.glob("*.pem"):
         assert cluster.root.joinpath(*file.name.split("-", 1)).read_text() == file.read_text()
+
+
+def test_ports_are_checked_if_the_hosts_were_not_probed_before_planning(cluster, monkeypatch):
+    def unprobed(row):
+        node = replace(row.node, client_urls=(), peer_urls=())
+        return replace(row, endpoint="https://127.0.0.1:1", member=None, node=node)
+
+    real = inventory.member_rows
+    monkeypatch.setattr(
+        inventory, "member_rows", lambda request: {name: unprobed(row) for name, row in real(request).items()}
+    )
+    output = cluster.certs("renew", "--yes")
+    served = " ".join(re.findall("a new handshake gets the new certificate at (.*)", output))
+    assert all(f":{port}" in served for ports in cluster.ports.values() for port in ports), output
 
 
 def test_member_that_does_not_serve_its_new_certificate_is_rolled_back(cluster, monkeypatch):
