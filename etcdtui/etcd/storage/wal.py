@@ -50,7 +50,8 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     ids = _integer_fields(head[METADATA]) if METADATA in head else {}
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
-    start = _find_frame_before(file, file.filled())
+    filled = file.filled()
+    start = _find_frame_before(file, filled)
     if start and _lacks_a_sector(file, start):
         # Verifying this frame needs the checksum of the one before it.
         start = _find_frame_before(file, start)
@@ -63,8 +64,8 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
         elif kind == STATE:
             term, committed = term or fields.get(1, 0), fields.get(3, 0)
     while start and not committed:
-        # Many entries can follow the last HardState record, so search further back.
-        start = _find_frame_before(file, start)
+        # Many entries can follow the last HardState record, so search twice as far back.
+        start = _find_frame_before(file, 2 * start - filled)
         states = (_integer_fields(data) for kind, data, *_ in _frames(file, start) if kind == STATE)
         committed = max((state.get(3, 0) for state in states), default=0)
     if not ids.get(1):
@@ -82,9 +83,10 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     torn write, which etcd would drop anyway. The result is None if there is nothing to commit, or if the file
     has other damage.
     """
-    start = file.filled()
+    start = filled = file.filled()
     while True:
-        start = _find_frame_before(file, start)
+        # Double the distance from the end, because each round reads all later frames.
+        start = _find_frame_before(file, 2 * start - filled)
         frames = list(_complete_frames(file, start))
         entries = [_integer_fields(frame.data) for frame in frames if frame.kind == ENTRY]
         # The first frame's checksum cannot be verified, so start before the entries to commit.
