@@ -193,7 +193,7 @@ def _disarm(args: Args, context: Context) -> str:
     for alarm in raised:
         api.alarm_disarm(alarm, CALL_TIMEOUT)
     names = ", ".join(sanitize(context.snapshot().label(alarm.member_id)) for alarm in raised)
-    return f"alarm {kind} disarmed on {names}" if raised else f"the alarm {kind} is not raised"
+    return f"alarm {kind} disarmed on {names}" if raised else "nothing to disarm"
 
 
 @executor("write.prove")
