@@ -9,15 +9,15 @@ from __future__ import annotations
 import contextlib
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File, Parts, read_database
-from etcdtui.etcd.storage.wal import CommitRecord, commit_record, read_wal
+from etcdtui.etcd.storage.database import BLOCK, DAMAGED, Database, File, Parts, parse_peer, read_database
+from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_wal
 from etcdtui.model.text import sanitize, si_bytes
 
 DATABASE = "snap/db"
@@ -48,7 +48,7 @@ class StoredData:
     modified: int = 0
     """The time of the last write, as Unix time by the node's clock."""
     members: int = 0
-    """The number of members in this member's database."""
+    """The number of members that this member knows."""
     peers: tuple[tuple[int, tuple[str, ...]], ...] = ()
     """The ID and peer URLs of each member that could be read."""
     removed: int = 0
@@ -149,8 +149,11 @@ def newest(held: Iterable[StoredData]) -> StoredData | None:
     return max(non_empty, key=lambda data: data.progress, default=None)
 
 
-def inspect(node: str, files: DataFiles) -> StoredData:
+def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> StoredData:
     """Inspect the data directory of a stopped node.
+
+    Args:
+        wal_members: whether to include members that are only in the WAL. This reads all unapplied entries.
 
     Raises ProviderError if it cannot be read, or NodeError if it is damaged.
     """
@@ -165,6 +168,8 @@ def inspect(node: str, files: DataFiles) -> StoredData:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
         database = read_database(_open(files, DATABASE, size))
+        if wal_members and log[-1] > database.applied:
+            database = _with_added_members(database, wal)
         committed = max(committed, database.applied)
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
@@ -179,20 +184,30 @@ def inspect(node: str, files: DataFiles) -> StoredData:
     )  # fmt: skip
 
 
+def _with_added_members(database: Database, wal: File) -> Database:
+    """Add the members that etcd had not yet written to the database when it was killed."""
+    known = {*dict(database.peers), *database.removed}
+    added: dict[int, tuple[str, ...]] = {}
+    for member, urls in filter(None, map(parse_peer, added_members(wal, database.applied))):
+        if member not in known:
+            added.setdefault(member, urls)
+    return replace(database, members=database.members + len(added), peers=(*database.peers, *added.items()))
+
+
 def _open(files: DataFiles, name: str, size: int) -> File:
     return File(partial(files.read, name), name, size)
 
 
 def inspect_survivor(node: str, files: DataFiles) -> StoredData:
-    """Like `inspect`, but for a node that may be running without quorum.
+    """Like `inspect`, but for the node that a recovery starts from, and with the members in its WAL.
 
-    Its etcd may still be writing earlier entries, which briefly makes the files look damaged.
+    It may be running without quorum and still writing entries, which briefly makes the files look damaged.
     """
     for _ in range(_DAMAGED_READ_RETRIES):
         with contextlib.suppress(NodeError):
-            return inspect(node, files)
+            return inspect(node, files, wal_members=True)
         time.sleep(0.2)
-    return inspect(node, files)
+    return inspect(node, files, wal_members=True)
 
 
 class LocalFiles:

@@ -144,7 +144,7 @@ def read_database(file: File) -> Database:
         revision=max((int.from_bytes(revision) for revision in revisions), default=1),
         applied=int.from_bytes(values.get(b"consistent_index", b"")),
         members=len(members),
-        peers=tuple(filter(None, (_peer(value) for _, value, _ in members))),
+        peers=tuple(filter(None, (parse_peer(value) for _, value, _ in members))),
         removed=tuple(int(key, 16) for key, _, _ in removed),
         size=size,
     )
@@ -160,8 +160,8 @@ def read_file(path: Path) -> Database:
         return read_database(File(read, path.name, path.stat().st_size))
 
 
-def _peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
-    """Return ID and peer URLs of a member in the database; None if the entry is invalid."""
+def parse_peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
+    """Return ID and peer URLs of a member in the database or the WAL; None if its JSON is invalid."""
     try:
         member = read_json(value)
         return int(member["id"]), tuple(map(str, member["peerURLs"]))

@@ -15,9 +15,12 @@ from itertools import islice, pairwise
 from typing import NamedTuple
 
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File
-from etcdtui.model.wire import encode
+from etcdtui.model import wire
 
 METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
+CONF_CHANGE = 1
+"""The type of a raft entry that changes the membership."""
+ADD_VOTER, ADD_LEARNER = 0, 3
 RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
 
@@ -83,21 +86,8 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     torn write, which etcd would drop anyway. The result is None if there is nothing to commit, or if the file
     has other damage.
     """
-    start = filled = file.filled()
-    while True:
-        # Double the distance from the end, because each round reads all later frames.
-        start = _find_frame_before(file, 2 * start - filled)
-        frames = list(_complete_frames(file, start))
-        entries = [_integer_fields(frame.data) for frame in frames if frame.kind == ENTRY]
-        # The first frame's checksum cannot be verified, so start before the entries to commit.
-        if not start or any(0 < entry.get(3, 0) <= committed for entry in entries):
-            break
-    log: dict[int, dict[int, int]] = {}
-    for entry in entries:
-        # A new leader can overwrite the uncommitted entries of an earlier term.
-        while log and next(reversed(log)) >= entry.get(3, 0):
-            log.popitem()
-        log[entry.get(3, 0)] = entry
+    frames = _frames_since(file, committed)
+    log = {index: _integer_fields(frame.data) for index, frame in _entries(frames).items()}
     index = committed
     while index + 1 in log and not log[index + 1].get(1):
         index += 1
@@ -108,14 +98,54 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
         return None
     terms = (_integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
     term = max([log[index].get(2, 0), *terms])
-    state = encode((1, term), (3, index))
+    state = wire.encode((1, term), (3, index))
     frame = frame_of(STATE, state, crc32c()(last.checksum, state))
     return CommitRecord(name, last.end, frame + bytes(8), index)
 
 
+def added_members(file: File, applied: int) -> list[bytes]:
+    """Return the JSON description of each member that an entry after the index `applied` adds.
+
+    This includes entries that are not known to be committed, and those that etcd would reject.
+    """
+    members = []
+    for index, frame in _entries(_frames_since(file, applied)).items():
+        if index > applied and _integer_fields(frame.data).get(1) == CONF_CHANGE:
+            entry = {number: value for number, _, value in wire.fields(file.read(*frame.data_range))}
+            change = {number: value for number, _, value in wire.fields(entry.get(4, b""))}
+            if change.get(2, ADD_VOTER) in (ADD_VOTER, ADD_LEARNER):
+                members.append(change.get(4, b""))
+    return members
+
+
+def _frames_since(file: File, index: int) -> list[_Frame]:
+    """Return the last frames of a file. They include all of its entries after an index."""
+    start = filled = file.filled()
+    while True:
+        # Double the distance from the end, because each round reads all later frames.
+        start = _find_frame_before(file, 2 * start - filled)
+        frames = list(_complete_frames(file, start))
+        # The first frame's checksum cannot be verified, so start before the wanted entries.
+        if not start or any(0 < seen <= index for seen in _entries(frames)):
+            return frames
+
+
+def _entries(frames: list[_Frame]) -> dict[int, _Frame]:
+    """Return the raft log that these frames store, by index."""
+    log: dict[int, _Frame] = {}
+    for frame in frames:
+        if frame.kind == ENTRY:
+            index = _integer_fields(frame.data).get(3, 0)
+            # A new leader can overwrite the uncommitted entries of an earlier term.
+            while log and next(reversed(log)) >= index:
+                log.popitem()
+            log[index] = frame
+    return log
+
+
 def frame_of(kind: int, data: bytes, checksum: int) -> bytes:
     """Return the frame of a record."""
-    record = encode((1, kind), (2, checksum), (3, data))
+    record = wire.encode((1, kind), (2, checksum), (3, data))
     padding = -len(record) % 8
     return struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56) + record + bytes(padding)
 

@@ -12,6 +12,7 @@ import pytest
 
 from etcdtui.errors import EtcdError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.storage.database import read_file
 from etcdtui.providers.capabilities import Restorable, Upgradable
 from etcdtui.providers.local.binaries import version_of
 from etcdtui.providers.local.demo import open_demo
@@ -95,6 +96,33 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
         provider.archive_old_data("n2")
         with pytest.raises(NodeError, match=r"n2: .*/n2 holds no data"):
             provider.check_force_new("n2", "a")
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+@pytest.mark.parametrize("added", [False, True])
+def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version: str, added: bool) -> None:
+    """A member that is killed before it flushes its database has the last changes only in its WAL."""
+    with demo(tmp_path, 1, version=version, options=("--backend-batch-interval=1h",)) as provider:
+        wait_healthy(provider)
+        if added:
+            # Flush the first member to the database, but not the second.
+            provider.stop_node("n1", 10)
+            provider.start_node("n1")
+            wait_healthy(provider)
+        etcdctl(provider, "put", "color", "blue")
+        if added:
+            etcdctl(provider, "member", "add", "late", "--learner", "--peer-urls=http://127.0.0.1:1")
+        provider.kill_node("n1")
+        assert read_file(tmp_path / "n1/member/snap/db").members == int(added)
+        result = provider.check_force_new("n1", "a")
+        # A restore with the old cluster ID would not reject the added member, which could overwrite its data.
+        assert bool(result.tool and result.founds is None) != added
+        provider.archive("n1", "a")
+        provider.copy_archived("n1", "a")
+        provider.start_node("n1")
+        wait_healthy(provider)
+        assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
+        assert len(etcdctl(provider, "member", "list").splitlines()) == 1
 
 
 def _content(directory: Path) -> dict[str, bytes]:

@@ -1,4 +1,4 @@
-"""Commit records for generated WALs. This does not prove that etcd accepts them; tests/ops/recovery does."""
+"""The end of generated WALs. This does not prove that etcd agrees; tests/ops/recovery does."""
 
 import random
 
@@ -7,7 +7,16 @@ import pytest
 from etcdtui.etcd.salvage.read_wal import _records
 from etcdtui.etcd.salvage.store import decode
 from etcdtui.etcd.storage.database import File
-from etcdtui.etcd.storage.wal import ENTRY, METADATA, STATE, commit_record, crc32c, frame_of, read_wal
+from etcdtui.etcd.storage.wal import (
+    ENTRY,
+    METADATA,
+    STATE,
+    added_members,
+    commit_record,
+    crc32c,
+    frame_of,
+    read_wal,
+)
 from etcdtui.model.wire import encode
 
 NAME = "0000000000000000-0000000000000000.wal"
@@ -95,3 +104,21 @@ def test_damage_before_later_entries_is_not_overwritten():
     whole = wal_of([entry(2, 1), entry(2, 2), entry(2, 3), entry(2, 4)])
     assert record_for(whole, 1).offset == len(whole)
     assert record_for(start + b"\xff" * 8 + whole[len(start) + 8 :], 1) is None
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_added_members_are_those_of_the_final_log_after_the_applied_index(seed):
+    generator = random.Random(seed)
+    records, log, term = [], [], 2
+    for number in range(generator.randrange(1, 120)):
+        if generator.random() < 0.1:
+            term += 1
+            del log[max(0, len(log) - generator.randrange(5)) :]
+        # Add a voter, remove, update, add a learner. None is a write that looks like an addition.
+        change = generator.choice([0, 1, 2, 3, None, None])
+        member = b"%d" % number * generator.choice([1, 100, 5000])
+        log.append(member if change in (0, 3) else None)
+        kind, data = int(change is not None), encode((1, 5), (2, change or 0), (3, 7), (4, member))
+        records.append((ENTRY, encode((1, kind), (2, term), (3, len(log)), (4, data))))
+    applied = generator.randint(0, len(log))
+    assert added_members(file_of(wal_of(records)), applied) == list(filter(None, log[applied:]))
