@@ -127,9 +127,14 @@ def _behind(revision: int, snapshot: ClusterState, held: Mapping[str, StoredData
     now = max([*revisions, *(data.revision for data in held.values() if not data.empty)], default=None)
     if now is None:
         return f"writes after revision {revision} will be lost; the current revision is unknown"
+    # Each entry that a killed member has only in its WAL can add one revision.
+    highest = max([now, *(data.revision + data.replayed for data in held.values())])
     # etcd reports revision 1 for an empty database, and its snapshot 0.
-    if (behind := now - max(1, revision)) < 0:
+    saved = max(1, revision)
+    if highest < saved:
         text = f"warning: the snapshot is at revision {revision}, and the cluster only at {now}"
         return f"{text}: it has lost data, or the snapshot is of another cluster with the same addresses"
-    lost = plural(behind, "revision")
-    return f"writes after revision {revision} will be lost: {lost}, the cluster is at {now}"
+    text, lost = f"writes after revision {revision} will be lost", plural(highest - saved, "revision")
+    if highest > now:
+        return f"{text}: up to {lost}, the cluster is at {now} or later"
+    return f"{text}: {lost}, the cluster is at {now}"

@@ -118,6 +118,13 @@ def test_lost_writes_are_computed_from_the_data_of_stopped_nodes() -> None:
     assert "0 revisions, the cluster is at 1" in _behind(0, says(simple(3), revision=1), {})
 
 
+def test_writes_in_the_wal_of_a_killed_node_are_not_reported_as_lost_data() -> None:
+    away = says(simple(3, down=(1, 2, 3)), revision=0)
+    held = {"n1": StoredData("/data", CLUSTER, 1, revision=60, replayed=5)}
+    assert _behind(62, away, held).endswith("lost: up to 3 revisions, the cluster is at 60 or later")
+    assert "it has lost data" in _behind(66, away, held)
+
+
 def test_review_shows_how_many_writes_a_restore_loses(saved: Path) -> None:
     source = planned(saved, at(saved, simple(3)), Disks(10_000))
     assert source.check.guards == ()
