@@ -205,10 +205,10 @@ def _verify_writes(args: Args, context: Context) -> str:
     except Refused as error:
         if "database space exceeded" not in error.details:
             raise
-        text = "writes are still refused: the keys themselves fill the quota"
+        text = "writes are still refused: the keys and the remaining history fill the quota"
         raise Refused(
             f"{text} (etcd: {error.message})",
-            "delete keys, or raise the quota: etcdtui settings set quota-backend-bytes=8GiB",
+            "run free-space, delete keys, or raise the quota: etcdtui settings set quota-backend-bytes=8GiB",
         ) from None
     stored = api.get(key, CALL_TIMEOUT)
     with contextlib.suppress(EtcdError):
