@@ -20,7 +20,16 @@ from etcdtui.model.findings import metrics
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.incidents import incident_table, problems, resolve_incident, run_in_terminal
 from tests.providers.local.support import wait_until
-from tests.support.etcd import change_members, etcdctl, free_ports, freeze, make_cluster, raise_alarm, running
+from tests.support.etcd import (
+    FLUSH_EVERY_WRITE,
+    change_members,
+    etcdctl,
+    free_ports,
+    freeze,
+    make_cluster,
+    raise_alarm,
+    running,
+)
 from tests.support.links import linked
 from tests.support.tools import etcd, missing
 from tests.support.writer import Writer
@@ -296,7 +305,7 @@ def test_full_database(cli, tmp_path):
 
 @pytest.mark.slow
 def test_database_near_its_quota(cli, tmp_path):
-    with running(tmp_path / "c", extra=["--quota-backend-bytes=4000000"]) as cluster:
+    with running(tmp_path / "c", extra=["--quota-backend-bytes=4000000", FLUSH_EVERY_WRITE]) as cluster:
 
         def is_near_the_quota():
             cluster.etcdctl("put", "key", "x" * 100_000)

@@ -57,7 +57,9 @@ def test_status_has_every_field_etcdctl_has(cluster: EtcdCluster, version: str, 
         assert status.is_learner is False
         assert status.errors == ()
         # Servers before 3.6 do not send these fields.
-        assert status.storage_version == reference.get("storageVersion")
+        # etcdctl omits the storage version while it is empty, shortly after the first start.
+        unset = "" if "dbSizeQuota" in reference else None
+        assert status.storage_version == reference.get("storageVersion", unset)
         assert status.db_size_quota == reference.get("dbSizeQuota")
         downgrade = (False, "") if "downgradeInfo" in reference else (None, None)
         assert (status.downgrade_enabled, status.downgrade_target_version) == downgrade

@@ -14,7 +14,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings.metrics import performance
 from etcdtui.model.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.metrics import Period, Scrape, Series, keep, measure, parse
-from tests.support.etcd import running
+from tests.support.etcd import FLUSH_EVERY_WRITE, running
 from tests.support.tools import binaries, release
 from tests.support.writer import Writer
 from tests.ui.scripted import healthy
@@ -22,7 +22,7 @@ from tests.ui.scripted import healthy
 
 @pytest.mark.parametrize("minor", sorted({".".join(v.split(".")[:2]) for v in binaries()}))
 def test_metrics_of_a_real_member_are_measured(minor: str, tmp_path: Path) -> None:
-    with running(tmp_path / "c", 3, version=release(minor)) as cluster:
+    with running(tmp_path / "c", 3, version=release(minor), extra=[FLUSH_EVERY_WRITE]) as cluster:
         cluster.wait_healthy()
         url = cluster.urls[0]
 

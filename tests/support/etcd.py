@@ -21,6 +21,8 @@ from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.tools import etcd as etcd_binary
 
+FLUSH_EVERY_WRITE = "--backend-batch-limit=1"
+"""By default etcd flushes its database every 100 ms. Until then its size and the quota check lag behind."""
 _WORKERS = int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))
 _WORKER = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:]) % _WORKERS
 _WORKER_PORTS = range(10000 + _WORKER, 20000, _WORKERS)

@@ -26,13 +26,14 @@ from etcdtui.providers.base import Provider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
-from tests.support.etcd import freeze, raise_alarm
+from tests.support.etcd import FLUSH_EVERY_WRITE, freeze, raise_alarm
 from tests.support.releases import DEBIAN
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.writer import Writer
 
 BLOCK = b"x" * 400_000
+QUOTA = ("--quota-backend-bytes=16000000", FLUSH_EVERY_WRITE)
 
 
 def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> None:
@@ -223,6 +224,7 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
         api.delete(b"/etcdtui/x", 10)
         api.delete(b"/late", 10)
         api.put(b"/app/back", b"again", 10)
+        wait_until(lambda: (api.status(10).db_size_in_use or 0) > 6_000_000, "the writes are flushed")
 
         def review(action, **options):
             session.fresh(5)
@@ -277,8 +279,7 @@ def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: 
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("version", "nodes"), [("3.4", 3), ("3.5", 1)])
 def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str, nodes: int) -> None:
-    quota = ("--quota-backend-bytes=16000000",)
-    with cluster(tmp_path / "c", nodes, version, quota) as provider, console(provider, tmp_path) as session:
+    with cluster(tmp_path / "c", nodes, version, QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session, nodes)
         etcdctl(provider, "put", "color", "blue")
         with pytest.raises(UsageError, match="no NOSPACE alarm is raised"):
@@ -310,8 +311,7 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
 
 
 def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Path) -> None:
-    quota = ("--quota-backend-bytes=16000000",)
-    with cluster(tmp_path / "c", 1, "3.5", quota) as provider, console(provider, tmp_path) as session:
+    with cluster(tmp_path / "c", 1, "3.5", QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         fill(provider, 10)
         session.fresh(3)
@@ -325,8 +325,7 @@ def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Pa
 @pytest.mark.timeout(120)
 @pytest.mark.slow
 def test_interrupted_free_space_can_be_resumed(tmp_path: Path) -> None:
-    quota = ("--quota-backend-bytes=16000000",)
-    with cluster(tmp_path / "c", 3, "3.5", quota) as provider, console(provider, tmp_path) as session:
+    with cluster(tmp_path / "c", 3, "3.5", QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session)
         fill(provider, 40, until_full=True)
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")
