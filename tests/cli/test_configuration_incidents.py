@@ -21,7 +21,15 @@ from etcdtui.runtime.session import Session
 from tests.cli.incidents import problems, resolve_incident
 from tests.providers.local.support import wait_until
 from tests.support.authority import SERVER, Authority
-from tests.support.etcd import TlsFiles, change_members, etcdctl, free_ports, make_cluster, running
+from tests.support.etcd import (
+    FLUSH_EVERY_WRITE,
+    TlsFiles,
+    change_members,
+    etcdctl,
+    free_ports,
+    make_cluster,
+    running,
+)
 from tests.support.tools import etcd
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
@@ -271,7 +279,8 @@ def overwrite(cluster, times, size):
 @pytest.mark.slow
 @pytest.mark.parametrize("version", ["3.4", "3.5"])
 def test_quota_of_old_versions_comes_from_the_metrics(cli, tmp_path, version):
-    with running(tmp_path / "c", 1, version, extra=["--quota-backend-bytes=4000000"]) as cluster:
+    extra = ["--quota-backend-bytes=4000000", FLUSH_EVERY_WRITE]
+    with running(tmp_path / "c", 1, version, extra=extra) as cluster:
         stage = Stage(cli, f"--endpoints={cluster.urls[0]}")
 
         def size():

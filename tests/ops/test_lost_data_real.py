@@ -36,8 +36,11 @@ def data(provider: LocalProvider, name: str) -> Path:
 
 
 def put(provider: LocalProvider, name: str, count: int) -> None:
+    """Write keys, and wait until every running member has them. etcd itself waits only for a quorum."""
     for number in range(count):
         etcdctl([node(provider, name).client_urls[0]], "put", f"key{number}", "x")
+    for member in provider.nodes():
+        assert not member.pid or keys(provider, member.name) == count
 
 
 def keys(provider: LocalProvider, name: str) -> int:
