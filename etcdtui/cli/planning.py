@@ -10,11 +10,16 @@ from typing import Any
 
 from etcdtui.cli.session import wait_for_snapshot
 from etcdtui.errors import MembersUnknown, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.retry import retry_if_temporary
 from etcdtui.runtime.session import Session
+
+DISCOVERY_POLLS = 4
+"""Hosts are found in the member list one poll after their members, or later if that request times out."""
+DISCOVERY_WAIT = 5.0
+"""Seconds after which no further poll is started for hosts, because some members may never get one."""
 
 
 def prepared(session: Session, timeout: float, args: argparse.Namespace, given: dict[str, Any]) -> Plan:
@@ -36,11 +41,21 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
 
 
 def _poll_with_hosts(session: Session, timeout: float) -> ClusterState:
+    """Poll the cluster, and again while the hosts of its members may still be discovered."""
     snapshot = wait_for_snapshot(session, timeout)
-    if snapshot.nodes and any(row.member is not None and row.node is None for row in snapshot.rows):
-        # Hosts are discovered from the member list, so they appear one poll after their members.
-        return wait_for_snapshot(session, timeout)
+    deadline = time.monotonic() + DISCOVERY_WAIT
+    for _ in range(DISCOVERY_POLLS):
+        if not snapshot.nodes or not any(map(_awaits_host, snapshot.rows)) or time.monotonic() > deadline:
+            break
+        snapshot = wait_for_snapshot(session, timeout)
     return snapshot
+
+
+def _awaits_host(row: EndpointRow) -> bool:
+    """Return whether a member has no host yet, or a discovered host whose state is not known yet."""
+    if (node := row.node) is None:
+        return row.member is not None
+    return node.run_state is RunState.UNKNOWN and not node.unreachable and "address" in dict(node.details)
 
 
 def _find_row(snapshot: ClusterState, word: str) -> EndpointRow:

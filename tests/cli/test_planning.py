@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import time
 from argparse import Namespace
 from dataclasses import replace
@@ -12,8 +13,10 @@ import pytest
 
 from etcdtui.cli import planning
 from etcdtui.errors import UsageError
+from etcdtui.model.cluster import RunState
 from etcdtui.runtime.history import History, history_file
 from etcdtui.runtime.session import Session
+from tests.ops import worlds
 from tests.ui.scripted import healthy
 
 
@@ -59,3 +62,17 @@ def test_name_is_looked_up_again_until_a_member_list_was_read(monkeypatch: pytes
     planned: Any = planning.prepared(cast(Session, Options()), 1, asked, {"a": 1})
     assert planned == {"a": 1}
     assert next(read, None) is None
+
+
+def test_address_is_looked_up_once_its_host_is_discovered(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The first request for the member list times out, and then the login is slow."""
+    members = tuple(map(worlds.member, (1, 2)))
+    readings = {worlds.url(number): worlds.answer(number) for number in (1, 2)}
+    found = replace(worlds.node(2), details=(("address", "10.0.0.2"),))
+    stages = [(), (), (replace(found, run_state=RunState.UNKNOWN),), (found,)]
+    polls = iter(worlds.picture(members, (worlds.node(1), *others), readings) for others in stages)
+    monkeypatch.setattr(planning, "wait_for_snapshot", lambda _session, _timeout: next(polls))
+    monkeypatch.setattr(planning, "DISCOVERY_WAIT", math.inf)
+    monkeypatch.setattr(Options, "prepare", lambda _self, _action, row, _given: row.node)
+    asked = Namespace(action="restart-node", node="10.0.0.2", dry_run=True)
+    assert planning.prepared(cast(Session, Options()), 1, asked, {}) == found

@@ -297,7 +297,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.connection.connection import Status
 
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
-        node = replace(node, client_urls=self._urls(host))
+        address = (("address", host.address),) if host.address else ()
+        node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
         if not late:
             return node
         why = host.connection.why() or f"no answer from {host.connection.hop.label} within {PROBE_WAIT:g} s"

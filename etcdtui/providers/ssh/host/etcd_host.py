@@ -207,11 +207,10 @@ class EtcdHost(Host):
     def _node(self, state: RunState, detail: str, pid: int | None) -> Node:
         detected = self.etcd
         disks = [f"{si_bytes(free)} free of {si_bytes(size)}" for free, size in dict.fromkeys(self.space)]
-        details = ("address", self.address), ("disk", ", ".join(disks))
         return Node(
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
-            details=tuple((title, text) for title, text in details if text), disks=self.space,
+            details=(("disk", ", ".join(disks)),) if disks else (), disks=self.space,
             is_restarting=state is RunState.FAILED and self.unit_property("SubState") == "auto-restart",
             memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
         )  # fmt: skip
