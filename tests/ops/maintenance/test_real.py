@@ -313,7 +313,7 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
 def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1, "3.5", QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
-        fill(provider, 10)
+        fill(provider, 5)
         session.fresh(3)
         plan = prepare(session, "free-space", options={"before_alarm": True, "pause": 0.0})
         wait_until(lambda: fill(provider, 1, until_full=True) or session.fresh(3).alarms, "the alarm", 40)
