@@ -17,9 +17,9 @@ from etcdtui.ops.engine.retry import retry_if_temporary
 from etcdtui.runtime.session import Session
 
 DISCOVERY_POLLS = 4
-"""Hosts are found in the member list one poll after their members, or later if that request times out."""
+"""The maximum number of extra polls for host discovery. It needs one, or more after a timeout."""
 DISCOVERY_WAIT = 5.0
-"""Seconds after which no further poll is started for hosts, because some members may never get one."""
+"""Seconds after which no extra poll starts, because the host of a member may never be discovered."""
 
 
 def prepared(session: Session, timeout: float, args: argparse.Namespace, given: dict[str, Any]) -> Plan:

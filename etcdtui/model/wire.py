@@ -54,6 +54,11 @@ def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
         at += size
 
 
+def decode(data: bytes) -> dict[int, Any]:
+    """Return the fields of a protobuf message by number. Raises ValueError."""
+    return {number: value for number, _, value in fields(data)}
+
+
 def _varint(data: bytes, at: int) -> tuple[int, int]:
     value = shift = 0
     while at < len(data) and shift < 70:

@@ -48,7 +48,7 @@ class StoredData:
     modified: int = 0
     """The time of the last write, as Unix time by the node's clock."""
     members: int = 0
-    """The number of members that this member knows."""
+    """The number of members in the database. `inspect_survivor` also counts members added in the WAL."""
     peers: tuple[tuple[int, tuple[str, ...]], ...] = ()
     """The ID and peer URLs of each member that could be read."""
     removed: int = 0
@@ -199,9 +199,9 @@ def _open(files: DataFiles, name: str, size: int) -> File:
 
 
 def inspect_survivor(node: str, files: DataFiles) -> StoredData:
-    """Like `inspect`, but for the node that a recovery starts from, and with the members in its WAL.
+    """Inspect the node that a recovery starts from, including members that are only in its WAL.
 
-    It may be running without quorum and still writing entries, which briefly makes the files look damaged.
+    The node may be running without quorum and still writing, which briefly makes the files look damaged.
     """
     for _ in range(_DAMAGED_READ_RETRIES):
         with contextlib.suppress(NodeError):

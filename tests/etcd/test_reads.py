@@ -56,8 +56,8 @@ def test_status_has_every_field_etcdctl_has(cluster: EtcdCluster, version: str, 
         assert status.db_size_in_use == reference["dbSizeInUse"]
         assert status.is_learner is False
         assert status.errors == ()
-        # Servers before 3.6 do not send these fields.
-        # etcdctl omits the storage version while it is empty, shortly after the first start.
+        # Servers before 3.6 do not send these fields. Newer ones send an empty storage version shortly after
+        # their first start, which etcdctl omits.
         unset = "" if "dbSizeQuota" in reference else None
         assert status.storage_version == reference.get("storageVersion", unset)
         assert status.db_size_quota == reference.get("dbSizeQuota")

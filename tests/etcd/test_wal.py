@@ -5,7 +5,6 @@ import random
 import pytest
 
 from etcdtui.etcd.salvage.read_wal import _records
-from etcdtui.etcd.salvage.store import decode
 from etcdtui.etcd.storage.database import File
 from etcdtui.etcd.storage.wal import (
     ENTRY,
@@ -17,7 +16,7 @@ from etcdtui.etcd.storage.wal import (
     frame_of,
     read_wal,
 )
-from etcdtui.model.wire import encode
+from etcdtui.model.wire import decode, encode
 
 NAME = "0000000000000000-0000000000000000.wal"
 MEMBERSHIP_CHANGE = 1

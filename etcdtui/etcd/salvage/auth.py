@@ -8,8 +8,8 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from etcdtui.etcd.salvage.store import Store, decode, repeated
-from etcdtui.model.wire import encode
+from etcdtui.etcd.salvage.store import Store, repeated
+from etcdtui.model.wire import decode, encode
 
 READ, WRITE, _READ_WRITE = range(3)
 USERS, ROLES, ROOT = b"authUsers", b"authRoles", b"root"

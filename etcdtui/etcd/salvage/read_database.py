@@ -8,8 +8,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from etcdtui.etcd.salvage.pages import DamagedFile, Item
-from etcdtui.etcd.salvage.store import BUCKETS, TOMBSTONE, Store, decode
+from etcdtui.etcd.salvage.store import BUCKETS, TOMBSTONE, Store
 from etcdtui.etcd.storage.database import BUCKET
+from etcdtui.model.wire import decode
 
 END = 1 << 62
 """Higher than any revision."""

@@ -8,10 +8,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from etcdtui.etcd.salvage.store import Store, decode
+from etcdtui.etcd.salvage.store import Store
 from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.wal import CRC, ENTRY, METADATA, RECORD_START, SNAPSHOT, STATE, crc32c
 from etcdtui.model.space import WAL_SEGMENT_BYTES
+from etcdtui.model.wire import decode
 
 _MAX_RECORD_BYTES = 64 << 20
 _SEARCH_BYTES = 1 << 16

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from etcdtui.etcd.salvage.auth import CHANGES, READ, WRITE, Auth, range_end
-from etcdtui.etcd.salvage.store import Store, decode, repeated, revision_key
-from etcdtui.model.wire import encode, signed
+from etcdtui.etcd.salvage.store import Store, repeated, revision_key
+from etcdtui.model.wire import decode, encode, signed
 
 Message = dict[int, Any]
 # Field numbers of InternalRaftRequest. In a transaction, the first four are lower by 2.

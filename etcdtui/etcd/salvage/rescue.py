@@ -17,10 +17,10 @@ from etcdtui.etcd.salvage.pages import DamagedFile
 from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_database
 from etcdtui.etcd.salvage.read_wal import Wal, load_wal
 from etcdtui.etcd.salvage.replay import Diverged, Replay, puts_in
-from etcdtui.etcd.salvage.store import BUCKETS, Store, decode
+from etcdtui.etcd.salvage.store import BUCKETS, Store
 from etcdtui.model.kubernetes.keys import parse_key
 from etcdtui.model.text import plural
-from etcdtui.model.wire import encode
+from etcdtui.model.wire import decode, encode
 
 _MAX_ATTEMPTS = 20
 """The number of starting points to try in one part of the WAL."""

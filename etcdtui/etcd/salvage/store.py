@@ -36,11 +36,6 @@ _IS_LATEST = """(main, sub) = (
 )"""
 
 
-def decode(data: bytes) -> dict[int, Any]:
-    """Return the fields of a protobuf message by number. Raises ValueError."""
-    return {number: value for number, _, value in wire.fields(data)}
-
-
 def repeated(data: bytes, field: int) -> list[bytes]:
     """Return all values of a repeated field."""
     return [value for number, _, value in wire.fields(data) if number == field]

@@ -212,7 +212,7 @@ class SnapshotFile:
 
     def _record(self, place: int, length: int) -> KeyValue:
         data = self._tree.inline[place:][:length] or self._tree.file.read(place, length)
-        fields = {number: value for number, _, value in wire.fields(data)}
+        fields = wire.decode(data)
         return KeyValue(
             fields.get(1, b""), fields.get(5, b""), *(fields.get(number, 0) for number in (2, 3, 4, 6))
         )

@@ -21,6 +21,7 @@ METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
 CONF_CHANGE = 1
 """The type of a raft entry that changes the membership."""
 ADD_VOTER, ADD_LEARNER = 0, 3
+"""The types of a raft ConfChange that add a member."""
 RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
 
@@ -86,8 +87,8 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     torn write, which etcd would drop anyway. The result is None if there is nothing to commit, or if the file
     has other damage.
     """
-    frames = _frames_since(file, committed)
-    log = {index: _integer_fields(frame.data) for index, frame in _entries(frames).items()}
+    frames, entries = _read_tail(file, committed)
+    log = {index: _integer_fields(frame.data) for index, frame in entries.items()}
     index = committed
     while index + 1 in log and not log[index + 1].get(1):
         index += 1
@@ -104,30 +105,32 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
 
 
 def added_members(file: File, applied: int) -> list[bytes]:
-    """Return the JSON description of each member that an entry after the index `applied` adds.
+    """Return the JSON of each member that is added by a raft entry after the index `applied`.
 
-    This includes entries that are not known to be committed, and those that etcd would reject.
+    An entry counts even if it is not known to be committed, or if etcd would reject it.
     """
     members = []
-    for index, frame in _entries(_frames_since(file, applied)).items():
+    _, entries = _read_tail(file, applied)
+    for index, frame in entries.items():
         if index > applied and _integer_fields(frame.data).get(1) == CONF_CHANGE:
-            entry = {number: value for number, _, value in wire.fields(file.read(*frame.data_range))}
-            change = {number: value for number, _, value in wire.fields(entry.get(4, b""))}
+            entry = wire.decode(file.read(*frame.data_range))
+            change = wire.decode(entry.get(4, b""))
             if change.get(2, ADD_VOTER) in (ADD_VOTER, ADD_LEARNER):
                 members.append(change.get(4, b""))
     return members
 
 
-def _frames_since(file: File, index: int) -> list[_Frame]:
-    """Return the last frames of a file. They include all of its entries after an index."""
+def _read_tail(file: File, index: int) -> tuple[list[_Frame], dict[int, _Frame]]:
+    """Return the last frames of a file and their `_entries`, including every entry after a raft index."""
     start = filled = file.filled()
     while True:
         # Double the distance from the end, because each round reads all later frames.
         start = _find_frame_before(file, 2 * start - filled)
         frames = list(_complete_frames(file, start))
+        entries = _entries(frames)
         # The first frame's checksum cannot be verified, so start before the wanted entries.
-        if not start or any(0 < seen <= index for seen in _entries(frames)):
-            return frames
+        if not start or any(0 < seen <= index for seen in entries):
+            return frames, entries
 
 
 def _entries(frames: list[_Frame]) -> dict[int, _Frame]:

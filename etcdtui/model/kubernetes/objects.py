@@ -149,7 +149,7 @@ def read_metadata(value: bytes) -> Metadata | None:
     """Return the metadata of the object in a value without decoding the rest; None if it cannot be read."""
     try:
         if value.startswith(ENVELOPE):
-            number, _, message = next(wire.fields(_parts(value[len(ENVELOPE) :])[2]))
+            number, _, message = next(wire.fields(wire.decode(value[len(ENVELOPE) :])[2]))
             return _metadata(message) if number == 1 else None
         if not _is_document(value):
             return None
@@ -167,10 +167,6 @@ def read_metadata(value: bytes) -> Metadata | None:
         return None
 
 
-def _parts(message: bytes) -> dict[int, Any]:
-    return {number: data for number, _, data in wire.fields(message)}
-
-
 def _metadata(message: bytes) -> Metadata:
     """Read ``ObjectMeta``. Raises the errors that `read_metadata` catches."""
     uid, created, labels, managers, owners, has_finalizers = "", 0, {}, [], [], False
@@ -178,12 +174,12 @@ def _metadata(message: bytes) -> Metadata:
         if number == 5:
             uid = data.decode()
         elif number == 8:
-            created = wire.signed(_parts(data).get(1, 0))
+            created = wire.signed(wire.decode(data).get(1, 0))
         elif number == 11:
-            label = _parts(data)
+            label = wire.decode(data)
             labels[label[1].decode()] = label.get(2, b"").decode()
         elif number == 13:
-            owners.append(_parts(data).get(4, b"").decode())
+            owners.append(wire.decode(data).get(4, b"").decode())
         elif number == 14:
             has_finalizers = True
         elif number == 17:
@@ -338,7 +334,7 @@ def _unwrapped(value: bytes) -> dict[str, Any]:
 
 def _envelope(value: bytes) -> tuple[tuple[str, str], bytes]:
     """Return API version and kind of the object in an envelope, and its message. Raises ValueError."""
-    parts = {number: data for number, _, data in wire.fields(value[len(ENVELOPE) :])}
+    parts = wire.decode(value[len(ENVELOPE) :])
     names = {number: data.decode() for number, _, data in wire.fields(parts.get(1, b""))}
     return (names.get(1, ""), names.get(2, "")), parts.get(2, b"")
 
@@ -383,7 +379,7 @@ def _value(kind: int, value: Any, type_name: str, budget: wire.Budget, depth: in
         case "y":
             return value
         case "meta.Time" | "meta.MicroTime":
-            parts = {number: part for number, _, part in wire.fields(value)}
+            parts = wire.decode(value)
             # The API server rejects a MicroTime without exactly six decimals.
             decimals = f".{parts.get(2, 0) // 1000:06}" if type_name == "meta.MicroTime" else ""
             return rfc3339(wire.signed(parts[1])).replace("Z", f"{decimals}Z") if parts.get(1) else None

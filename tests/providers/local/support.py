@@ -75,17 +75,12 @@ def left_over(directory: Path) -> list[int]:
 
 @contextlib.contextmanager
 def demo(
-    directory: Path,
-    nodes: int | None = 3,
-    version: str = CURRENT,
-    launch: bool = True,
-    options: tuple[str, ...] = (),
+    directory: Path, nodes: int | None = 3, version: str = CURRENT, launch: bool = True
 ) -> Iterator[LocalProvider]:
     """Run a demo cluster with fast elections, and shut down all its nodes afterwards,
     including adopted ones.
     """
-    flags = (*QUICK, *options)
-    provider = open_demo(directory, nodes=nodes, binary=etcd(version), options=flags, launch=launch)
+    provider = open_demo(directory, nodes=nodes, binary=etcd(version), options=QUICK, launch=launch)
     try:
         yield provider
     finally:

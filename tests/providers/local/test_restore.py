@@ -18,6 +18,7 @@ from etcdtui.providers.local.binaries import version_of
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import demo, etcdctl, node, wait_healthy, wait_until
+from tests.support.consoles import cluster
 from tests.support.tools import OLD_TOO, etcd, release
 
 
@@ -102,7 +103,7 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
 @pytest.mark.parametrize("added", [False, True])
 def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version: str, added: bool) -> None:
     """A member that is killed before it flushes its database has the last changes only in its WAL."""
-    with demo(tmp_path, 1, version=version, options=("--backend-batch-interval=1h",)) as provider:
+    with cluster(tmp_path, 1, version, ("--backend-batch-interval=1h",)) as provider:
         wait_healthy(provider)
         if added:
             # Flush the first member to the database, but not the second.
