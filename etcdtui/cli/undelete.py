@@ -183,6 +183,7 @@ def _to_files(args: argparse.Namespace) -> int:
         source = _source(args, file, (lambda: session) if session else None, now)
         scope = Scope(_for_profile(options, session), source, now)
         count, warnings = write_files(_exported(scope, selection.left_out), directory)
+        selection.lost_history = scope.lost_history()
         warnings += Review(selection, scope.catalog).warnings()
     text = f"{plural(count, 'key')} as of {source.name} written to {directory}"
     if args.output == "json":
@@ -254,6 +255,8 @@ def diff(args: argparse.Namespace) -> int:
         source = _source(args, file, cluster, now)
         scope = Scope(_for_profile(options, cluster() if cluster else None), source, now)
         rows = list(_rows(scope, now, left_out, with_status=args.bytes))
+    if warning := scope.lost_history():
+        print(f"warning: {warning}", file=sys.stderr)
     if args.by:
         _print_counts(args, rows, scope)
     elif args.output == "json":

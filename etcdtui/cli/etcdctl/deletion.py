@@ -162,22 +162,36 @@ def _summary(verb: str, groups: Mapping[str, int]) -> str:
 
 
 class _RangeReader:
-    """Reads ranges in pages at one revision; by default, the revision of the first response."""
+    """Reads ranges in pages at one revision.
+
+    By default that is the revision of the first response. If it is compacted, the latest one takes its place.
+    """
 
     def __init__(self, cluster: Cluster, revision: int = 0, *, keys_only: bool = False) -> None:
         self._cluster, self._keys_only = cluster, keys_only
-        self.revision = revision
+        self.revision, self._is_pinned = revision, bool(revision)
         self.cluster_id = 0
 
     def keys(self, ranges: Sequence[KeyRange]) -> Iterator[KeyValue]:
         """Yield each key of the ranges once, even if they overlap. Raises EtcdError or ProviderError."""
         for index, span in enumerate(ranges):
-            cursor, limit = Cursor(self.read, *span), _FIRST_PAGE_KEYS
-            while page := cursor.next(limit):
-                yield from (kv for kv in page.keys if not any(r.contains(kv.key) for r in ranges[:index]))
-                cursor.pass_keys(page, len(page.keys))
-                mean_size = sum(len(kv.key) + len(kv.value) for kv in page.keys) // len(page.keys)
-                limit = max(1, min(4 * limit, _PAGE_BYTES // mean_size, _MAX_PAGE_KEYS))
+            yield from (kv for kv in self._scan(*span) if not any(r.contains(kv.key) for r in ranges[:index]))
+
+    def _scan(self, start: bytes, end: bytes) -> Iterator[KeyValue]:
+        while True:
+            cursor, limit = Cursor(self.read, start, end), _FIRST_PAGE_KEYS
+            try:
+                while page := cursor.next(limit):
+                    yield from page.keys
+                    start = page.keys[-1].key + b"\0"
+                    cursor.pass_keys(page, len(page.keys))
+                    mean_size = sum(len(kv.key) + len(kv.value) for kv in page.keys) // len(page.keys)
+                    limit = max(1, min(4 * limit, _PAGE_BYTES // mean_size, _MAX_PAGE_KEYS))
+                return
+            except EtcdError as error:
+                if self._is_pinned or "has been compacted" not in error.details:
+                    raise
+                self.revision = 0
 
     def read(self, start: bytes, end: bytes, limit: int) -> KeyPage:
         """Return up to `limit` keys; fewer if the response would exceed gRPC's message size."""
@@ -222,15 +236,11 @@ class _SavedCopy:
         except EtcdError as error:
             if isinstance(error, Unreachable | LoginRefused):
                 raise
-            if not revision and "has been compacted" in error.details and not self.problem:
-                self.problem = reason(error)
-                self.save(ranges)
-            else:
-                self.problem = sanitize(reason(error))
+            self.problem = sanitize(reason(error))
         except OSError as error:
             self.problem = f"cannot write to {self._path.parent}: {error.strerror}"
         else:
-            self._saved, self.problem = (ranges, reader.revision), ""
+            self._saved, self.problem = (ranges, origin.revision), ""
 
     def catch_up(self, ranges: Sequence[KeyRange], revision: int) -> None:
         """Make the file match `revision`, the last one before the deletion, by reading etcd's history.

@@ -53,7 +53,7 @@ class Tally:
 
 @dataclass(frozen=True, slots=True)
 class _LiveKeys:
-    """Implements `etcdtui.ops.undelete.compare.Moment`."""
+    """Implements `etcdtui.ops.undelete.compare.Moment`. It has no history, which may be compacted."""
 
     api: EtcdReader
     scan: Scan
@@ -63,7 +63,7 @@ class _LiveKeys:
         return self.scan(*prefix_range(prefix), 0)
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
-        return next(iter(self.api.read_range(key, b"", CALL_TIMEOUT, revision=revision).keys), None)
+        return None if revision else next(iter(self.api.read_range(key, b"", CALL_TIMEOUT).keys), None)
 
 
 def _split(options: Args, name: str) -> tuple[str, ...]:
@@ -90,7 +90,8 @@ class Selection:
     """
 
     def __init__(self, api: EtcdReader, scan: Scan, options: Args, reviewed: int = 0) -> None:
-        self._scan, self._catalog = scan, Catalog(_LiveKeys(api, scan), None)
+        live = _LiveKeys(api, scan)
+        self._scan, self._catalog = scan, Catalog(live, live)
         self._prefix = to_bytes(options["prefix"])
         self._names = UndeleteFilter(self._prefix, _split(options, "only"), _split(options, "except"))
         self._namespaces, self._writers = _split(options, "in_namespace"), _split(options, "writer")

@@ -48,7 +48,7 @@ def prepare(
         review = Review(selection, scope.catalog)
         if selection.restored:
             return _plan(request, source, review, *chosen.total()), review
-        if selection.is_blocked:
+        if selection.is_blocked or selection.lost_history:
             raise GuardRefused("; ".join(review.warnings()))
         text = f"nothing to bring back below {sanitize(to_text(options.prefix))} as of {source.name}"
         if selection.left_out:

@@ -43,7 +43,7 @@ class Review:
 
     def warnings(self) -> list[str]:
         """Return the risks, followed by the keys that are left out."""
-        return [*self._risks(), *self._left_out()]
+        return [*self._risks(), *filter(None, [self._selection.lost_history]), *self._left_out()]
 
     def _risks(self) -> Iterator[str]:
         for risk in risks.ORDER:

@@ -82,6 +82,17 @@ class Scope:
         self._namespace_began = cache(self._read_namespace_began)
         self.undated_namespaces = set[str]()
         """Deleted namespaces of the filter for which the start of the deletion is not known."""
+        self._first_revision = source.log.first if source.log else 0
+
+    def lost_history(self) -> str:
+        """Return a warning if a compaction has taken deleted keys from the source while it was read."""
+        log = self.source.log
+        if log is None or self.source.then.is_whole or log.first <= self._first_revision:
+            return ""
+        return (
+            f"etcd compacted its history while it was read, so keys deleted up to revision {log.first} "
+            "may be missing (use --from)"
+        )
 
     def includes(self, kv: KeyValue) -> bool:
         """Return whether the patterns and namespaces select a key."""

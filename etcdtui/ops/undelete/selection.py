@@ -51,6 +51,8 @@ class Selection:
     """Objects with another status now, which is not reset."""
     short_lived: int = 0
     """Deleted objects that are left out because Kubernetes recreates them."""
+    lost_history: str = ""
+    """See `Scope.lost_history`."""
 
 
 class _BlockedError(Exception):
@@ -100,6 +102,7 @@ class Selector:
                 self._add_risk(risks.NO_VOLUME, key, f"{self._catalog.describe(volume)} {problem}")
         for name in self._scope.undated_namespaces:
             self._add_risk(risks.UNDATED, name.encode())
+        self._result.lost_history = self._scope.lost_history()
         return self._result
 
     def _differences(self) -> Iterator[Difference]:
