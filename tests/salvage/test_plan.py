@@ -12,6 +12,7 @@ from etcdtui.ops.recovery.executors import REVISION_BUMP
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
 from tests.support.consoles import cluster, console, do, done, prepare, ready
+from tests.support.tools import CURRENT, OLD
 
 pytestmark = pytest.mark.timeout(180)
 
@@ -25,8 +26,9 @@ def damage_database(provider, name):
         os.pwrite(stream.fileno(), bytes(20 * PAGE), 2 * PAGE)
 
 
-def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path):
-    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+@pytest.mark.parametrize("version", [CURRENT, pytest.param(OLD, marks=pytest.mark.slow)])
+def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
+    with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
         etcdctl(provider, "put", "color", "blue")
         stop = prepare(session, "salvage", "n1")

@@ -69,11 +69,12 @@ class Rescued:
     """0 if unknown."""
 
 
-def rescue(database: Path, wal_files: Sequence[Path], output: Path) -> Rescued:
+def rescue(database: Path, wal_files: Sequence[Path], output: Path, *, bump: int = 0) -> Rescued:
     """Write a new database with everything that can be saved. The input files are only read.
 
     Args:
         output: a file in a private directory, which is also used for temporary files.
+        bump: the number of revisions to skip in the output; see `Store.bump_revision`.
 
     Raises UsageError if etcd is using the files, or NodeError if nothing can be saved.
     """
@@ -89,6 +90,8 @@ def rescue(database: Path, wal_files: Sequence[Path], output: Path) -> Rescued:
                 fcntl.flock(stream, fcntl.LOCK_SH | fcntl.LOCK_NB)
                 damage = load_database(DamagedFile(stream), store)
             rescued = _Rescue(store, damage, load_wal(wal_files, store)).run()
+            if bump:
+                store.bump_revision(bump)
             store.write(output)
     except BlockingIOError:
         raise UsageError(f"{database}: a running etcd uses it", "stop etcd first") from None

@@ -16,6 +16,7 @@ BUCKETS = (
     b"members", b"members_removed", b"meta",
 )  # fmt: skip
 """All buckets except ``key``."""
+COMPACTION_KEYS = (b"scheduledCompactRev", b"finishedCompactRev")
 TOMBSTONE = b"t"
 """The suffix of the revision of a deletion."""
 _SCHEMA = """
@@ -96,12 +97,18 @@ class Store:
     @property
     def compacted(self) -> int:
         """The revision of the last compaction, finished or not."""
-        return max(self.number(b"meta", b"scheduledCompactRev"), self.number(b"meta", b"finishedCompactRev"))
+        return max(self.number(b"meta", key) for key in COMPACTION_KEYS)
 
     @property
     def revision(self) -> int:
         """The last revision."""
         return max(self.value("SELECT max(main) FROM records") or 1, self.compacted)
+
+    def bump_revision(self, count: int) -> None:
+        """Skip revisions and mark them as compacted. etcd continues after the compacted revision."""
+        revision = revision_key(self.revision + count)
+        for key in COMPACTION_KEYS:
+            self.put(b"meta", key, revision)
 
     def add_record(
         self, main: int, sub: int, key: bytes, deleted: bool, lease: int, data: bytes

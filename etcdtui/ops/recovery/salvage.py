@@ -17,6 +17,7 @@ from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.health import Remedy
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.versions import parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
@@ -24,6 +25,7 @@ from etcdtui.ops.engine.data_checks import quorum_to_elect
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
@@ -32,7 +34,7 @@ from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.capabilities import HasDataFiles, Upgradable
 from etcdtui.providers.data_dir import DataFiles
 from etcdtui.providers.orchestrated import Orchestrated
 
@@ -112,13 +114,15 @@ def plan_salvage(request: Request) -> Plan:
 
 
 def _salvage_nodes(
-    provider: Provider, names: Sequence[str], work: Path
+    provider: Provider, names: Sequence[str], work: Path, bump: int
 ) -> tuple[dict[str, Rescued], dict[str, str]]:
     """Salvage each node into a numbered file. Returns the results, and the errors of the other nodes."""
     results, errors = {}, {}
     for number, name in enumerate(names):
         try:
-            results[name] = salvage_file.salvage_copy(_files(provider, name), work / f"{number}.db")
+            results[name] = salvage_file.salvage_copy(
+                _files(provider, name), work / f"{number}.db", bump=bump
+            )
         except EtcdtuiError as error:
             errors[name] = f"{sanitize(name)}: {error}"
     if not results:
@@ -131,8 +135,10 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.snapshot.name)
     directory = Path(request.options.get("directory") or default_directory).absolute()
+    # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
+    tool_bump = REVISION_BUMP if _tools_can_bump(provider, all_names) else 0
     with salvage_file.work_directory(directory) as work:
-        results, errors = _salvage_nodes(provider, names, work)
+        results, errors = _salvage_nodes(provider, names, work, REVISION_BUMP - tool_bump)
         best = _best(results, request.snapshot.cluster_id)
         rescued, database = results[best], work / f"{names.index(best)}.db"
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
@@ -144,7 +150,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     needed = Check("salvage-needed", {"node": named, "intact": intact})
     source = restore_source(request, path, all_names, {})
     check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))
-    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", REVISION_BUMP)
+    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump)
     confirm = Step(
         verb="salvage.confirm",
         args={"node": best, "revision": rescued.revision, "keys": rescued.keys, "directory": str(directory)},
@@ -154,12 +160,14 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     # Without the stop for pods, which are stopped already: its undo would start them again.
     stops = () if isinstance(provider, Orchestrated) else _stop_steps(provider, pairs)
     restore = [step for step in rebuild.steps if step.verb not in ("node.stop", "nodes.stop")]
+    last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
     steps = (
         *_with_guard([check], needed),
         *recovery_steps.dry_run_step(provider),
         *_with_guard([*stops, confirm], needed),
         *restore,
-        *recovery_actions.compare_steps(rebuild.founds, source, REVISION_BUMP),
+        compare_step(),
+        count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
     )
     consequences = (
         *salvage_file.describe(rescued),
@@ -175,6 +183,13 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
     first_start = recovery_actions.first_start(steps)
     return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
+
+
+def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
+    """Return whether the restore tool of every node is known to have ``--bump-revision``."""
+    return isinstance(provider, Upgradable) and all(
+        (parse_version(provider.node_release(name)) or ()) >= (3, 5, 10) for name in names
+    )
 
 
 def _best(results: Mapping[str, Rescued], cluster_id: int | None) -> str:

@@ -62,14 +62,14 @@ def find_files(path: Path, wal_dir: Path | None = None) -> tuple[Path, list[Path
     return database, wal
 
 
-def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Rescued:
+def salvage_files(path: Path, output: Path, wal_dir: Path | None = None, *, bump: int = 0) -> Rescued:
     """Write a database without a checksum; see `rescue`. Raises UsageError or NodeError."""
     from etcdtui.etcd.salvage.rescue import rescue
 
-    return rescue(*find_files(path, wal_dir), output)
+    return rescue(*find_files(path, wal_dir), output, bump=bump)
 
 
-def salvage_copy(files: DataFiles, output: Path) -> Rescued:
+def salvage_copy(files: DataFiles, output: Path, *, bump: int = 0) -> Rescued:
     """Copy a node's data to this machine, next to `output`, and salvage the copy."""
     with work_directory(output.parent) as copy:
         listing = files.list()
@@ -85,7 +85,7 @@ def salvage_copy(files: DataFiles, output: Path) -> Rescued:
                         stream.writelines(files.read(name, [(first, _COPY_BLOCKS)]))
         except OSError as error:
             raise NodeError(f"{output.parent}: {error.strerror}", "free some space") from None
-        return salvage_files(copy, output)
+        return salvage_files(copy, output, bump=bump)
 
 
 def save_snapshot(database: Path, path: Path) -> None:
