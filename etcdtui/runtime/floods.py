@@ -6,6 +6,7 @@ import shlex
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import islice, pairwise
 from operator import attrgetter
 from string import ascii_lowercase
@@ -24,6 +25,7 @@ from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.upgrade import DEFAULT_QUOTA
 from etcdtui.model.views.key_tree import child_of
 from etcdtui.runtime.keys.browser import KeyReader
+from etcdtui.runtime.metrics import MetricsReader
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
@@ -34,6 +36,7 @@ MIN_OBJECTS, MIN_OBJECT_BYTES = 20_000, 200_000_000
 GROWTH_HORIZON = 86_400.0
 """A prefix grows fast if its new keys would fill the quota within this many seconds."""
 _GROWTH_INTERVAL = 1.0
+_METRICS_TIMEOUT = 3.0
 _MIN_KEYS = 1000
 _MIN_DATABASE_BYTES = 5_000_000
 """`MIN_OBJECTS` objects do not fit into less, so the keys of a smaller database are not read."""
@@ -85,7 +88,8 @@ def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding
     is_large |= is_filling and prefix.keys >= _MIN_KEYS and prefix.size * 4 >= in_use
     if not is_large and prefix.keys < _MIN_KEYS:
         return
-    room_in_keys = (_quota(snapshot) - in_use) * prefix.keys / prefix.size
+    quota = _read_quota(session, snapshot)
+    room_in_keys = ((quota or DEFAULT_QUOTA) - in_use) * prefix.keys / prefix.size
     fast_rate = max(1.0, room_in_keys / GROWTH_HORIZON)
     intervals = _growth(reader, prefix, began)
     rate, sample = next(intervals)
@@ -98,7 +102,9 @@ def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding
     if rate >= 1:
         text += f"; it grows by {rate:,.0f} per second"
     if rate >= fast_rate and room_in_keys > 0:
-        text += f", which fills the quota in {duration(room_in_keys / rate)}"
+        text += (
+            f", which fills the {'quota' if quota else 'default quota'} in {duration(room_in_keys / rate)}"
+        )
     yield warning(
         "flood",
         text,
@@ -107,9 +113,14 @@ def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding
     )
 
 
-def _quota(snapshot: ClusterState) -> int:
-    quotas = (status.db_size_quota or measured_quota(snapshot, row) for row, status in snapshot.answering)
-    return min(filter(None, quotas), default=DEFAULT_QUOTA)
+def _read_quota(session: OpenCluster, snapshot: ClusterState) -> int | None:
+    """Return the smallest known quota. Before etcd 3.6 only the metrics have it, so scrape them if needed."""
+    quotas = [status.db_size_quota or measured_quota(snapshot, row) for row, status in snapshot.answering]
+    if not any(quotas) and not snapshot.metrics_errors and (leader := snapshot.leader_row) is not None:
+        metrics = MetricsReader(0)
+        metrics.read(leader.endpoint, session.reader(leader.endpoint), _METRICS_TIMEOUT)
+        return measured_quota(replace(snapshot, measures=metrics.measures()), leader)
+    return min(filter(None, quotas), default=None)
 
 
 def _growth(reader: KeyReader, prefix: _Prefix, since: float) -> Iterator[tuple[float, Sequence[KeyValue]]]:
