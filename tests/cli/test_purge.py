@@ -145,6 +145,91 @@ def test_risky_purge_needs_the_cluster_name(api, run, root, key, value, other, m
     assert before.keys() - stored(api).keys() == {root + key}
 
 
+@pytest.mark.parametrize("other", ["/openshift.io/routes/ci/b", "/agg/secrets/ci/b", "/z/any/ci/b"])
+def test_guards_apply_across_roots(api, run, other):
+    core, dependent = "/registry/secrets/ci/a", secret("b", ownerReferences=[{"uid": "uid-a"}])
+    for selected, value, kept, kept_value, message in (
+        (core, secret("a"), other, dependent, "owned by these"),
+        (other, secret("a"), core, dependent, "owned by these"),
+        (core, secret("a"), other, ENCRYPTED, "cannot be checked for an owner"),
+        (other, secret("a"), core, ENCRYPTED, "cannot be checked for an owner"),
+        (other, secret("a", finalizers=["x"]), core, secret("b"), "finalizers, which"),
+        (other, ENCRYPTED, core, secret("b"), "cannot be checked for finalizers"),
+    ):
+        put_all(api, {selected: value, kept: kept_value})
+        result = run(f"purge {selected[:-1]} prod --yes")
+        assert result.returncode == 3 and message in result.stderr and selected in stored(api)
+
+
+@pytest.mark.parametrize("prefix", ["/openshift.io/routes/", "/agg/secrets/"])
+def test_namespace_is_found_below_a_root_without_namespaces(api, run, cli, prefix):
+    put_all(api, {f"{prefix}ci/a": secret("a"), f"{prefix}shop/b": secret("b")})
+    before = stored(api)
+    run(f"purge {prefix} prod --in-namespace ci --yes")
+    assert before.keys() - stored(api).keys() == {f"{prefix}ci/a"}
+    run(f"undelete {prefix} prod --from {saved_files(cli)[0]} --yes")
+    assert stored(api) == before
+
+
+def test_encrypted_objects_of_another_cluster_are_no_dependents(api, run):
+    put_all(api, {"/tenant/namespaces/default": secret("n"), "/tenant/secrets/ci/b": ENCRYPTED})
+    put_all(api, {"/registry/secrets/ci/a": secret("a")})
+    assert "1 key deleted" in run("purge /registry/secrets/ prod --yes").stdout
+
+
+@pytest.mark.slow
+def test_user_with_one_root_is_guarded_there_and_warned_about_the_others(tmp_path, cli):
+    with running(tmp_path / "etcd", 1) as cluster, contextlib.closing(dial(target(cluster.urls[0]))) as api:
+        put_all(api, {"/k/namespaces/default": secret("n"), "/k/secrets/ci/a": secret("a")})
+        put_all(api, {"/k/pods/ci/b": secret("b", ownerReferences=[{"uid": "uid-a"}])})
+        for line in (
+            "user add root:secret", "user grant-role root root", "user add app:secret", "role add app",
+            "role grant-permission app readwrite /k/ --prefix", "user grant-role app app", "auth enable",
+        ):  # fmt: skip
+            cluster.etcdctl(*line.split())
+        result = cli("purge", "/k/secrets/", "--endpoints", cluster.urls[0], "--user=app:secret", "--dry-run")
+        assert "owned by these" in result.stdout and "may not read all keys" in result.stdout, result.stderr
+
+
+@pytest.mark.parametrize(
+    ("arguments", "warnings"),
+    [
+        ("secrets/ci/ --label made-by!=keep", []),
+        ("secrets/ --in-namespace ci --except keep", []),
+        ("secrets/ci/ --label made_by!=keep", ["no object has the label made_by (did you mean made-by?)"]),
+        ("secrets/ci/ --label made-by!=keep,made-by!=kep", ["--label made-by!=kep excludes nothing"]),
+        ("secrets/ci/ --except keep,kep", ["--except kep excludes nothing"]),
+        ("secrets/ci/ --only ci --in-namespace ci --older-than 7", ["--only", "--in-name", "--older-than"]),
+        ("clusterrole", ["2 kinds: clusterrolebindings (1), clusterroles (1)", "RBAC objects"]),
+        ("secrets/shop/", ["Helm release records"]),
+        ("configmaps/", ["Helm release records"]),
+    ],
+)
+def test_review_leads_with_likely_mistakes(api, run, arguments, warnings):
+    objects = {
+        "secrets/ci/a": secret("a"),
+        "secrets/ci/keep": secret("b", labels={"made-by": "keep"}),
+        "secrets/shop/sh.helm.release.v1.web.v1": ENCRYPTED,
+        "configmaps/kube-system/web.v1": secret("c", labels={"OWNER": "TILLER"}),
+        "clusterroles/admin": secret("d"),
+        "clusterrolebindings/admin": secret("e"),
+    }
+    put_all(api, {f"/registry/{name}": value for name, value in objects.items()})
+    prefix, _, flags = arguments.partition(" ")
+    plan = json.loads(run(f"purge /registry/{prefix} prod {flags} --dry-run -o json").stdout)["plan"]
+    for text, line in zip(warnings, plan["consequences"], strict=False):
+        assert line.startswith("warning: ") and text in line
+    assert plan["consequences"][len(warnings)].startswith("deletes ")
+
+
+def test_bare_age_is_spelled_out(api, run):
+    put_all(api, {"/registry/secrets/ci/a": secret("a")})
+    for decision in ("--dry-run", "--yes"):
+        assert (
+            "older than 7 seconds" in run(f"purge /registry/secrets/ prod --older-than 7 {decision}").stdout
+        )
+
+
 def test_dependent_created_after_the_review_stops_the_purge(api, run, monkeypatch):
     put_all(api, {"/registry/secrets/ci/a": secret("a")})
     dependent = {"/registry/statefulsets/ci/b": secret("b", ownerReferences=[{"uid": "uid-a"}])}

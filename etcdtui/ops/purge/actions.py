@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.space import defrag_order
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import sanitize
 from etcdtui.ops import deleted_keys
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.purge.checks import IS_SAFE
 from etcdtui.ops.purge.executors import BATCH_KEYS, DELETE, SAVE, count_keys, describe_risks
+from etcdtui.ops.purge.review import review
 from etcdtui.ops.purge.selection import Selection
-
-_SHOWN_GROUPS = 8
 
 
 def plan_purge(request: Request) -> Plan:
@@ -37,17 +36,20 @@ def plan_purge(request: Request) -> Plan:
         hint = f"the filters rule out {count_keys(selection.kept)}" if selection.kept else ""
         raise AlreadyDone(f"nothing to purge below {prefix}", hint)
     risks = describe_risks(selection.risks)
-    if options["prefix"] == "/" and not selection.kept:
+    if options["prefix"] == "/" and not any(selection.filters.has_excluded.values()):
         risks.append("this deletes every key below /")
     guards = (Check("writes-accepted", {"grows": False}), Check(IS_SAFE, {"risks": risks}))
     file = str(deleted_keys.new_path(snapshot.name))
     reviewed = {"file": file, "options": options, "revision": selection.revision, "keys": total.keys}
     reviewed["risks"] = {name: tally.keys for name, tally in selection.risks.items()}
+    selected = count_keys(total.keys)
+    if "older_than" in request.options:
+        selected += f" older than {spell_duration(request.options['older_than'])}"
     save = Step(
         SAVE,
         reviewed,
-        f"save {count_keys(total.keys)} for undelete",
-        f"Range({prefix}) in pages, written to {file}",
+        f"save {selected} for undelete",
+        f"Range({prefix}) in pages; {selected} written to {file}",
         guards,
     )
     delete = Step(
@@ -57,30 +59,8 @@ def plan_purge(request: Request) -> Plan:
         f"Txn(if each key has its saved mod revision: DeleteRange of each), up to {BATCH_KEYS} at a time",
         guards,
     )
-    title = f"purge {count_keys(total.keys)} below {prefix}"
-    review = tuple(_review(selection, prefix))
-    return make_plan(request, PURGE.id, title, (save, delete), review, (), dangerous=True)
-
-
-def _review(selection: Selection, prefix: str) -> Iterator[str]:
-    total = selection.total
-    yield f"deletes {count_keys(total.keys)} ({si_bytes(total.size)}); {selection.kept:,} do not match"
-    largest = sorted(selection.groups.items(), key=lambda item: -item[1].keys)[:_SHOWN_GROUPS]
-    for name, tally in largest:
-        yield f"{sanitize(name, 100)}: {count_keys(tally.keys)}, {si_bytes(tally.size)}"
-    if others := total.keys - sum(tally.keys for _, tally in largest):
-        yield f"other groups: {count_keys(others)}"
-    yield f"for example: {', '.join(total.samples)}"
-    if writers := selection.writers.most_common(3):
-        names = ", ".join(f"{sanitize(name, 60)} ({count:,})" for name, count in writers)
-        yield f"written by {names}; stop the writer first, or the objects come back"
-    if not prefix.endswith("/"):
-        yield f"warning: the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
-    if selection.roots:
-        yield "warning: this bypasses the API server: no admission webhook runs, and it logs no audit event"
-    if selection.leased:
-        yield f"{count_keys(selection.leased)} with a lease: after it expires, undelete needs --leased"
-    yield "keys that are written after this review are kept"
+    title = f"purge {selected} below {prefix}"
+    return make_plan(request, PURGE.id, title, (save, delete), review(selection, prefix), (), dangerous=True)
 
 
 def _filter(name: str, label: str, text: str, kind: Kind = Kind.TEXT) -> Field:

@@ -2,25 +2,23 @@
 
 from __future__ import annotations
 
-import re
 import sqlite3
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
 
-from etcdtui.errors import GuardRefused, StoreError, UsageError
+from etcdtui.errors import NotPermitted, StoreError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import KeyValue, prefix_range
 from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes.objects import Metadata, encryption, read_metadata
-from etcdtui.model.text import sanitize
+from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.keys import to_bytes, to_text
-from etcdtui.ops.undelete.catalog import Catalog
+from etcdtui.ops.purge.filters import Filters
+from etcdtui.ops.purge.layout import Layout
 from etcdtui.ops.undelete.objects import describe, kind_of
-from etcdtui.ops.undelete.scope import UndeleteFilter
 
 PROTECTED = (NAMESPACES, "minions", VOLUMES, CLAIMS, DEFINITIONS, SERVICES, "ranges", "volumeattachments")
 """Resources for which Kubernetes must clean up after a deletion, or whose deletion spreads."""
@@ -33,7 +31,7 @@ RISKS = {
 }
 _SAMPLES = 3
 _MAX_GROUPS = 1000
-_LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)
+_RBAC = ("roles", "rolebindings", "clusterroles", "clusterrolebindings")
 _CLUSTER_SCOPE = "namespace:"
 
 
@@ -51,52 +49,17 @@ class Tally:
             self.samples += (describe(kv.key, parts),)
 
 
-@dataclass(frozen=True, slots=True)
-class _LiveKeys:
-    """Implements `etcdtui.ops.undelete.compare.Moment`. It has no history, which may be compacted."""
-
-    api: EtcdReader
-    scan: Scan
-    is_whole = True
-
-    def keys(self, prefix: bytes) -> Iterator[KeyValue]:
-        return self.scan(*prefix_range(prefix), 0)
-
-    def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
-        return None if revision else next(iter(self.api.read_range(key, b"", CALL_TIMEOUT).keys), None)
-
-
-def _split(options: Args, name: str) -> tuple[str, ...]:
-    words = tuple(word.strip() for word in options[name].split(",")) if name in options else ()
-    if not all(words):
-        raise UsageError(f"--{name.replace('_', '-')}: empty item in {sanitize(options[name], 80)!r}")
-    return words
-
-
-def _parse_label(text: str) -> tuple[str, str | None, bool]:
-    """Return the name, the value (None for any) and whether an object must have that label."""
-    if (match := _LABEL.fullmatch(text)) is None:
-        hint = "use NAME=VALUE, NAME!=VALUE, NAME or !NAME"
-        raise UsageError(f"--label: cannot parse {sanitize(text, 80)!r}", hint)
-    return (match[2], None, not match[1]) if match[2] else (match[3], match[5], match[4] != "!=")
-
-
 class Selection:
     """Applies the filters of a purge. Its memory use does not depend on the number of keys.
 
     Args:
-        options: the action's fields, and ``created_before`` in Unix seconds instead of ``older_than``.
+        options: see `Filters`.
         reviewed: keys written after this revision are not selected. 0 for the current revision.
     """
 
     def __init__(self, api: EtcdReader, scan: Scan, options: Args, reviewed: int = 0) -> None:
-        live = _LiveKeys(api, scan)
-        self._scan, self._catalog = scan, Catalog(live, live)
-        self._prefix = to_bytes(options["prefix"])
-        self._names = UndeleteFilter(self._prefix, _split(options, "only"), _split(options, "except"))
-        self._namespaces, self._writers = _split(options, "in_namespace"), _split(options, "writer")
-        self._labels = [_parse_label(text) for text in _split(options, "label")]
-        self._created_before: float | None = options.get("created_before")
+        self._scan, self._layout = scan, Layout(api, scan)
+        self._prefix, self.filters = to_bytes(options["prefix"]), Filters(options)
         self._read_at = api.read_range(self._prefix, b"", CALL_TIMEOUT, count_only=True).revision
         self.revision = reviewed or self._read_at
         self.total, self.kept, self.leased = Tally(), 0, 0
@@ -105,8 +68,12 @@ class Selection:
         self.writers = Counter[str]()
         self.risks: dict[str, Tally] = {}
         """The affected keys for each risk in `RISKS`."""
-        self.roots = set[bytes]()
-        """The Kubernetes roots of the selected objects."""
+        self.kinds = Counter[str]()
+        self.rbac, self.helm = Tally(), Tally()
+        self.has_objects = False
+        """Whether a Kubernetes object is selected."""
+        self.is_partly_checked = False
+        """Whether missing permissions limited the search for dependents."""
 
     def read(self) -> Iterator[KeyValue]:
         """Yield the selected keys. The attributes are complete afterwards. Raises GuardRefused."""
@@ -120,49 +87,61 @@ class Selection:
             raise StoreError(f"cannot write a temporary file: {error}", "free space, or set TMPDIR") from None
 
     def _select(self, database: sqlite3.Connection) -> Iterator[KeyValue]:
-        start, end = prefix_range(self._prefix)
         owner_roots = set[bytes]()
-        for kv in self._scan(start, end, self._read_at):
-            parts = self._catalog.parse(kv)
-            metadata = read_metadata(kv.value) if parts else None
-            if kv.mod_revision > self.revision or not self._matches(kv, parts, metadata):
+        for kv in self._scan(*prefix_range(self._prefix), self._read_at):
+            parts, metadata = self._layout.parse(kv), read_metadata(kv.value)
+            if kv.mod_revision > self.revision or not self.filters.selects(kv, parts, metadata):
                 self.kept += 1
-                _record_owners(database, kv, parts, metadata)
+                self._record_owners(database, kv, metadata)
                 continue
             self._count(kv, parts, metadata)
-            if parts is not None and parts.resource != "events":
-                owner_roots.add(parts.root)
-                uids = [_CLUSTER_SCOPE + parts.namespace, *([metadata.uid] if metadata else [])]
+            can_own = parts.resource != "events" if parts else metadata is not None and metadata.uid != ""
+            if can_own:
+                owner_roots.add(parts.root if parts else self._prefix)
+                scope = _CLUSTER_SCOPE + (parts.namespace if parts else "")
+                uids = [scope, *([metadata.uid] if metadata else [])]
                 database.executemany("INSERT OR IGNORE INTO selected VALUES (?)", ((ascii(u),) for u in uids))
             yield kv
-        for root_start, root_end in map(prefix_range, owner_roots):
-            for first, last in ((root_start, start), (end, root_end)):
-                for kv in self._scan(first, last, self._read_at) if b"\0" != first < last else ():
-                    _record_owners(database, kv, self._catalog.parse(kv), read_metadata(kv.value))
-        for key, risk in database.execute("SELECT DISTINCT key, risk FROM owned WHERE owner IN selected"):
-            self._add_risk(risk, KeyValue(key, b"", 0, 0, 0, 0), self._catalog.parse_name(key))
+        if owner_roots:
+            self._find_dependents(database, owner_roots)
 
-    def _matches(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> bool:
-        if not self._names.matches(kv.key):
-            return False
-        if self._namespaces:
-            if parts is None:
-                raise _cannot_evaluate("--in-namespace", kv)
-            if parts.namespace not in self._namespaces:
-                return False
-        if not (self._labels or self._writers or self._created_before is not None):
-            return True
-        if metadata is None or (self._created_before is not None and not metadata.created):
-            flag = "--label" if self._labels else "--writer" if self._writers else "--older-than"
-            raise _cannot_evaluate(flag if metadata is None else "--older-than", kv)
-        return (
-            (self._created_before is None or metadata.created < self._created_before)
-            and (not self._writers or any(manager in self._writers for manager in metadata.managers))
-            and all(
-                (name in metadata.labels if value is None else metadata.labels.get(name) == value) == wanted
-                for name, value, wanted in self._labels
-            )
-        )
+    def _find_dependents(self, database: sqlite3.Connection, owner_roots: set[bytes]) -> None:
+        """Search the whole store, because OpenShift and aggregated API servers use several roots."""
+        try:
+            self._read_other_keys(database, b"")
+        except NotPermitted:
+            self.is_partly_checked = True
+            for root in owner_roots:
+                self._read_other_keys(database, root)
+        other_clusters = self._layout.other_clusters(owner_roots)
+        for key, risk in database.execute("SELECT DISTINCT key, risk FROM owned WHERE owner IN selected"):
+            parts = self._layout.parse_name(key)
+            if risk == "dependents" or parts is None or parts.root not in other_clusters:
+                self._add_risk(risk, KeyValue(key, b"", 0, 0, 0, 0), parts)
+
+    def _read_other_keys(self, database: sqlite3.Connection, root: bytes) -> None:
+        """Record the owners of the objects that are below a root, but not below the prefix."""
+        (root_start, root_end), (start, end) = prefix_range(root), prefix_range(self._prefix)
+        ranges = [(root_start, start)] if root_start < start else []
+        if end != b"\0" and (root_end == b"\0" or end < root_end):
+            ranges.append((end, root_end))
+        for first, last in ranges:
+            for kv in self._scan(first, last, self._read_at):
+                self._record_owners(database, kv, read_metadata(kv.value))
+
+    def _record_owners(self, database: sqlite3.Connection, kv: KeyValue, metadata: Metadata | None) -> None:
+        """Record the possible owners of an object that is not selected."""
+        if metadata is not None:
+            owners, risk = metadata.owner_uids, "dependents"
+        elif encryption(kv.value):
+            # An owner is either cluster-scoped or in the same namespace, which precedes the name in a key.
+            parts = self._layout.parse(kv)
+            namespace = parts.namespace if parts else to_text(kv.key).rpartition("/")[0].rpartition("/")[2]
+            owners, risk = (_CLUSTER_SCOPE, _CLUSTER_SCOPE + namespace), "hidden dependents"
+        else:
+            return
+        rows = ((kv.key, ascii(uid), risk) for uid in owners)
+        database.executemany("INSERT INTO owned VALUES (?, ?, ?)", rows)
 
     def _count(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> None:
         self.total.add(kv, parts)
@@ -171,9 +150,9 @@ class Selection:
             group = to_text(kv.key[: kv.key.find(b"/", len(self._prefix)) + 1] or self._prefix)
         else:
             group = kind_of(parts) + (f" in {parts.namespace}" if parts.namespace else "")
-            self.roots.add(parts.root)
-            if parts.resource in PROTECTED:
-                self._add_risk("protected", kv, parts)
+            self._count_kind(kv, parts, metadata)
+        if parts is not None or metadata is not None or is_binary_object(kv.value):
+            self.has_objects = True
             if metadata is None:
                 self._add_risk("unreadable", kv, parts)
             elif metadata.has_finalizers:
@@ -183,27 +162,23 @@ class Selection:
         if metadata is not None and len(self.writers) < _MAX_GROUPS:
             self.writers.update(set(metadata.managers))
 
+    def _count_kind(self, kv: KeyValue, parts: KubernetesKey, metadata: Metadata | None) -> None:
+        if (kind := kind_of(parts)) in self.kinds or len(self.kinds) < _MAX_GROUPS:
+            self.kinds[kind] += 1
+        if parts.resource in PROTECTED:
+            self._add_risk("protected", kv, parts)
+        elif parts.resource in _RBAC:
+            self.rbac.add(kv, parts)
+        elif _is_helm_release(parts, metadata):
+            self.helm.add(kv, parts)
+
     def _add_risk(self, name: str, kv: KeyValue, parts: KubernetesKey | None) -> None:
         self.risks.setdefault(name, Tally()).add(kv, parts)
 
 
-def _record_owners(
-    database: sqlite3.Connection, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None
-) -> None:
-    """Record the possible owners of an object that is not selected."""
-    if metadata is not None:
-        owners, risk = metadata.owner_uids, "dependents"
-    elif parts is not None and encryption(kv.value):
-        # An owner is either cluster-scoped or in the same namespace.
-        owners, risk = (_CLUSTER_SCOPE, _CLUSTER_SCOPE + parts.namespace), "hidden dependents"
-    else:
-        return
-    database.executemany("INSERT INTO owned VALUES (?, ?, ?)", ((kv.key, ascii(uid), risk) for uid in owners))
-
-
-def _cannot_evaluate(flag: str, kv: KeyValue) -> GuardRefused:
-    if encryption(kv.value):
-        reason, hint = "its value is encrypted", "select by prefix, --in-namespace, --only or --except"
-    else:
-        reason, hint = "it has no such Kubernetes metadata", "use a longer prefix, --only or --except"
-    return GuardRefused(f"{flag} cannot be evaluated for {sanitize(to_text(kv.key), 200)}: {reason}", hint)
+def _is_helm_release(parts: KubernetesKey, metadata: Metadata | None) -> bool:
+    """Return whether Helm stores a release in an object. The name also shows that for an encrypted one."""
+    labels = metadata.labels if metadata else {}
+    is_labelled = labels.get("owner") == "helm" or labels.get("OWNER") == "TILLER"
+    is_named = parts.name.startswith("sh.helm.release.")
+    return parts.resource in ("secrets", "configmaps") and (is_named or is_labelled)

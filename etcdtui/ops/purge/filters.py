@@ -1,0 +1,119 @@
+"""The filters of a purge. They record which of them have excluded a key."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from difflib import get_close_matches
+
+from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.etcd.values import KeyValue
+from etcdtui.model.kubernetes.keys import KubernetesKey
+from etcdtui.model.kubernetes.objects import Metadata, encryption
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.keys import to_text
+from etcdtui.ops.undelete.scope import OWN_PREFIX, matches
+
+_LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)
+_MAX_LABEL_NAMES = 1000
+
+
+class Filters:
+    """Decides which keys below the prefix are selected.
+
+    Args:
+        options: the action's fields, and ``created_before`` in Unix seconds instead of ``older_than``.
+    """
+
+    def __init__(self, options: Args) -> None:
+        self._only, self._except = _split(options, "only"), _split(options, "except")
+        self._namespaces, self._writers = _split(options, "in_namespace"), _split(options, "writer")
+        self._labels = {f"--label {text}": _parse_label(text) for text in _split(options, "label")}
+        self._created_before: float | None = options.get("created_before")
+        self._label_names = set[str]()
+        self.has_excluded: dict[str, bool] = {}
+        """For each filter, as on the command line: whether it has excluded a key."""
+
+    def selects(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> bool:
+        """Return whether a key passes all filters. Raises GuardRefused if a filter cannot be evaluated."""
+        if metadata is not None and len(self._label_names) < _MAX_LABEL_NAMES:
+            self._label_names.update(map(str, metadata.labels))
+        # A pattern can exclude a key that has no namespace, and a namespace an object that is encrypted.
+        return (
+            not kv.key.startswith(OWN_PREFIX)
+            and self._record(self._check_name(kv))
+            and self._record(self._check_namespace(kv, parts))
+            and self._record(self._check_metadata(kv, metadata))
+        )
+
+    def warnings(self) -> Iterator[str]:
+        """Describe the filters that have excluded nothing. The usual cause is a typo."""
+        for flag in (flag for flag, has_excluded in self.has_excluded.items() if not has_excluded):
+            text = f"{sanitize(flag, 100)} excludes nothing"
+            name = self._labels[flag][0] if flag in self._labels else ""
+            if name and name not in self._label_names and len(self._label_names) < _MAX_LABEL_NAMES:
+                text += f": no object has the label {name}"
+                for similar in get_close_matches(name, self._label_names, 1):
+                    text += f" (did you mean {sanitize(similar, 100)}?)"
+            yield text
+
+    def _record(self, results: Iterator[tuple[str, bool]]) -> bool:
+        passes_all = True
+        for flag, passes in results:
+            self.has_excluded[flag] = not passes or self.has_excluded.get(flag, False)
+            passes_all &= passes
+        return passes_all
+
+    def _check_name(self, kv: KeyValue) -> Iterator[tuple[str, bool]]:
+        if self._only:
+            is_named = any(matches(to_text(kv.key), pattern) for pattern in self._only)
+            yield f"--only {','.join(self._only)}", is_named
+        for pattern in self._except:
+            yield f"--except {pattern}", not matches(to_text(kv.key), pattern)
+
+    def _check_namespace(self, kv: KeyValue, parts: KubernetesKey | None) -> Iterator[tuple[str, bool]]:
+        if self._namespaces:
+            if parts is None:
+                raise _cannot_evaluate("--in-namespace", kv)
+            yield f"--in-namespace {','.join(self._namespaces)}", parts.namespace in self._namespaces
+
+    def _check_metadata(self, kv: KeyValue, metadata: Metadata | None) -> Iterator[tuple[str, bool]]:
+        if not (self._labels or self._writers or self._created_before is not None):
+            return
+        if metadata is None:
+            flag = "--label" if self._labels else "--writer" if self._writers else "--older-than"
+            raise _cannot_evaluate(flag, kv)
+        labels = metadata.labels
+        for flag, (name, value, wanted) in self._labels.items():
+            yield flag, (name in labels if value is None else labels.get(name) == value) == wanted
+        if self._writers:
+            has_writer = any(manager in self._writers for manager in metadata.managers)
+            yield f"--writer {','.join(self._writers)}", has_writer
+        if self._created_before is not None:
+            if not metadata.created:
+                raise _cannot_evaluate("--older-than", kv)
+            yield "--older-than", metadata.created < self._created_before
+
+
+def _split(options: Args, name: str) -> tuple[str, ...]:
+    words = tuple(word.strip() for word in options[name].split(",")) if name in options else ()
+    if not all(words):
+        raise UsageError(f"--{name.replace('_', '-')}: empty item in {sanitize(options[name], 80)!r}")
+    return words
+
+
+def _parse_label(text: str) -> tuple[str, str | None, bool]:
+    """Return the name, the value (None for any) and whether an object must have that label."""
+    if (match := _LABEL.fullmatch(text)) is None:
+        hint = "use NAME=VALUE, NAME!=VALUE, NAME or !NAME"
+        raise UsageError(f"--label: cannot parse {sanitize(text, 80)!r}", hint)
+    return (match[2], None, not match[1]) if match[2] else (match[3], match[5], match[4] != "!=")
+
+
+def _cannot_evaluate(flag: str, kv: KeyValue) -> GuardRefused:
+    if encryption(kv.value):
+        reason, hint = "its value is encrypted", "select by prefix, --in-namespace, --only or --except"
+    else:
+        reason, hint = "it has no such Kubernetes metadata", "use a longer prefix, --only or --except"
+    return GuardRefused(f"{flag} cannot be evaluated for {sanitize(to_text(kv.key), 200)}: {reason}", hint)

@@ -1,0 +1,53 @@
+"""Describes the selection of a purge. The signs of a mistake come first."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.purge.executors import count_keys
+from etcdtui.ops.purge.selection import Selection
+from etcdtui.ops.undelete.review import join_names
+
+_SHOWN_GROUPS = 8
+
+
+def review(selection: Selection, prefix: str) -> tuple[str, ...]:
+    """Return the consequences of the plan. The prefix must be sanitized."""
+    return *(f"warning: {text}" for text in _likely_mistakes(selection)), *_effects(selection, prefix)
+
+
+def _likely_mistakes(selection: Selection) -> Iterator[str]:
+    yield from selection.filters.warnings()
+    if len(selection.kinds) > 1:
+        kinds = [f"{sanitize(kind, 100)} ({count:,})" for kind, count in selection.kinds.most_common()]
+        yield f"the prefix spans {len(kinds)} kinds: {join_names(kinds, _SHOWN_GROUPS)}"
+    for tally, text in (
+        (selection.rbac, "RBAC objects, so users and controllers can lose their permissions"),
+        (selection.helm, "Helm release records, which Helm needs to upgrade, roll back and uninstall"),
+    ):
+        if tally.keys:
+            yield f"this deletes {text}: {tally.keys:,}, such as {tally.samples[0]}"
+    if selection.is_partly_checked:
+        yield "this user may not read all keys, so dependents below other roots were not checked"
+
+
+def _effects(selection: Selection, prefix: str) -> Iterator[str]:
+    total = selection.total
+    yield f"deletes {count_keys(total.keys)} ({si_bytes(total.size)}); {selection.kept:,} do not match"
+    largest = sorted(selection.groups.items(), key=lambda item: -item[1].keys)[:_SHOWN_GROUPS]
+    for name, tally in largest:
+        yield f"{sanitize(name, 100)}: {count_keys(tally.keys)}, {si_bytes(tally.size)}"
+    if others := total.keys - sum(tally.keys for _, tally in largest):
+        yield f"other groups: {count_keys(others)}"
+    yield f"for example: {', '.join(total.samples)}"
+    if writers := selection.writers.most_common(3):
+        names = ", ".join(f"{sanitize(name, 60)} ({count:,})" for name, count in writers)
+        yield f"written by {names}; stop the writer first, or the objects come back"
+    if not prefix.endswith("/"):
+        yield f"warning: the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
+    if selection.has_objects:
+        yield "warning: this bypasses the API server: no admission webhook runs, and it logs no audit event"
+    if selection.leased:
+        yield f"{count_keys(selection.leased)} with a lease: after it expires, undelete needs --leased"
+    yield "keys that are written after this review are kept"
