@@ -146,6 +146,8 @@ class MemberSettings:
     """Whether they were also checked on the node, against its binary and its addresses."""
     moved: tuple[str, ...] = ()
     """A listen address that the host no longer has, and the address that seems to replace it. Or empty."""
+    writable: Mapping[str, str] = field(default_factory=dict)
+    """Configuration files, TLS files and their directories that others can write, with the octal mode."""
 
     def get(self, name: str, default: str = "") -> str:
         return self.values[name].value if name in self.values else default

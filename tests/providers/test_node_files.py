@@ -5,6 +5,8 @@ The scripts run in a local shell, which proves nothing about SSH or sudo.
 
 from __future__ import annotations
 
+import contextlib
+import os
 import subprocess
 from functools import partial
 from types import SimpleNamespace
@@ -14,15 +16,17 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.ssh.host import replace_files as scripts
+from etcdtui.providers.ssh.host import service
+from etcdtui.providers.ssh.host.files import InstallRecord
 
 KEY = b"-----BEGIN PRIVATE KEY-----\n\x00\xff"
 
 
-def run(argv, stdin=b"", cut=None):
+def run(argv, stdin=b"", cut=None, timeout=None):
     result = subprocess.run(argv, input=stdin[:cut], capture_output=True, check=False)
     if result.returncode:
         raise NodeError(result.stderr.decode())
-    return SimpleNamespace(text=result.stdout.decode())
+    return SimpleNamespace(code=0, text=result.stdout.decode())
 
 
 def on_host(directory, cut=None):
@@ -73,3 +77,64 @@ def test_interrupted_transfer_replaces_no_file(tmp_path):
     with pytest.raises(NodeError, match="key: only a part of it arrived"):
         on_host(tmp_path, cut=-9).replace_files("n1", {"cert": b"new", "key": KEY}, "id")
     assert {path.read_text() for path in tmp_path.iterdir()} == {"old"}
+
+
+def attributes(file):
+    """An SELinux label is an extended attribute. No test runs with SELinux itself."""
+    info = file.stat()
+    extended = {name: os.getxattr(file, name) for name in os.listxattr(file)}
+    return info.st_mode, info.st_uid, info.st_gid, extended
+
+
+@pytest.mark.parametrize("kind", ["symlink", "chain", "hard link"])
+@pytest.mark.parametrize("writer", ["edit", "bootstrap", "replace"])
+def test_write_and_undo_keep_links_and_attributes(tmp_path, writer, kind):
+    real, link = tmp_path / "site.yaml", tmp_path / "etcd.yaml"
+    real.write_text("old")
+    real.chmod(0o640)
+    with contextlib.suppress(OSError):
+        os.setxattr(real, "user.label", b"etc_t")
+    if os.geteuid() == 0:
+        os.chown(real, 1234, 4321)
+    (tmp_path / "chain").symlink_to(real)
+    if kind == "hard link":
+        link.hardlink_to(real)
+    else:
+        link.symlink_to("chain" if kind == "chain" else real.name)
+    before = attributes(real)
+    record = InstallRecord(SimpleNamespace(name="n1"), str(tmp_path / "record"), run)
+
+    if writer == "replace":
+        on_host(tmp_path).replace_files("n1", {link.name: b"new"}, "id")
+    else:
+        assert record.write(str(link), "new", 0o644, backup="before-id" if writer == "edit" else "")
+    assert (real.read_text(), link.samefile(real), attributes(real)) == ("new", True, before)
+
+    if writer == "bootstrap":
+        record.undo_files("", [str(link)])
+    else:
+        on_host(tmp_path).restore_files("n1", [link.name], "id")
+        assert [file.read_text() for file in tmp_path.glob("*.undone-id")] == ["new"]
+    assert (real.read_text(), link.samefile(real), attributes(real)) == ("old", True, before)
+    assert not list(tmp_path.glob("*part"))
+
+
+@pytest.mark.parametrize(("target", "error"), [("link", "cannot be resolved"), (".", "not a regular file")])
+def test_link_that_leads_to_no_file_is_refused(tmp_path, target, error):
+    (link := tmp_path / "link").symlink_to(target)
+    with pytest.raises(NodeError, match=error):
+        InstallRecord(SimpleNamespace(name="n1"), "", run).write(str(link), "new", 0o644)
+    assert str(link.readlink()) == target
+
+
+def test_symlinked_manifest_survives_stop_and_start(tmp_path):
+    real, link = tmp_path / "site.yaml", tmp_path / "manifests/etcd.yaml"
+    real.write_text("- etcd\n- --force-new-cluster\n")
+    real.chmod(0o640)
+    link.parent.mkdir()
+    link.symlink_to("../site.yaml")
+    run(service._move(str(link), service.stopped_manifest(str(link))).argv)
+    assert not list(link.parent.iterdir())
+    run(service._start_pod(SimpleNamespace(etcd=SimpleNamespace(manifest=str(link)))).argv)
+    assert str(link.readlink()) == "../site.yaml"
+    assert (real.read_text(), real.stat().st_mode & 0o777) == ("- etcd\n", 0o640)

@@ -113,6 +113,7 @@ _CHECKS: tuple[_Check, ...] = (
     startup.failures,
     certificates.certificates,
     settings.settings,
+    settings.permissions,
     settings.compaction,
     consistency.identity,
     consistency.revisions,

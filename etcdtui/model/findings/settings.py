@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Mapping
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
@@ -36,6 +37,21 @@ def settings(snapshot: ClusterState) -> Iterator[Finding]:
     yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
     if facts.settings and not problems:
         yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid and agree")
+
+
+def permissions(snapshot: ClusterState) -> Iterator[Finding]:
+    """Report configuration files and keys that other accounts on a host can write."""
+    members: dict[tuple[str, str], list[str]] = {}
+    for name, own in (snapshot.facts or ClusterFacts()).settings.items():
+        for file in own.writable.items():
+            members.setdefault(file, []).append(name)
+    for (path, mode), names in members.items():
+        shown, hosts = sanitize(path, 300), sanitize(", ".join(names), 200)
+        yield warning(
+            "file permissions",
+            f"other accounts on {hosts} can write {shown} (mode {mode:0>4})",
+            manual=f"run `chmod go-w {shlex.quote(shown)}` on {hosts}, and check that nobody has changed it",
+        )
 
 
 def _fatal_settings(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:

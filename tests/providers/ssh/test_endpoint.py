@@ -29,7 +29,9 @@ from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import Alarm, RunState
+from etcdtui.model.cluster import Alarm, ClusterState, RunState
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.model.findings import findings
 from etcdtui.model.metrics import parse
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.connection.result import CommandResult
@@ -446,3 +448,25 @@ def _membership(ctl: CtlEndpoint, cluster: EtcdCluster) -> None:
         ctl.member_remove(1, WAIT)
     with pytest.raises(Refused, match="required revision"):
         ctl.compact(10_000, WAIT)
+
+
+def test_writable_configuration_key_and_directory_are_reported(server, tmp_path):
+    (directory := tmp_path / "etc").mkdir(0o755)
+    real, link, key = directory / "site.yaml", directory / "etcd.yaml", directory / "server.key"
+    real.write_text(f"name: a\nclient-transport-security:\n  key-file: {key}\n")
+    real.chmod(0o644)
+    link.symlink_to(real)
+    key.touch(0o600)
+    command = (str(etcd_binary()), "--config-file", str(link))
+    with provider(server, tmp_path, command=command, pid_file=str(tmp_path / "pid")) as ssh:
+        (node,) = ssh.hosts()
+
+        def messages():
+            facts = ClusterFacts(settings={"a": ssh.node_config(node).settings}).condensed(0)
+            return {f.message for f in findings(ClusterState("lab", facts=facts)) if "permissions" in f.check}
+
+        assert not messages()
+        for path in (real, key, directory):
+            path.chmod(0o777)
+        paths = (real, key, f"{directory}/")
+        assert messages() == {f"other accounts on a can write {path} (mode 0777)" for path in paths}

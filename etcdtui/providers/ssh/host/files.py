@@ -11,9 +11,10 @@ from typing import Any
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import si_bytes
 from etcdtui.providers.ssh.connection.result import CommandResult
-from etcdtui.providers.ssh.connection.shell import TAKE, checked
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.writer import WRITER
 
 _RENAME = 'for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$0" || exit 1; done'
 MOVE_TIMEOUT = 60.0
@@ -147,27 +148,30 @@ folders() {
 Paths must not contain spaces.
 """
 
-# The content is passed on stdin so that private keys never appear in a command line. The file is replaced
-# atomically.
+# The content is passed on stdin so that private keys never appear in a command line.
 _WRITE = r"""
 set -e
-path=$1 size=$2 mode=$3 owner=$4 backup=$5 part=$1.etcdtui-part
+path=$1 size=$2 mode=$3 owner=$4 backup=$5
+file=$(real "$path"); part=$file.etcdtui-part
+# Another account could point its own symlink at any file, and so become the owner of that file.
+if [ -n "$owner" ] && [ -L "$path" ]; then
+    case $(stat -c %u -- "$path") in
+    0 | "$(id -u)" | "$(stat -c %u -- "$file" 2>/dev/null)") ;;
+    *) fail "it is another account's symlink to $file: remove it, or run chown -h root on it";;
+    esac
+fi
 folders "$(dirname "$path")"
-[ -e "$path" ] || note file "$path"
-umask 077
-take "$part" "$size"
-if [ -e "$path" ] && cmp -s "$path" "$part"; then rm -f "$part"; echo same; exit 0; fi
-if [ -e "$path" ] && [ -n "$backup" ]; then
-    [ -e "$path.$backup" ] || cp -p -- "$path" "$path.$backup"
-    [ -n "$owner" ] || { owner=$(stat -c %u:%g -- "$path"); mode=$(stat -c %a -- "$path"); }
-elif [ -n "$record" ] && [ -e "$path" ] && ! noted file "$path" && ! noted was "$path"; then
-    cp -p -- "$path" "$path.before"
+[ -e "$file" ] || note file "$path"
+trap 'rm -f -- "$part"' EXIT
+stage "$file" "$size" "$mode" "$owner"
+if [ -e "$file" ] && cmp -s "$file" "$part"; then echo same; exit 0; fi
+if [ -e "$file" ] && [ -n "$backup" ]; then
+    [ -e "$file.$backup" ] || back_up "$file" "$file.$backup"
+elif [ -n "$record" ] && [ -e "$file" ] && ! noted file "$path" && ! noted was "$path"; then
+    back_up "$file" "$file.before"
     note was "$path"
 fi
-[ -z "$owner" ] || chown "$owner" "$part"
-chmod "$mode" "$part"
-sync "$part" 2>/dev/null || sync
-mv -fT "$part" "$path"
+commit "$part" "$file"
 echo written
 """
 _DROP = r"""
@@ -198,12 +202,13 @@ if [ -n "$unit" ] && noted "file $unit" && [ -e "$unit" ]; then
     systemctl stop "$(basename "$unit")" || :
 fi
 for file in "$@"; do
+    target=$(real "$file")
     if noted "file $file"; then
-        [ ! -e "$file" ] || { rm -f -- "$file"; echo "removed $file"; }
+        [ ! -e "$file" ] || { rm -f -- "$target"; echo "removed $file"; }
         drop "file $file"
     fi
     if noted "was $file"; then
-        [ ! -e "$file.before" ] || { mv -f -- "$file.before" "$file"; echo "$file is as it was"; }
+        [ ! -e "$target.before" ] || { commit "$target.before" "$target"; echo "$file is as it was"; }
         drop "was $file"
     fi
 done
@@ -271,12 +276,12 @@ class InstallRecord:
         """Write a file atomically and return whether it changed.
 
         Args:
-            backup: suffix for a backup of the existing file. If `owner` is empty, the new file gets the owner
-                and mode of the existing one.
+            mode, owner: see `Files.write`.
+            backup: suffix for a backup of the existing file.
         """
         data = text.encode()
         args = [path, str(len(data)), f"{mode:o}", owner, backup]
-        return self.script(TAKE + _WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
+        return self.script(WRITER + _WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
 
     def has(self, line: str) -> bool:
         """Return whether the record contains a line."""
@@ -300,7 +305,7 @@ class InstallRecord:
         Args:
             unit: the systemd unit file among them, which is disabled first. Empty if there is none.
         """
-        return self._undo(_FILES, unit, *files, timeout=120)
+        return self._undo(WRITER + _FILES, unit, *files, timeout=120)
 
     def undo_data(self, data: str) -> str:
         """Move the data directory aside, or delete it if it is empty. etcd must be stopped."""

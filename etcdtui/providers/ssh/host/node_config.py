@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
@@ -22,7 +23,7 @@ from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.config_file import load
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environment_file
+from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environment_file, parse_flags
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult
@@ -47,6 +48,14 @@ absent() { # distinguishes a missing file from one that this account may not see
     at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
     if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
 }
+shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
+    set -- "$1" $(stat -c '%a %g %u' -- "$1")
+    if [ $((0$2 & 2)) = 0 ]; then
+        [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
+        case $3 in 0 | "$(field Gid 3)" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
+    fi
+    printf '%s %s' "$2" "$1" | tr '\n' '?'; echo
+}
 while [ $# -gt 1 ]; do
     kind=$1 value=$2; shift 2
     case $kind in
@@ -66,6 +75,13 @@ while [ $# -gt 1 ]; do
     /*) ;;
     *) if [ -n "$cwd" ]; then value=$cwd/$value; else echo '@ hidden'; continue; fi;;
     esac
+    if [ "$kind" = mode ]; then
+        echo '@ ok'
+        file=$(readlink -f -- "$value") && [ -f "$file" ] || continue
+        shared "$file"
+        [ -k "${file%/*}/" ] || shared "${file%/*}/"
+        continue
+    fi
     file=$root$value
     if [ ! -e "$file" ]; then absent "$file"
     elif [ "$kind" = data ]; then if denied -w "$value"; then echo '@ denied'; else echo '@ ok'; fi
@@ -96,7 +112,8 @@ def read_config(host: Host) -> NodeConfig:
         detect.unit_process(probe) if is_unit else detect.member_process(probe, host.configured, service)
     )
     cwd = (working_directory(probe.unit) if is_unit else service.cwd) or (process.cwd if process else "")
-    settings, argv = _read_settings(host, probe, cwd)
+    texts: dict[str, str] = {}
+    settings, argv = _read_settings(host, probe, cwd, texts)
     is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
     paths = tls_paths(settings)
     items = [("key" if name in KEY_SETTINGS else "certificate", path) for name, path in paths.items()]
@@ -107,6 +124,9 @@ def read_config(host: Host) -> NodeConfig:
         items.append(("binary", argv[0]))
     if not is_contained and process is not None and (data_dir := settings.get("data-dir")):
         items.append(("data", posixpath.join(data_dir, "member")))
+    unit_files = f"{probe.unit.get('FragmentPath', '')} {probe.unit.get('DropInPaths', '')}".split()
+    sources = [*texts, *(unit_files if is_unit else ()), *paths.values()]
+    items += [("mode", path) for path in dict.fromkeys(sources) if path]
     if not items:
         return NodeConfig(settings)
     arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
@@ -122,6 +142,7 @@ def read_config(host: Host) -> NodeConfig:
         for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
     }
     problems = list(settings.problems)
+    writable: dict[str, str] = {}
     for (kind, value), (status, _, text) in zip(items, sections, strict=True):
         if kind == "address" and status == "missing":
             problems.append(missing_address(value, addresses[value]))
@@ -130,13 +151,16 @@ def read_config(host: Host) -> NodeConfig:
             problems.append(f"the binary {sanitize(value, 200)} does not exist")
         elif kind == "binary":
             problems += flag_problems(text, service.unit or "command line")
+        elif kind == "mode":
+            writable |= {path: mode for mode, path in re.findall(r"^(\d+) (.+)", text, re.MULTILINE)}
         elif kind == "data" and status in ("missing", "denied"):
             reason = "has no member data" if status == "missing" else "is not writable for etcd's account"
             problems.append(f"{describe(settings.values['data-dir'])} {reason}")
     is_verified = any(kind == "binary" for kind, _ in items) and all(
         status != "hidden" for status, *_ in sections
     )
-    return NodeConfig(replace(settings, problems=tuple(problems), is_verified=is_verified), files)
+    settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
+    return NodeConfig(settings, files)
 
 
 def _moved(host: Host, old: str) -> tuple[str, ...]:
@@ -168,9 +192,15 @@ def _tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFi
     return TlsFile(unchecked=f"{path} is not readable without sudo")
 
 
-def _read_settings(host: Host, probe: ProbeResult, cwd: str) -> tuple[MemberSettings, tuple[str, ...]]:
-    """Return the settings of the next start, and its command line if that is known exactly."""
-    service, texts = host.etcd, dict[str, str]()
+def _read_settings(
+    host: Host, probe: ProbeResult, cwd: str, texts: dict[str, str]
+) -> tuple[MemberSettings, tuple[str, ...]]:
+    """Return the settings of the next start, and its command line if that is known exactly.
+
+    Args:
+        texts: receives the configuration files by path, with their text if it was read.
+    """
+    service = host.etcd
 
     def read(path: str) -> str:
         """Return the text of a file, or an empty string if it does not exist."""
@@ -203,6 +233,8 @@ def _read_settings(host: Host, probe: ProbeResult, cwd: str) -> tuple[MemberSett
             return resolve((*of_environment(env, where), *flags), is_complete=len(argv) > 1), ()
     if not is_exact:
         # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
+        if file := parse_flags(argv).get("config-file") or service.env.get("ETCD_CONFIG_FILE"):
+            texts.setdefault(file, "")
         observed = (Setting(name, value, "running process") for name, value in service.settings.items())
         return resolve(observed, is_complete=False), ()
     given = (*variables, *of_argv(argv, where))

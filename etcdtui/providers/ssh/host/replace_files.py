@@ -10,12 +10,8 @@ from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.host.files import Files
+from etcdtui.providers.ssh.host.writer import WRITER
 
-_PRELUDE = r"""
-set -e
-fail() { echo "$*" >&2; exit 1; }
-real() { if [ -e "$1" ]; then readlink -f -- "$1"; else printf '%s\n' "$1"; fi; }
-"""
 _CHECK = r"""
 least=$1; shift
 for path; do
@@ -30,48 +26,39 @@ for path; do
     df -Pi "$dir" | awk 'NR == 2 && $2 > 0 && $4 < 16 { exit 1 }' || fail "$path: the disk has no free inodes"
 done
 """
-# Standard input has a line "MODE BASE64 end" for each file, so that no private key is in a command line. All
-# files are staged first: a full disk or a lost connection then leaves the old files in place.
+# Standard input has a line "MODE BYTES BASE64 end" for each file, so that no private key is in a command
+# line. All files are staged first: a full disk or a lost connection then leaves the old files in place.
 _REPLACE = r"""
 backup=before-$1; shift
 trap 'for path; do rm -f -- "$(real "$path").etcdtui-part"; done' EXIT
 for path; do
-    file=$(real "$path"); part=$file.etcdtui-part
-    read -r mode content end && [ "$end" = end ] || fail "$path: only a part of it arrived"
+    file=$(real "$path"); owner=
+    read -r mode size content end && [ "$end" = end ] || fail "$path: only a part of it arrived"
     (umask 022; mkdir -p -- "$(dirname "$file")")
-    rm -f -- "$part"
     if [ -e "$file" ]; then
-        mode=$(stat -c %a -- "$file")
-        if [ ! -e "$file.$backup" ] && [ ! -e "$file.$backup.absent" ]; then
-            cp -a -- "$file" "$part"
-            sync "$part" 2>/dev/null || sync
-            mv -f -- "$part" "$file.$backup"
-        fi
-        cp -a -- "$file" "$part"
-        chmod u+w "$part"
+        [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || back_up "$file" "$file.$backup"
     else
         [ -e "$file.$backup" ] || : > "$file.$backup.absent"
-        (umask 077; set -C; : > "$part")
-        [ "$(id -u)" != 0 ] || chown -h "$(stat -c %u:%g -- "$(dirname "$file")")" "$part"
+        [ "$(id -u)" != 0 ] || owner=$(stat -c %u:%g -- "$(dirname "$file")")
     fi
-    printf %s "${content#:}" | base64 -d > "$part" || fail "$path: cannot be written"
-    chmod "$mode" "$part"
-    sync "$part" 2>/dev/null || sync
+    printf %s "${content#:}" | base64 -d | stage "$file" "$size" "$mode" "$owner"
 done
-files=$(for path; do real "$path"; done)
-while IFS= read -r file; do mv -f -- "$file.etcdtui-part" "$file"; done <<END
-$files
-END
+for path; do
+    file=$(real "$path")
+    [ ! -e "$file.etcdtui-part" ] || commit "$file.etcdtui-part" "$file" # two paths can lead to one file
+done
 """
-# The replaced file is kept too, because someone may have edited it since. A hard link needs no disk space.
+# The replaced file is kept too, because someone may have edited it since.
 _RESTORE = r"""
 backup=before-$1 undone=undone-$1; shift
 for path; do
     file=$(real "$path")
     [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || continue
-    [ ! -e "$file" ] || ln -f -- "$file" "$file.$undone" 2>/dev/null || :
-    if [ -e "$file.$backup" ]; then mv -f -- "$file.$backup" "$file"
-    else rm -f -- "$file" "$file.$backup.absent"; fi
+    if [ -e "$file.$backup" ]; then commit "$file.$backup" "$file" "$file.$undone"
+    else
+        [ ! -e "$file" ] || mv -fT -- "$file" "$file.$undone"
+        rm -f -- "$file.$backup.absent"
+    fi
     echo "$path"
 done
 """
@@ -96,7 +83,10 @@ def replace_files(files: Files, contents: Mapping[str, bytes], backup_id: str) -
     """Replace files together, and keep the old ones as ``PATH.before-ID``."""
     if not contents:
         return "no file had to change"
-    lines = (b"%o :%s end\n" % (mode_of_new_file(data), base64.b64encode(data)) for data in contents.values())
+    lines = (
+        b"%o %d :%s end\n" % (mode_of_new_file(data), len(data), base64.b64encode(data))
+        for data in contents.values()
+    )
     _run(files, _REPLACE, [backup_id], list(contents), b"".join(lines))
     return f"wrote {', '.join(contents)} (backup: *.before-{backup_id})"
 
@@ -114,4 +104,4 @@ def _run(files: Files, script: str, args: Sequence[str], paths: Sequence[str], s
     for path in absolute:
         if not path.startswith("/") or "\n" in path:
             raise NodeError(f"{host.name}: cannot resolve the path {sanitize(path, 200)}")
-    return files.run(["sh", "-c", _PRELUDE + script, "sh", *args, *absolute], stdin=stdin).text
+    return files.run(["sh", "-c", f"set -e{WRITER}{script}", "sh", *args, *absolute], stdin=stdin).text

@@ -21,6 +21,7 @@ from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
 from etcdtui.providers.ssh.host.settings import for_data_only
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
+from etcdtui.providers.ssh.host.writer import WRITER
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -38,7 +39,23 @@ from=$1 to=$2
 if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
 if [ -e "$to" ]; then echo already; exit 0; fi
 if [ ! -e "$from" ]; then echo "neither $from nor $to exists" >&2; exit 1; fi
-mv -n -- "$from" "$to" && [ -e "$to" ] && [ ! -e "$from" ]
+# A relative symlink must lead to the same file from its new directory, which is one level up or down.
+if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
+    here=${from%/*} there=${to%/*}
+    if [ "${here%/*}" = "$there" ]; then link=${here##*/}/$link
+    else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
+    ln -s -- "$link" "$to" && rm -- "$from"
+else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
+"""
+# --force-new-cluster is for one start only, so it is removed before the next start.
+_UNFORCE = f"""
+set -e
+if grep -qs -e --{FORCE_NEW_CLUSTER} -- "$1"; then
+    file=$(real "$1")
+    trap 'rm -f -- "$file.etcdtui-part"' EXIT
+    sed /--{FORCE_NEW_CLUSTER}/d -- "$file" | stage "$file"
+    commit "$file.etcdtui-part" "$file"
+fi
 """
 _SPAWN = """
 log=$1 pidfile=$2 folder=$3; shift 3
@@ -79,11 +96,10 @@ def move_in(host: Host) -> Command:
 
 def _start_pod(host: Host) -> Command:
     command = move_in(host)
-    # --force-new-cluster is for one start only, so remove it before the next start.
-    flag = f"--{FORCE_NEW_CLUSTER}"
-    removal = f'! grep -qs -e {flag} -- "$1" || sed -i \'/{flag}/d\' -- "$1" || exit 1\n'
     manifest = host.etcd.manifest
-    return replace(command, argv=["sh", "-c", removal + _MOVE, "sh", stopped_manifest(manifest), manifest])
+    return replace(
+        command, argv=["sh", "-c", WRITER + _UNFORCE + _MOVE, "sh", stopped_manifest(manifest), manifest]
+    )
 
 
 def _start_process(host: Host) -> Command:
