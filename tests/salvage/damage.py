@@ -32,7 +32,8 @@ def _read(path, offset, length=PAGE):
 
 
 def _pages(path, random):
-    return [page * PAGE for page in random.sample(range(_used_pages(path)), random.choice((2, 4, 16)))]
+    pages = range(_used_pages(path))
+    return [page * PAGE for page in random.sample(pages, min(len(pages), random.choice((2, 4, 16))))]
 
 
 def _zero(path, random):
@@ -47,7 +48,7 @@ def _overwrite(path, random):
 
 def _swap(path, random):
     offsets = _pages(path, random)
-    for one, other in zip(offsets[::2], offsets[1::2], strict=True):
+    for one, other in zip(offsets[::2], offsets[1::2], strict=False):
         first, second = _read(path, one), _read(path, other)
         _write(path, one, second)
         _write(path, other, first)
@@ -60,6 +61,17 @@ def _truncate(path, random):
 def _tear_meta(path, random):
     newest = max((0, PAGE), key=lambda offset: struct.unpack("<Q", _read(path, offset + 64, 8)))
     _write(path, newest + random.randrange(24, 72), random.randbytes(32))
+
+
+def _flip_bits(path, random):
+    for page in _pages(path, random):
+        offset = page + random.randrange(PAGE)
+        _write(path, offset, bytes(byte ^ 1 << random.randrange(8) for byte in _read(path, offset, 1)))
+
+
+def _remove_raft_snapshots(data_dir, _):
+    for path in data_dir.glob("member/snap/*.snap"):
+        path.unlink()
 
 
 def _both(data_dir, random):
@@ -86,3 +98,14 @@ KINDS = {
     "WAL: missing": _on(_wal, lambda path, _: path.unlink()),
     "database and WAL": _both,
 }
+ALL_KINDS = {
+    **KINDS,
+    "database: flipped bits": _on(_database, _flip_bits),
+    "WAL: flipped bits": _on(_wal, _flip_bits),
+    "WAL: first page zeroed": lambda data_dir, _: _write(
+        min(data_dir.glob("member/wal/*.wal")), 0, bytes(PAGE)
+    ),
+    "raft snapshots: missing": _remove_raft_snapshots,
+    "none": lambda *_: None,
+}
+"""`KINDS`, and further kinds for aged stores."""

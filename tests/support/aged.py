@@ -12,7 +12,7 @@ import random
 import shutil
 import subprocess
 import urllib.request
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.model.versions import minor_version
@@ -26,6 +26,8 @@ from tests.support.aged_writer import UNKNOWN_LEASE, AgingWriter, may_be_rejecte
 from tests.support.etcd import free_ports, make_cluster
 from tests.support.timeouts import scaled_timeout
 
+LAST_TAIL = b"/app/tail-last/"
+"""The prefix of the puts that only `Aged.deposed` has. No later entry in its WAL overwrites them."""
 _ALWAYS = ("compact", "compact", "defragment", "expire_lease", "change_permissions", "change_permissions")
 _CHANCES = {
     "enable_authentication": 0.6, "add_and_remove_learners": 0.7, "lose_tail": 0.7, "exceed_quota": 0.4,
@@ -331,7 +333,7 @@ class _Aging:
             self.gateway.call("cluster/member/remove", ID=learner)
             self.write(5)
 
-    def _depose_leader(self, count):
+    def _depose_leader(self, prefix, count):
         """Kill the leader with uncommitted puts in its WAL, continue without them, and return its process.
 
         A single member loses its quorum to a voter that never starts, and then gets ``--force-new-cluster``.
@@ -348,7 +350,7 @@ class _Aging:
                 follower.kill()
             if not followers:
                 self._add_member(is_learner=False)
-            puts = [pb.PutRequest(key=b"/app/tail%d" % number, value=marker) for number in range(count)]
+            puts = [pb.PutRequest(key=b"%s%d" % (prefix, number), value=marker) for number in range(count)]
             pending = [self.writer.call(self.writer.kv.Put.future, put) for put in puts]
             has_tail = _wait_logged(leader, marker, count)
             leader.kill()
@@ -366,7 +368,7 @@ class _Aging:
         self._start([proc for proc in self.procs if not proc.alive()])
 
     def lose_tail(self):
-        self._depose_leader(self.random.choice((1, 8, 40)))
+        self._depose_leader(b"/app/tail/", self.random.choice((1, 8, 40)))
         self.write(10)
         self._start_stopped()
 
@@ -412,15 +414,20 @@ class _Aging:
         for proc in self.procs:
             shutil.copy(proc.data_dir / "member/snap/db", root / f"{proc.name}.older.db")
         # With the long interval, the last writes are only in the WAL.
-        self._start(self.procs, f"--backend-batch-interval={self.random.choice(('100ms', '1h', '1h'))}")
+        if self.random.random() < 0.8:
+            for proc in self.procs:
+                proc.argv.append("--backend-batch-interval=1h")
+        self._start(self.procs)
         self.write(2 * _WRITES_PER_STEP)
         # The deposed leader's log is the longest, but has an older term.
-        deposed = self._depose_leader(60).name if len(self.procs) > 1 and self.seed % 2 else ""
+        deposed = self._depose_leader(LAST_TAIL, 80).name if len(self.procs) > 1 and self.seed % 2 else ""
         self.write(5)
-        for _ in range(4):
+        state = agreed_state([proc.client_url for proc in self._running()])
+        # Deletions and reading the users make etcd flush its database, so only updates follow.
+        for _ in range(6):
             self.writer.update_object()
             self.writer.repeat_value()
-        state = agreed_state([proc.client_url for proc in self._running()])
+        state = replace(state, revision=self.gateway.revision(), keys=self.gateway.keys())
         history = self.gateway.history(self.compacted)
         self._kill_all()
         assert not any(key.startswith(b"/app/tail") for key in state.keys)
