@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import contextlib
+import mmap
 from collections.abc import Callable
 from dataclasses import dataclass
+from pathlib import Path
 
 from etcdtui.errors import Refused
+from tests.chaos import objects
 from tests.chaos.stage import Stage
 from tests.providers.local.support import wait_until
 from tests.support.tools import BOTH, release
@@ -48,6 +51,8 @@ class Operation:
     """Whether to rerun the operation after an undo, because the cluster cannot recover without it."""
     local: bool = True
     """Whether the operation can run on local nodes."""
+    check: Callable[[Stage, bool], None] | None = None
+    """Asserts the operation's own result. The flag says whether the plan has finished."""
 
 
 def _kill_and_wipe(stage: Stage) -> None:
@@ -93,6 +98,14 @@ def _lose_quorum(stage: Stage) -> None:
     for node in stage.provider.nodes():
         if node.name != survivor:
             stage.kill_for_good(node.name)
+
+
+def _damage_all(stage: Stage) -> None:
+    """Kill all members and overwrite both meta pages of each database, so that no member can start."""
+    for node in stage.provider.nodes():
+        stage.kill_for_good(node.name)
+        with (Path(node.data_dir) / "member/snap/db").open("r+b") as database:
+            database.write(bytes(2 * mmap.PAGESIZE))
 
 
 def _host_name(stage: Stage) -> list[str]:
@@ -155,6 +168,26 @@ OPERATIONS: tuple[Operation, ...] = (
     Operation("compact", lambda _s: ["compact", "--keep", "10"], _fill),
     Operation("defragment", lambda _s: ["defrag", "--min-free-percent", "0", "--min-free-bytes", "0"], _fill),
     Operation("end a NOSPACE", lambda _s: ["free-space"], _fill_up, online=False, options=(QUOTA,)),
+    Operation(
+        "purge keys",
+        lambda _s: ["purge", "--label=app=runner", objects.PREFIX],
+        objects.create,
+        check=objects.check_purge,
+    ),
+    Operation(
+        "undelete keys",
+        lambda _s: ["undelete", "/registry/"],
+        objects.create_and_delete,
+        check=objects.check_undelete,
+    ),
+    Operation(
+        "salvage damaged members",
+        lambda s: ["salvage", "--override", s.profile, "n1"],
+        _damage_all,
+        online=False,
+        again=True,
+        hosts=False,
+    ),
     Operation(
         "restore a snapshot",
         lambda s: ["restore", s.notes["snapshot"], "--override", s.profile],

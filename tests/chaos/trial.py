@@ -185,7 +185,7 @@ def _disturb(stage: Stage, argv: list[str], point: Point, outcome: Outcome) -> N
 
 def _hurt(stage: Stage, point: Point) -> None:
     """Apply the fault to the node that the step acts on."""
-    victim = _acted_on(stage, point.step)
+    victim = stage.notes.get("target") or _acted_on(stage, point.step)
     if point.fault is Fault.NODE_KILLED:
         stage.signal(victim, signal.SIGKILL)
     elif point.fault is Fault.DISK_SET_BACK:
@@ -326,10 +326,12 @@ def _judge(stage: Stage, operation: Operation, writers: tuple[Writer, Writer], o
     later = clients.verify(stage.urls())
     outcome.written = tally.acknowledged + later.acknowledged
     # Rerunning the operation uses an override, which accepts the loss of later writes.
-    outcome.lost = len(tally.lost) + (0 if operation.again else len(later.lost))
+    outcome.lost = len(tally.lost) + (0 if operation.again and not through else len(later.lost))
     hurt = outcome.point.fault not in (Fault.NONE, Fault.CONSOLE)
     # With two voters, or a fourth that has not started, the fault alone breaks the quorum.
     spared = min(stage.size, target) >= 3 and stage.size - 1 >= quorum_of(stage.size + operation.unstarted)
     ours = spared or not hurt
     if operation.online and ours and tally.longest_gap > MAX_ELECTION_GAP:
         outcome.without_quorum = tally.longest_gap
+    if operation.check is not None:
+        operation.check(stage, through)
