@@ -30,7 +30,7 @@ from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.review import summary
+from etcdtui.ops.engine.review import leading_warnings, summary
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
 from etcdtui.runtime.session import Session
@@ -94,6 +94,9 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if not args.yes:
         print("\n".join(review(plan, verdicts)), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled")
+    else:
+        for warning in leading_warnings(plan):
+            print(f"warning: {warning}", file=sys.stderr)
     return _run_plan(args, session, plan, **details)
 
 

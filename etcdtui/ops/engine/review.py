@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from etcdtui.model.text import plural, sanitize
@@ -21,7 +22,7 @@ class Remark(NamedTuple):
 
 
 def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
-    """Return the refusals, the main effect, the warnings, the other effects, and a count of passed checks."""
+    """Return refusals, leading warnings, the main effect, other warnings and effects, and passed checks."""
     warnings = [text.removeprefix(_WARNING) for text in plan.consequences if text.startswith(_WARNING)]
     warnings += [verdict.reason for verdict in verdicts if verdict.ok and verdict.warning]
     effects = [
@@ -29,6 +30,7 @@ def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
     ]
     remarks = [
         *(Remark("refused", sanitize(verdict.reason)) for verdict in verdicts if not verdict.ok),
+        *(Remark("warning", text) for text in leading_warnings(plan)),
         *effects[:1],
         *(Remark("warning", sanitize(text)) for text in warnings),
         *effects[1:],
@@ -37,6 +39,12 @@ def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
         remarks.append(Remark("passed", f"{plural(count, 'safety check')} passed"))
     # An indented line belongs to the line above it, as in a diff, so it may repeat.
     return [r for at, r in enumerate(remarks) if r.text.startswith(" ") or r not in remarks[:at]]
+
+
+def leading_warnings(plan: Plan) -> list[str]:
+    """Return the warnings that a plan puts before its main effect. They are shown even without a review."""
+    leading = takewhile(lambda text: text.startswith(_WARNING), plan.consequences)
+    return [sanitize(text.removeprefix(_WARNING)) for text in leading]
 
 
 def passed_checks(verdicts: Sequence[Verdict]) -> list[str]:
