@@ -6,8 +6,10 @@ import struct
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from etcdtui.model.untrusted import read_json
+from etcdtui.model.wire import decode
 
 BLOCK = 512
 """Bytes; files are read in whole blocks."""
@@ -158,6 +160,16 @@ def read_file(path: Path) -> Database:
             return [stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0]
 
         return read_database(File(read, path.name, path.stat().st_size))
+
+
+def key_value_fields(record: bytes) -> dict[int, Any]:
+    """Return the fields of a record of the key bucket by number. Raises ValueError if it is damaged."""
+    fields = decode(record)
+    if not all(number <= 6 and isinstance(v, bytes) == (number in (1, 5)) for number, v in fields.items()):
+        raise ValueError("a record has an unknown field")
+    if fields and not fields.get(1):
+        raise ValueError("a record has no key")
+    return fields
 
 
 def parse_peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:

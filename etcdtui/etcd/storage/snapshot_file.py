@@ -21,7 +21,16 @@ from pathlib import Path
 from typing import BinaryIO
 
 from etcdtui.errors import NodeError, UsageError
-from etcdtui.etcd.storage.database import BRANCH, DAMAGED, LEAF, File, Tree, read_root
+from etcdtui.etcd.storage.database import (
+    BLOCK,
+    BRANCH,
+    DAMAGED,
+    LEAF,
+    File,
+    Tree,
+    key_value_fields,
+    read_root,
+)
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_range
 from etcdtui.model import wire
 
@@ -35,6 +44,7 @@ PRAGMA cache_size = -4000;
 CREATE TABLE revisions (key BLOB, revision INTEGER, place INTEGER, length INTEGER);
 CREATE TABLE blocks (names BLOB, pages BLOB);
 """
+_CHECKSUM_BYTES = 32
 _PAGES_PER_BLOCK = 32
 _MAX_INDEXED_PREFIXES = 16
 """Each further prefix costs a search of all blocks, so after this many all keys are indexed."""
@@ -113,6 +123,7 @@ class SnapshotFile:
         if keys is None or meta is None:
             raise ValueError("it has no key bucket")
         self._tree = keys
+        self._has_checksum = keys.file.size % BLOCK == _CHECKSUM_BYTES
         compacted = (value[:8] for key, value, _ in meta.items() if key.endswith(b"CompactRev"))
         self.compacted = max((int.from_bytes(revision) for revision in compacted), default=0)
         """The compacted revision. Earlier revisions are incomplete."""
@@ -140,6 +151,8 @@ class SnapshotFile:
                 if revision <= last:
                     raise ValueError("the revisions in the database are out of order")
                 last = revision
+                if not self._has_checksum:
+                    key_value_fields(page[record : record + length])
                 if key.startswith(prefix):
                     rows.append(_row(key, revision, start + record, length))
                 else:
@@ -211,8 +224,13 @@ class SnapshotFile:
         return self._record(place, length) if length else None
 
     def _record(self, place: int, length: int) -> KeyValue:
-        data = self._tree.inline[place:][:length] or self._tree.file.read(place, length)
-        fields = wire.decode(data)
+        try:
+            fields = key_value_fields(
+                self._tree.inline[place:][:length] or self._tree.file.read(place, length)
+            )
+        except (OSError, ValueError) as error:
+            hint = "write its readable keys to a new file with `etcdtui salvage --to`"
+            raise NodeError(f"{self.path}: a record is damaged: {error}", hint) from None
         return KeyValue(
             fields.get(1, b""), fields.get(5, b""), *(fields.get(number, 0) for number in (2, 3, 4, 6))
         )
@@ -227,7 +245,7 @@ class _Uncached(File):
 
     def read(self, at: int, length: int) -> bytes:
         """Return a byte range. Raises ValueError if the file is shorter."""
-        data = os.pread(self._descriptor, length, at)
+        data = os.pread(self._descriptor, length, at) if at + length <= self.size else b""
         if len(data) < length:
             raise ValueError("the file is truncated")
         return data
@@ -241,7 +259,7 @@ def _changes(page: bytes) -> list[tuple[bytes, bytes, int, int]]:
         if record + length > page_length:
             raise ValueError("a record of the database is longer than its page")
         # The key is the first field, and usually shorter than 128 bytes.
-        if page[record] == _KEY and (key_size := page[record + 1]) < 128:
+        if length and page[record] == _KEY and (key_size := page[record + 1]) < 128:
             key = page[record + 2 : record + 2 + key_size]
         else:
             key = _long_key(page[record : record + length])
@@ -251,6 +269,9 @@ def _changes(page: bytes) -> list[tuple[bytes, bytes, int, int]]:
 
 
 def _long_key(record: bytes) -> bytes:
+    if not record:
+        # The marker of `etcdutl snapshot restore --bump-revision`. Its length makes it count as a deletion.
+        return b""
     for number, _, key in wire.fields(record):
         if number == 1 and isinstance(key, bytes):
             return key
