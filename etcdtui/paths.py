@@ -138,11 +138,11 @@ def read_private(path: Path, limit: int = -1) -> bytes:
         return stream.read(limit)
 
 
-def replace_file(path: Path, text: str, *, mode: int = 0o600, durable: bool = True) -> None:
+def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: bool = True) -> None:
     """Replace `path` atomically, so that readers see either the old or the new file, even after a crash.
 
     Args:
-        text: the content, written as UTF-8.
+        text: the content. A string is written as UTF-8.
         durable: fsync the file (but not its directory), so that the content survives a power failure.
 
     Raises OSError if the file cannot be written. No temporary file is left behind.
@@ -151,8 +151,8 @@ def replace_file(path: Path, text: str, *, mode: int = 0o600, durable: bool = Tr
 
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:
-        with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
-            stream.write(text)
+        with os.fdopen(descriptor, "wb") as stream:
+            stream.write(text.encode() if isinstance(text, str) else text)
             stream.flush()
             if mode != 0o600:
                 # mkstemp already uses 0600, and some network shares reject any chmod.

@@ -56,7 +56,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
         if field.kind is Kind.SECRET or not field.required:
             _add_option(group, field)
     if action.id == "salvage":
-        text = "only write a snapshot; NODE is then a data directory or database file on this machine"
+        text = "only write a snapshot; NODE is then a local data directory, database file or archive"
         group.add_argument("--to", metavar="FILE", help=text)
         group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
     add_target(command)

@@ -19,7 +19,9 @@ from etcdtui.cli.results import Output, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.recovery import salvage_file
+from etcdtui.ops.recovery.member_files import find_files, work_directory
 
 
 def salvage(args: argparse.Namespace) -> int:
@@ -44,7 +46,8 @@ def salvage(args: argparse.Namespace) -> int:
             return actions.save(args, plan, session)
         if args.yes and not args.dry_run:
             # --yes skips the review, but a loss must not go unnoticed.
-            print(*map(sanitize, (plan.title, *plan.consequences)), sep="\n  ", file=sys.stderr)
+            rest = plan.consequences[len(leading_warnings(plan)) :]
+            print(*map(sanitize, (plan.title, *rest)), sep="\n  ", file=sys.stderr)
         return actions.decide(args, session, plan)
 
 
@@ -57,10 +60,11 @@ def _write_snapshot(args: argparse.Namespace) -> int:
         raise UsageError("--to salvages a directory on this machine", "leave out the profile and --save")
     if os.path.lexists(path):
         raise UsageError(f"{path}: already exists", "name a new file")
-    if any(folder and path.resolve().is_relative_to(folder.resolve()) for folder in (source, wal_dir)):
+    files = find_files(source, wal_dir)
+    folders = (source, wal_dir, *(file.parent for file in (*files.wal, *files.raft_snapshots)))
+    if any(folder and path.resolve().is_relative_to(folder.resolve()) for folder in folders):
         raise UsageError(f"{path}: is inside the damaged directory", "name a file elsewhere")
-    salvage_file.find_files(source, wal_dir)
-    with salvage_file.work_directory(path.parent) as work:
+    with work_directory(path.parent) as work:
         rescued = salvage_file.salvage_files(source, work / "rescued.db", wal_dir)
         if not args.dry_run:
             salvage_file.save_snapshot(work / "rescued.db", path)
@@ -68,6 +72,7 @@ def _write_snapshot(args: argparse.Namespace) -> int:
     message = "nothing was written" if args.dry_run else f"wrote {path}"
     if args.output == "json":
         details = {**asdict(rescued), "cluster_id": f"{rescued.cluster_id:x}", "report": lines}
+        del details["position"]
         outcome = "planned" if args.dry_run else "done"
         print_outcome(outcome, f"{message} ({rescued.verdict})", file=str(path), **details)
     else:

@@ -111,6 +111,8 @@ def _save(
         name=file.name if file else "",
         recipient=recipient,
     )
+    if warning := save_snapshot.v2_warning(api, row):
+        print(f"{sanitize(profile)}: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(snapshot, row, saved.status.revision)
     deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"

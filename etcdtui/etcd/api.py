@@ -85,6 +85,12 @@ class EtcdReader(Protocol):
     def metrics(self, timeout: float) -> MetricsResponse:
         """Read `/metrics`. Raises Refused if the endpoint does not serve metrics."""
 
+    def v2_keys(self, timeout: float) -> tuple[str, ...]:
+        """Return the names of the v2 API's keys, except hidden ones; empty if that API is turned off.
+
+        Raises NotPermitted if the API is on but does not list them, or Refused if that is unknown.
+        """
+
     def certificate(self, timeout: float) -> bytes:
         """Return the endpoint's certificate in DER format; empty without TLS. Raises Unreachable."""
 
@@ -202,7 +208,7 @@ VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
 """The read-only and the mutating methods of `Verbatim`."""
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
-    "hash_kv", "snapshot", "metrics", "certificate", "on_disconnect", "close",
+    "hash_kv", "snapshot", "metrics", "v2_keys", "certificate", "on_disconnect", "close",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

@@ -249,6 +249,10 @@ class CtlReader:
             raise Refused("metrics cannot be read through etcdctl", "permit port forwarding")
         return MetricsResponse(self._published(timeout).encode())
 
+    def v2_keys(self, timeout: float) -> tuple[str, ...]:
+        del timeout
+        raise Refused("v2 keys cannot be listed through etcdctl", "permit port forwarding")
+
     def certificate(self, timeout: float) -> bytes:
         """Return empty bytes, because etcdctl does not expose the server certificate."""
         del timeout

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import unicodedata
+from collections.abc import Sequence
 
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
 
@@ -86,3 +87,9 @@ def as_sentence(text: str) -> str:
 def plural(count: int, noun: str) -> str:
     """Return a count with its noun, for example ``1 voter`` or ``2 voters``."""
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
+
+
+def describe_v2_keys(keys: Sequence[str]) -> str:
+    """Return the number of v2 keys and their first names, such as ``2 v2 keys (/a, /b)``."""
+    names = [sanitize(key, 80) for key in keys[:5]] + ["..."] * (len(keys) > 5)
+    return plural(len(keys), "v2 key") + (f" ({', '.join(names)})" if keys else "")

@@ -41,6 +41,11 @@ def minor_version(text: str) -> Version:
     return (parse_version(text) or Version()).minor
 
 
+def may_have_v2_api(version: str) -> bool:
+    """Return whether an etcd version can serve v2 keys, or is unknown."""
+    return minor_version(version) < (3, 6)
+
+
 def version_key(text: str) -> tuple[Version, bool]:
     """Return a sort key for version strings: invalid ones first, and a pre-release before its release."""
     return parse_version(text) or Version(), "-" not in text

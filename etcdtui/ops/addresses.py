@@ -297,7 +297,7 @@ def _without_quorum(
     # Without its old address a member cannot start as it was, so stopping has no undo.
     stops = [replace(step, guards=(), undo=None) for step in recovery.steps if step.verb == "node.stop"]
     rest = [step for step in recovery.steps if step.verb not in ("node.stop", "member.update-sole")]
-    rest[0] = replace(rest[0], guards=tuple(check for check in rest[0].guards if check.name != "quorum-gone"))
+    rest = [replace(step, guards=tuple(g for g in step.guards if g.name != "quorum-gone")) for step in rest]
     name, peer_url = sanitize(survivor), urls[survivor].peer_url
     newest = Step(
         "data.check-newest", {"node": survivor, "nodes": list(urls)},
@@ -313,8 +313,13 @@ def _without_quorum(
         steps += members_steps.join_steps(provider, other, learner=members_steps.learners(state))
     steps += [wait_step("wait until all members are healthy", Check("cluster-healthy"), HEALTHY_TIMEOUT)]
     steps[0] = replace(steps[0], guards=(Check("no-quorum"), *steps[0].guards))
+    v2_lines = [line for line in recovery.consequences if "v2 key" in line]
+    v2_losses = [line for line in v2_lines if line.startswith("warning: ")]
+    keys = "its v3 keys" if v2_losses else "all of its keys"
     consequences = (
-        f"there is no quorum: all members are stopped, and {name} continues alone with all of its keys",
+        *v2_losses,
+        f"there is no quorum: all members are stopped, and {name} continues alone with {keys}",
+        *v2_lines[len(v2_losses) :],
         f"{name} has the newest data (raft index {indexes[survivor]}); this is checked again after the stop",
         "the other members' data is archived, and they join again with new member IDs",
         "restart all clients with watches",

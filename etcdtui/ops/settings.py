@@ -18,7 +18,7 @@ from etcdtui.model import setting_values as values
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.setting_values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -28,6 +28,7 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps, verifier
+from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.providers.base import HasLogs, Provider
@@ -155,6 +156,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     for name in changes:
         # A flag that etcd does not know can be removed: it may be why a member does not start.
         values.check_name(name, {known for own in current.values() for known in own.values})
+    v2_warnings = _check_v2_keys(request, current.values(), changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
@@ -183,6 +185,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     ]  # fmt: skip
     rolling = replace(rolling, pairs=tuple(pair for pair in rolling.pairs if pair[1].name in edits))
     consequences = (
+        *v2_warnings,
         *rolling_steps.order_sentences(rolling),
         *review_lines(provider, edits),
         *_warnings(changes),
@@ -219,6 +222,20 @@ def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, c
                 f"{si_bytes(quota)} would block all writes",
                 "choose a larger quota, or compact and defragment first",
             )
+
+
+def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> tuple[str, ...]:
+    """Raise GuardRefused if the changes turn off the v2 API while it has keys. Returns any warning."""
+    name = "enable-v2"
+    is_on = any(is_same(name, settings.get(name, "false"), "true") for settings in current)
+    if not is_on or is_same(name, changes.get(name, "true"), "true"):
+        return ()
+    if keys := existing_keys(request):
+        raise GuardRefused(
+            f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
+            "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
+        )
+    return ("warning: v2 keys were not checked: clients lose access to any that exist",) * (keys is None)
 
 
 def _warnings(changes: Changes) -> Iterator[str]:

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 if TYPE_CHECKING:
+    from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.upgrade_settings import Setting
     from etcdtui.providers.data_dir import DataFiles, StoredData
     from etcdtui.providers.sole_member import SoleMember
@@ -168,10 +169,16 @@ class DataInspectable(Protocol):
 
 @runtime_checkable
 class HasDataFiles(Protocol):
-    """A provider that can read a node's database and WAL files, even if they are damaged."""
+    """A provider that can read and replay a node's database and WAL files, even if they are damaged."""
 
     def data_files(self, node: str) -> DataFiles:
         """Return read-only access to the files. Raises ProviderError; a pod must be stopped first."""
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        """Return the node's etcd binary, to run it on other files. Raises ProviderError."""
+
+    def write_data_file(self, node: str, name: str, content: bytes) -> None:
+        """Replace one of the `data_files` of a stopped node atomically. Raises ProviderError."""
 
 
 @dataclass(frozen=True, slots=True)

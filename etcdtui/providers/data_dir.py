@@ -7,10 +7,12 @@ tools and writes nothing.
 from __future__ import annotations
 
 import contextlib
+import subprocess
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from fnmatch import fnmatch
 from functools import partial
 from pathlib import Path
 from typing import Protocol, runtime_checkable
@@ -21,6 +23,7 @@ from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record,
 from etcdtui.model.text import sanitize, si_bytes
 
 DATABASE = "snap/db"
+_DOWNLOAD_BLOCKS = (4 << 20) // BLOCK
 _DAMAGED_READ_RETRIES = 5
 """The number of times to reread files that look damaged."""
 MAX_UNIX_TIME = 253402300799
@@ -134,13 +137,34 @@ class DataFiles(Protocol):
     """The data directory."""
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        """Return the size and mtime of the database (`DATABASE`) and of every WAL file (``wal/...``).
+        """Return the size and mtime of `DATABASE`, ``snap/*.snap`` and ``wal/*.wal``.
 
         Empty if the directory does not exist. Raises ProviderError if it cannot be read.
         """
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         """Return parts of a file. A part that extends past the end of the file is truncated."""
+
+    def may_have_v2(self) -> bool:
+        """Return False if no file mentions a key of the v2 API. The files are searched where they are."""
+
+
+def download(files: DataFiles, member: Path, *patterns: str) -> int:
+    """Copy the files whose names match a pattern to a local ``member`` directory, and return their number."""
+    sizes = {
+        name: size for name, (size, _) in files.list().items() if any(fnmatch(name, p) for p in patterns)
+    }
+    try:
+        for name, size in sizes.items():
+            # The names come from another host.
+            target = member / ("wal" if name.startswith("wal/") else "snap") / Path(name).name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            with target.open("wb") as stream:
+                for first in range(0, -(-size // BLOCK), _DOWNLOAD_BLOCKS):
+                    stream.writelines(files.read(name, [(first, _DOWNLOAD_BLOCKS)]))
+    except OSError as error:
+        raise NodeError(f"{member}: {error.strerror}", "free some space") from None
+    return len(sizes)
 
 
 def newest(held: Iterable[StoredData]) -> StoredData | None:
@@ -219,7 +243,11 @@ class LocalFiles:
         try:
             stats = {
                 p: p.stat()
-                for p in (self._member / DATABASE, *(self._member / "wal").glob("*.wal"))
+                for p in (
+                    self._member / DATABASE,
+                    *self._member.glob("snap/*.snap"),
+                    *self._member.glob("wal/*.wal"),
+                )
                 if p.exists()
             }
         except OSError as error:
@@ -237,10 +265,24 @@ class LocalFiles:
         except OSError as error:
             raise NodeError(f"{self._member / name}: cannot be read: {error.strerror}") from None
 
+    def may_have_v2(self) -> bool:
+        return ShellFiles(
+            self.path, lambda argv: subprocess.run(argv, capture_output=True, check=False).stdout
+        ).may_have_v2()
 
+
+# A request has its method, the tag and the length of its path, and the path. The length can be a line break.
+# Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
+_FIND_V2 = r"""
+pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
+for file in "$1"/member/snap/*.snap "$2"/*.wal; do
+    [ ! -e "$file" ] || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
+done
+echo none
+"""
 _LIST = """
 [ -e "$1/member" ] || exit 0
-for file in "$1/member/snap/db" "$2"/*.wal; do
+for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
     [ ! -e "$file" ] || stat -c "%s %Y %n" -- "$file" || exit 1
 done
 """
@@ -268,8 +310,8 @@ class ShellFiles:
         listing: dict[str, tuple[int, int]] = {}
         for line in self._run(["sh", "-c", _LIST, "sh", self.path, self._wal]).decode().splitlines():
             size, modified, path = line.split(" ", 2)
-            name = path.removeprefix(f"{self._wal}/")
-            listing[DATABASE if name == path else f"wal/{name}"] = int(size), int(modified)
+            name = path.rpartition("/")[2]
+            listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
         self._sizes = {name: size for name, (size, _) in listing.items()}
         return listing
 
@@ -282,6 +324,9 @@ class ShellFiles:
             out.append(output[at : at + length])
             at += length
         return out
+
+    def may_have_v2(self) -> bool:
+        return self._run(["sh", "-c", _FIND_V2, "sh", self.path, self._wal]).strip() != b"none"
 
 
 @dataclass(frozen=True, slots=True)

@@ -86,6 +86,9 @@ class SnapshotEndpoint:
     def metrics(self, _timeout: float) -> MetricsResponse:
         raise Refused("a snapshot file has no metrics")
 
+    def v2_keys(self, _timeout: float) -> tuple[str, ...]:
+        return ()
+
     def certificate(self, _timeout: float) -> bytes:
         return b""
 

@@ -117,14 +117,19 @@ def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]
 
 
 def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
-    """Return the flags that make etcd apply a member's WAL and drop its peers, hidden from clients.
+    """Return the flags that make etcd apply a member's WAL and drop its peers, hidden from clients."""
+    return [*isolation_flags(name, data_dir, client, peer), "--force-new-cluster"]
+
+
+def isolation_flags(name: str, data_dir: str, client: str, peer: str) -> list[str]:
+    """Return the flags that run etcd on existing data at private addresses.
 
     Args:
         client, peer: the URLs to listen on.
     """
     advertised = "http://127.0.0.1:2380"
     return [
-        f"--name={name}", f"--data-dir={data_dir}", "--force-new-cluster",
+        f"--name={name}", f"--data-dir={data_dir}",
         f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
         f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={advertised}",
         f"--initial-cluster={name}={advertised}",
@@ -142,6 +147,13 @@ def commit_arguments(commit: CommitRecord | None) -> list[str]:
     return [commit.file, str(commit.offset), "".join(f"\\{byte:03o}" for byte in commit.frame)]
 
 
+AS_OWNER = """
+as='' owner=$(stat -c %u -- "$like")
+if [ "$(id -u)" = 0 ] && [ "$owner" != 0 ]; then
+    as="setpriv --reuid=$owner --regid=$(stat -c %g -- "$like") --clear-groups --"
+fi
+"""
+"""Sets ``as`` to a command prefix that switches from root to the owner of the file ``$like``."""
 _ISOLATED_FLAGS = " ".join(
     f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1")
 )
@@ -169,10 +181,7 @@ trap 'end; rm -rf -- "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir -m 700 -- "$work"
 chown --reference="$like" -- "$work"
-as='' owner=$(stat -c %u -- "$like")
-if [ "$(id -u)" = 0 ] && [ "$owner" != 0 ]; then
-    as="setpriv --reuid=$owner --regid=$(stat -c %g -- "$like") --clear-groups --"
-fi
+AS_OWNER
 failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
 alone() {
     ln -sf -- "$etcd" "$work/alone"
@@ -209,6 +218,7 @@ fi
 sync
 mv -nT -- "$from/member" "$data/member"
 """.replace("PART", PART)
+    .replace("AS_OWNER", AS_OWNER)
     .replace("READY", READY)
     .replace("COMMIT", COMMIT)
     .replace("FLAGS", _ISOLATED_FLAGS)

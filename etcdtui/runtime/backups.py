@@ -204,6 +204,8 @@ class Backups:
         )  # fmt: skip
         self._error, self._saved_at = "", time.monotonic()
         self._report(Severity.OK, f"snapshot saved: {saved.sentence()}")
+        if warning := save_snapshot.v2_warning(self._session.reader(row.endpoint), row):
+            self._report(Severity.WARNING, warning.removeprefix("warning: "))
         try:
             store.prune(saved.name, saved.origin.cluster_id, self._settings.keep, 0, 0)
         except EtcdtuiError as error:

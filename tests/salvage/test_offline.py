@@ -12,13 +12,12 @@ import sys
 
 import pytest
 
-from etcdtui.etcd.salvage import read_wal
 from etcdtui.etcd.salvage.pages import write_database
 from etcdtui.etcd.salvage.store import revision_key
 from etcdtui.model.wire import encode
 from etcdtui.ops.backups import snapshots
-from etcdtui.ops.recovery.salvage_file import salvage_files
 from tests.cli.command import one_line
+from tests.salvage import fuzz
 from tests.salvage.damage import KINDS, PAGE
 from tests.salvage.samples import AGES, copy_data, serving
 from tests.salvage.trial import VERSIONS, damaged_copy, read_values, salvage
@@ -76,8 +75,8 @@ def test_etcd_serves_the_same_revisions_leases_and_users(samples, cli, tmp_path,
         sample.writer.channel.close()
 
 
-def test_wal_repairs_a_value_that_looks_intact(samples, tmp_path):
-    sample = samples("restored")
+def test_wal_from_index_1_repairs_a_value_that_looks_intact(samples, tmp_path):
+    sample = samples("young")
     data_dir, writer = copy_data(sample.data_dir, tmp_path / "data"), sample.writer
     recent = sorted(writer.modified, key=writer.modified.get)[-100]
     damage_value(data_dir / "member/snap/db", writer.values[recent], b"bit rot!")
@@ -150,12 +149,6 @@ def test_random_bytes_in_the_files_cause_no_crash(samples, tmp_path):
         assert salvage(sample, data_dir, tmp_path).verdict == "may be incomplete"
 
 
-def test_checksums_work_without_the_optional_package(samples, tmp_path, monkeypatch):
-    monkeypatch.setitem(sys.modules, "google_crc32c", None)
-    monkeypatch.setattr(read_wal, "crc32c", read_wal.crc32c.__wrapped__)
-    assert salvage_files(samples("young").data_dir, tmp_path / "out.db").verdict == "complete"
-
-
 def peak_memory(directory, keys):
     """Return the size of a generated database with a zeroed page, and the peak RSS of its salvage, in MB."""
 
@@ -186,3 +179,9 @@ def test_memory_does_not_grow_with_the_database(tmp_path):
     small, large = peak_memory(tmp_path, 30_000), peak_memory(tmp_path, 600_000)
     print(f"(database MB, peak RSS MB): {small}, {large}")
     assert large[1] < small[1] + 10
+
+
+def test_mutated_files_never_crash_a_reader(tmp_path):
+    files = fuzz.make_input(tmp_path)
+    for seed in range(60):
+        fuzz.check(files, seed, tmp_path)

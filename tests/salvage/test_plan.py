@@ -72,3 +72,21 @@ def test_best_member_is_taken_once_the_quorum_is_gone(tmp_path):
         done(session.execute(plan))
         ready(session)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
+
+
+@pytest.mark.slow
+def test_newest_wal_continues_the_intact_database_of_a_stale_member(tmp_path):
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        ready(session)
+        etcdctl(provider, "put", "old", "only in the databases")
+        done(do(session, "snapshot-save", directory=str(tmp_path / "saved")))
+        done(do(session, "restore", override="demo", snapshot=str(*(tmp_path / "saved").glob("*.db"))))
+        done(do(session, "stop-node", "n1"))
+        etcdctl(provider, "put", "new", "only in two WALs")
+        done(do(session, "stop-all", override="demo"))
+        for name in ("n2", "n3"):
+            database_of(provider, name).unlink()
+        plan = prepare(session, "salvage", "n2")
+        assert "the database is from n1" in str(plan.consequences)
+        done(session.execute(plan))
+        assert "databases" in etcdctl(provider, "get", "old") and "WALs" in etcdctl(provider, "get", "new")

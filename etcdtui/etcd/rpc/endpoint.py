@@ -208,6 +208,11 @@ class Endpoint:
             reason = sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
             raise Refused(f"{self.target.url} returned no metrics: {reason}") from None
 
+    def v2_keys(self, timeout: float) -> tuple[str, ...]:
+        from etcdtui.etcd.rpc.v2_keys import list_keys
+
+        return list_keys(self.target, timeout)
+
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:
             return b""

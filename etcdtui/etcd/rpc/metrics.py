@@ -67,10 +67,12 @@ RECONNECT_INTERVAL = 3600.0
 
 
 class MetricsConnection:
-    """A keep-alive HTTP connection to the /metrics of an endpoint. Not thread-safe."""
+    """A keep-alive HTTP connection to the /metrics of an endpoint, or to another path. Not thread-safe."""
 
-    def __init__(self, target: Target) -> None:
-        self._target = target
+    def __init__(self, target: Target, path: str = "/metrics") -> None:
+        self._target, self._path = target, path
+        self.status = 0
+        """The HTTP status of the last response."""
         self._http = HTTPConnection("etcd")
         self._opened = 0.0
 
@@ -99,9 +101,9 @@ class MetricsConnection:
                 self._http.sock = _DeadlineSocket(connect(self._target, timeout, "http/1.1", verify=True))
                 self._opened = time.monotonic()
             cast(_DeadlineSocket, self._http.sock).deadline = deadline
-            self._http.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"})
+            self._http.request("GET", self._path, headers={"Accept-Encoding": "gzip"})
             answer = self._http.getresponse()
-            body = b""
+            self.status, body = answer.status, b""
             while part := answer.read1(1 << 16):
                 body += part
                 if len(body) > _MAX_RESPONSE_BYTES or time.monotonic() > deadline:

@@ -17,8 +17,6 @@ USERS, ROLES, ROOT = b"authUsers", b"authRoles", b"root"
 _ENABLE, _DISABLE = 1000, 1011
 _USER_ADD, _USER_DELETE, _PASSWORD, _GRANT_ROLE, _REVOKE_ROLE = 1100, 1101, 1103, 1104, 1105
 _ROLE_ADD, _ROLE_DELETE, _GRANT, _REVOKE = 1200, 1201, 1203, 1204
-CHANGES = (_ENABLE, _DISABLE, _USER_DELETE, _GRANT_ROLE, _REVOKE_ROLE, _ROLE_DELETE, _GRANT, _REVOKE)
-"""The requests that can change whether a write is permitted."""
 _BCRYPT_COST = 10
 
 
@@ -34,6 +32,8 @@ class Auth:
         self._store = store
         self.enabled = store.get(b"auth", b"authEnabled") == b"\1"
         self.revision = store.number(b"auth", b"authRevision") or 1
+        self.doubts: set[str] = set()
+        """See `Replay`."""
 
     def _roles(self, user: bytes) -> list[bytes]:
         return repeated(self._store.get(USERS, user) or b"", 3)
@@ -109,8 +109,10 @@ class Auth:
                 self._change_user(_REVOKE_ROLE, user, {2: name})
             return True
         permissions = {_range_of(decode(granted)): granted for granted in repeated(stored or b"", 2)}
-        if kind == _GRANT and (wanted := _range_of(decode(request.get(2, b""))))[0]:
-            if wanted[0] >= range_end(*wanted):
+        if kind == _GRANT:
+            wanted = _range_of(decode(request.get(2, b"")))
+            if not wanted[0] or wanted[0] >= range_end(*wanted):
+                self.doubts.add("a permission for an invalid range")
                 return False
             permissions[wanted] = request[2]
         elif kind == _REVOKE and _range_of(request) in permissions:

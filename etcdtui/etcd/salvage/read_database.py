@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+import heapq
 from bisect import bisect_left
-from collections.abc import Iterable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
 
 from etcdtui.etcd.salvage.pages import DamagedFile, Item
 from etcdtui.etcd.salvage.store import BUCKETS, TOMBSTONE, Store
-from etcdtui.etcd.storage.database import BUCKET
+from etcdtui.etcd.storage.database import BUCKET, key_value_fields
 from etcdtui.model.wire import decode
 
 END = 1 << 62
@@ -24,10 +25,15 @@ class DatabaseDamage:
     """The readable revisions before and after each unreadable part of the key bucket."""
     buckets: set[bytes] = field(default_factory=set)
     """The other buckets that are incomplete."""
-    meta_page: bool = False
-    """Whether a meta page is unusable, so that the other one was used."""
-    no_tree: bool = False
-    """Whether neither meta page leads to the buckets, so that only leaf pages were read."""
+    is_earlier: bool = False
+    """Whether this may not be the last transaction, because that one or a meta page is damaged."""
+    no_meta_page: bool = False
+    """Whether neither meta page leads to the buckets, so that all pages were searched for them."""
+
+    @property
+    def parts(self) -> int:
+        """The number of unreadable parts."""
+        return len(self.holes) + len(self.buckets)
 
     @property
     def has_end(self) -> bool:
@@ -35,27 +41,48 @@ class DatabaseDamage:
         return not self.holes or self.holes[-1][1] != END
 
 
-def load_database(file: DamagedFile, store: Store) -> DatabaseDamage:
-    """Load everything that is reachable from a meta page, then fill the holes from other leaf pages."""
+def load_database(
+    file: DamagedFile, new_store: Callable[[], Store], can_replay: Callable[[int, int], bool]
+) -> tuple[Store, DatabaseDamage]:
+    """Load the last transaction, or the previous one if that is less damaged. Other leaf pages fill holes.
+
+    Args:
+        can_replay: whether the WAL has all entries after one raft index, up to another.
+    """
     roots = [_bucket_headers(file.walk(root)) for root in file.roots]
-    damage = DatabaseDamage(meta_page=len(roots) < 2 or not roots[0], no_tree=not any(roots))
-    if damage.no_tree:
+    is_earlier, no_meta_page = len(roots) < 2 or not roots[0], not any(roots)
+    roots = [headers for headers in roots if headers]
+    if no_meta_page:
         # Free pages hold earlier versions of the root page.
-        roots = [max(map(_bucket_headers, file.leaves()), key=lambda root: _applied(file, root), default={})]
-    headers = next(filter(None, roots), {})
+        candidates = filter(None, map(_bucket_headers, file.leaves()))
+        roots = heapq.nlargest(2, candidates, key=lambda headers: _applied(file, headers)) or [{}]
+    damage = _load_tree(file, roots[0], store := new_store())
+    if damage.parts and len(roots) > 1 and can_replay(_applied(file, roots[1]), store.applied):
+        other_damage = _load_tree(file, roots[1], other := new_store())
+        if (not other_damage.has_end, other_damage.parts) < (not damage.has_end, damage.parts):
+            store, other, damage, is_earlier = other, store, other_damage, True
+        other.close()
+    if no_meta_page and damage.has_end and not can_replay(store.applied, store.applied + 1):
+        # Without a WAL that continues this root page, only other leaf pages can have later writes.
+        revision = store.revision
+        _fill_holes(file, store, [(revision, END)])
+        damage.holes += [(revision, END)] * (store.revision > revision)
+    if damage.holes:
+        _fill_holes(file, store, damage.holes)
+    return store, replace(damage, is_earlier=is_earlier, no_meta_page=no_meta_page)
+
+
+def _load_tree(file: DamagedFile, headers: dict[bytes, bytes], store: Store) -> DatabaseDamage:
+    if not headers:
+        return DatabaseDamage([(0, END)], set(BUCKETS))
+    damage = DatabaseDamage()
     for name in BUCKETS:
         for item in file.bucket(headers[name]) if name in headers else ():
             if item is not None and _belongs_to(name, item):
                 store.put(name, item.key, item.value)
             else:
                 damage.buckets.add(name)
-    if damage.no_tree:
-        damage.holes.append((0, END))
-        damage.buckets.update(() if headers else BUCKETS)
-    else:
-        _load_keys(file.bucket(headers[b"key"]), store, damage)
-    if damage.holes:
-        _fill_holes(file, store, damage.holes)
+    _load_keys(file.bucket(headers[b"key"]), store, damage)
     return damage
 
 
@@ -69,9 +96,11 @@ def _bucket_headers(items: Iterable[Item | None]) -> dict[bytes, bytes]:
     return headers if {b"key", b"meta"} <= headers.keys() else {}
 
 
-def _applied(file: DamagedFile, headers: dict[bytes, bytes]) -> bytes:
-    items = file.bucket(headers[b"meta"]) if headers else ()
-    return next((item.value for item in items if item and item.key == b"consistent_index"), b"")
+def _applied(file: DamagedFile, headers: dict[bytes, bytes]) -> int:
+    values = (
+        item.value for item in file.bucket(headers[b"meta"]) if item and item.key == b"consistent_index"
+    )
+    return int.from_bytes(next(values, b"")[:8]) % END
 
 
 def _belongs_to(bucket: bytes, item: Item) -> bool:
@@ -90,11 +119,8 @@ def _record(item: Item | None) -> tuple[int, int, bytes, bool, int, bytes] | Non
         return None
     main, sub, deleted = int.from_bytes(item.key[:8]), int.from_bytes(item.key[9:17]), len(item.key) > 17
     with contextlib.suppress(ValueError):
-        fields = decode(item.value)
-        valid = all(
-            number <= 6 and isinstance(v, bytes) == (number in (1, 5)) for number, v in fields.items()
-        )
-        if valid and max(main, sub) < END and (deleted or not fields or fields.get(3) == main):
+        fields = key_value_fields(item.value)
+        if max(main, sub) < END and (deleted or not fields or fields.get(3) == main):
             return main, sub, fields.get(1, b""), deleted, fields.get(6, 0), item.value
     return None
 

@@ -1,84 +1,198 @@
-"""Loads every raft entry with a valid checksum from the WAL into a `Store`, skipping damaged parts."""
+"""Loads every raft entry with a valid checksum from the WAL, skipping damaged parts."""
 
 from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+import re
+import sqlite3
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from etcdtui.etcd.salvage.store import Store
+from etcdtui.etcd.salvage import requests
+from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.storage.database import BLOCK
-from etcdtui.etcd.storage.wal import CRC, ENTRY, METADATA, RECORD_START, SNAPSHOT, STATE, crc32c
+from etcdtui.etcd.storage.wal import (
+    ADD_VOTER,
+    CRC,
+    ENTRY,
+    METADATA,
+    RECORD_START,
+    REMOVE_MEMBER,
+    SNAPSHOT,
+    STATE,
+    crc32c,
+)
 from etcdtui.model.space import WAL_SEGMENT_BYTES
 from etcdtui.model.wire import decode
 
+MEMBERSHIP = -1
+"""The kind of an entry that changes the membership. Other entries have the type of their request."""
 _MAX_RECORD_BYTES = 64 << 20
 _SEARCH_BYTES = 1 << 16
+_COUNTERS = {ENTRY: (2, 3), STATE: (1, 3), SNAPSHOT: (1, 2)}
+"""The fields of each record that hold a term or an index."""
+_SCHEMA = """
+PRAGMA journal_mode = OFF;
+PRAGMA synchronous = OFF;
+CREATE TABLE entries (id INTEGER PRIMARY KEY, term INTEGER, kind INTEGER, is_write INTEGER, data BLOB);
+BEGIN;
+"""
 
 
-@dataclass(slots=True)
 class Wal:
-    """A summary of the readable part of a WAL."""
+    """The readable part of a WAL, in a temporary SQLite file."""
 
-    cluster_id: int = 0
-    last: int = 0
-    """The index of the last readable entry."""
-    committed: int = 0
-    members: int = 0
-    """The number of added members minus the number of removed ones."""
-    restored: bool = False
-    """Whether the cluster began with a snapshot, whose keys are not in the WAL."""
-    damaged: bool = False
-    has_end: bool = False
-    """Whether the WAL ends as etcd left it. If not, later entries may have existed."""
+    def __init__(self, scratch: Path) -> None:
+        self._connection = sqlite3.connect(scratch, isolation_level=None)
+        self._connection.executescript(_SCHEMA)
+        self._sql = self._connection.execute
+        self.cluster_id = self.member_id = self.committed = 0
+        self.last = self.term = 0
+        """The index and the term of the last readable entry."""
+        self.version = ""
+        """The cluster version, if an entry sets it."""
+        self.forced = 0
+        """The index of the last write that ``--force-new-cluster`` has dropped."""
+        self.damaged = False
+        self.is_cut_off = False
+        """Whether the end is damaged or truncated."""
+        self.has_end = False
+        """Whether the WAL provably ends as etcd left it. If not, later entries may have existed."""
+        self._previous = (0, 0)
+        """The index and the term of the entry that was read last."""
+        self._follows_damage = False
+        self._confirmed = 0
+        """The commit index before the damage that was read last."""
 
+    def close(self) -> None:
+        """Close the SQLite file."""
+        self._connection.close()
 
-def load_wal(files: Sequence[Path], store: Store) -> Wal:
-    """Load the entries of all WAL files, oldest file first. Raises OSError if one cannot be opened."""
-    wal = Wal()
-    for path in files:
-        with path.open("rb") as stream:
-            end, size = 0, os.fstat(stream.fileno()).st_size
-            for kind, data, end in _records(stream.fileno(), size):  # noqa: B007
-                try:
-                    _add(wal, store, kind, data)
-                except (ValueError, TypeError, OverflowError):
-                    wal.damaged, wal.has_end = True, False
-        # etcd preallocates the last file. Data that ends at a sector boundary may have been partly erased.
-        if path == files[-1] and (size < WAL_SEGMENT_BYTES or end == size or end % BLOCK == 0):
-            wal.has_end = False
-    wal.has_end &= wal.committed <= wal.last
-    return wal
+    def load(self, files: Sequence[Path]) -> None:
+        """Load WAL files, oldest first. Raises OSError if one cannot be opened."""
+        end = size = 0
+        for path in files:
+            with path.open("rb") as stream:
+                end, size = 0, os.fstat(stream.fileno()).st_size
+                for kind, data, end in _records(stream.fileno(), size):  # noqa: B007
+                    if not self._follows_damage:
+                        self._confirmed = self.committed
+                    try:
+                        self._add(kind, data)
+                    except requests.INVALID:
+                        self.damaged = self.is_cut_off = self._follows_damage = True
+        # etcd preallocates the last file.
+        self.is_cut_off |= size < WAL_SEGMENT_BYTES or end == size or self.committed > self.last
+        # Data that ends at a sector boundary may have been partly erased.
+        self.has_end = not self.is_cut_off and end % BLOCK != 0
 
+    def _add(self, kind: int, data: bytes) -> None:
+        if not kind:
+            raise ValueError("damaged record")
+        fields = decode(data)
+        if any(fields.get(number, 0) >> 62 for number in _COUNTERS.get(kind, ())):
+            raise ValueError("the index or the term is too large")
+        if kind == ENTRY:
+            self._add_entry(fields.get(3, 0), fields.get(2, 0), fields.get(1, 0), fields.get(4, b""))
+        elif kind == STATE:
+            self.committed = max(self.committed, fields.get(3, 0))
+        elif kind == SNAPSHOT:
+            self.committed = max(self.committed, fields.get(1, 0))
+            self.last, self.term = max((self.last, self.term), (fields.get(1, 0), fields.get(2, 0)))
+            # The first election starts term 2, so only `snapshot restore` writes a snapshot in term 1.
+            if fields.get(2) == 1:
+                self._drop_beginning()
+        elif kind == METADATA and all(isinstance(fields.get(number), int) for number in (1, 2)):
+            self.member_id, self.cluster_id = fields[1], fields[2]
 
-def _add(wal: Wal, store: Store, kind: int, data: bytes) -> None:
-    if not kind:
-        raise ValueError("damaged record")
-    fields = decode(data)
-    if kind == ENTRY:
-        term, index, is_request = fields.get(2, 0), fields.get(3, 0), not fields.get(1)
-        # A new leader can overwrite the uncommitted entries of an earlier term.
-        overwrites = (
-            index <= wal.last
-            and store.sql("DELETE FROM entries WHERE id >= ? AND term < ?", (index, term)).rowcount
+    def _add_entry(self, index: int, term: int, is_membership: int, data: bytes) -> None:
+        kind, body = (MEMBERSHIP, data) if is_membership else requests.parse_request(data)[:2]
+        self._note_version(kind, decode(body))
+        row = (index, term, kind, requests.changes_database(kind, body), data)
+        if self._follows_damage and self._previous[1] == 1:
+            self._drop_beginning()
+        is_last = self._drop_overwritten(index, term) or index > self.last
+        self._sql("INSERT OR IGNORE INTO entries VALUES (?, ?, ?, ?, ?)", row)
+        if is_last:
+            self.last, self.term = self._sql("SELECT max(id), term FROM entries").fetchone()
+            self.is_cut_off = False
+        self._previous, self._follows_damage = (index, term), False
+
+    def _drop_beginning(self) -> None:
+        """Make the log start after index 1, because the keys of a restored snapshot are not in it."""
+        self._sql("DELETE FROM entries WHERE id = 1")
+
+    def _note_version(self, kind: int, request: requests.Message) -> None:
+        if kind == requests.CLUSTER_VERSION or (kind == requests.V2 and request.get(3) == b"/0/version"):
+            self.version = request.get(4 if kind == requests.V2 else 1, b"").decode(errors="replace")
+
+    def _drop_overwritten(self, index: int, term: int) -> bool:
+        """Delete the uncommitted entries that a new entry replaces, and return whether there were any."""
+        (previous_index, previous_term), before = self._previous, self._connection.total_changes
+        if self._follows_damage and term > previous_term:
+            # The unreadable part has the first entries of a new leader, which may have replaced these.
+            self._sql("DELETE FROM entries WHERE id > ? AND term < ?", (self._confirmed, term))
+        elif not self._follows_damage and index <= previous_index and term >= previous_term:
+            if term == previous_term and any(self.writes(index - 1, previous_index)):
+                self.forced = index
+            self._sql("DELETE FROM entries WHERE id BETWEEN ? AND ?", (index, previous_index))
+        if index <= self.last:
+            # After damage, a lower index can also come from a misplaced page, so only the term decides.
+            self._sql("DELETE FROM entries WHERE id >= ? AND term < ?", (index, term))
+        return self._connection.total_changes > before
+
+    # -- queries ---------------------------------------------------------------------------
+
+    def count_missing(self, after: int, last: int) -> int:
+        """Return the number of unreadable entries after one index, up to another."""
+        (count,) = self._sql(
+            "SELECT count(*) FROM entries WHERE id > ? AND id <= ?", (after, last)
+        ).fetchone()
+        return max(0, last - after - int(count))
+
+    def reach(self, after: int) -> int:
+        """Return the last index that follows an index without a gap."""
+        query = "SELECT min(id) FROM entries WHERE id > ? AND id + 1 NOT IN (SELECT id FROM entries)"
+        return (
+            after if self.count_missing(after, after + 1) else int(self._sql(query, (after,)).fetchone()[0])
         )
-        request = fields.get(4, b"") if is_request else b""
-        store.sql("INSERT OR IGNORE INTO entries VALUES (?, ?, ?)", (index, term, request))
-        if not is_request:
-            # ConfChange.type: 0 adds a voter or promotes a learner, 1 removes a member.
-            wal.members += {0: 1, 1: -1}.get(decode(fields.get(4, b"")).get(2, 0), 0)
-        if index > wal.last or overwrites:
-            wal.last, wal.has_end = store.value("SELECT max(id) FROM entries"), True
-    elif kind == STATE:
-        wal.committed = max(wal.committed, fields.get(3, 0))
-    elif kind == SNAPSHOT:
-        # The first election starts term 2, so only `snapshot restore` writes a snapshot in term 1.
-        wal.restored |= fields.get(2) == 1
-        wal.committed = max(wal.committed, fields.get(1, 0))
-    elif kind == METADATA:
-        wal.cluster_id = fields.get(2, 0)
+
+    def writes(self, after: int, last: int) -> Iterator[tuple[int, bytes]]:
+        """Return the index and data of the entries in a range that can change the database."""
+        query = "SELECT id, data FROM entries WHERE id > ? AND id <= ? AND is_write ORDER BY id"
+        return self._sql(query, (after, last))
+
+    def entries_of(self, kinds: Sequence[int], after: int) -> Iterator[tuple[int, bytes]]:
+        """Return the kind and data of some entries after an index."""
+        marks = ", ".join("?" * len(kinds))
+        query = f"SELECT kind, data FROM entries WHERE id > ? AND kind IN ({marks}) ORDER BY id"  # noqa: S608
+        return self._sql(query, (after, *kinds))
+
+    def has_written(self, key: bytes, value: bytes) -> bool:
+        """Return whether any request contains both a key and a value."""
+        query = "SELECT 1 FROM entries WHERE is_write AND instr(data, ?) AND instr(data, ?) LIMIT 1"
+        return self._sql(query, (key, value)).fetchone() is not None
+
+    def voters(self, known: set[int], after: int) -> set[int]:
+        """Return the IDs that may be voters at the end, given the voters at an index."""
+        return (known | self._changed(ADD_VOTER, after, self.last)) - self._changed(
+            REMOVE_MEMBER, 0, self.committed
+        )
+
+    def _changed(self, kind: int, after: int, last: int) -> set[int]:
+        query = "SELECT data FROM entries WHERE id > ? AND id <= ? AND kind = ?"
+        changes = (decode(data) for (data,) in self._sql(query, (after, last, MEMBERSHIP)))
+        return {change.get(3, 0) for change in changes if change.get(2, ADD_VOTER) == kind}
+
+    def position(self, term: int, applied: int, removed: Iterable[str]) -> LogPosition:
+        """Return the end of the log, given the position and the former members (in hex) of a database."""
+        former = {int(text, 16) for text in removed if re.fullmatch("[0-9a-f]{1,16}", text)}
+        former |= self._changed(REMOVE_MEMBER, 0, self.committed)
+        end = (self.term, self.last) if self.last >= applied else (term, applied)
+        return LogPosition(
+            self.cluster_id, self.member_id, *end, max(self.committed, applied), frozenset(former)
+        )
 
 
 def _records(descriptor: int, size: int) -> Iterator[tuple[int, bytes, int]]:

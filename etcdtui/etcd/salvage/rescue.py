@@ -1,38 +1,54 @@
-"""Combines the readable parts of a database and its WAL, and reports what may be lost."""
+"""Combines the readable parts of a database and its WAL, and reports what may be lost.
+
+The ``consistent_index`` of the database says where the WAL continues it. Entries up to that index are only
+used for a database that is damaged.
+"""
 
 from __future__ import annotations
 
 import contextlib
 import fcntl
+import itertools
 import sqlite3
+import tempfile
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from pathlib import Path
+from typing import NamedTuple
 
-from etcdtui.errors import NodeError, UsageError
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.auth import ROLES, ROOT, USERS, Auth
+from etcdtui.etcd.salvage.compare import Match, compare
+from etcdtui.etcd.salvage.lenient import LOST_LEASE_TTL, Lenient
 from etcdtui.etcd.salvage.pages import DamagedFile
+from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_database
-from etcdtui.etcd.salvage.read_wal import Wal, load_wal
-from etcdtui.etcd.salvage.replay import Diverged, Replay, puts_in
+from etcdtui.etcd.salvage.read_wal import Wal
+from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_version
+from etcdtui.etcd.salvage.scratch import ScratchEtcd, apply_entries, database_in
 from etcdtui.etcd.salvage.store import BUCKETS, Store
+from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
+from etcdtui.etcd.storage.database import parse_peer
 from etcdtui.model.kubernetes.keys import parse_key
-from etcdtui.model.text import plural
-from etcdtui.model.wire import decode, encode
+from etcdtui.model.text import plural, sanitize
+from etcdtui.model.wire import encode
 
-_MAX_ATTEMPTS = 20
-"""The number of starting points to try in one part of the WAL."""
 _MAX_GROUPS = 1000
-_LOST_LEASE_TTL = 3600
 _STATE_BUCKETS = {b"lease": "leases", b"auth": "authentication settings", USERS: "users", ROLES: "roles"}
-_INVALID_REQUEST = (ValueError, TypeError, IndexError, AttributeError, OverflowError, RecursionError)
-_RUNS = """
-SELECT id, (SELECT min(id) FROM entries b WHERE id >= a.id AND id + 1 NOT IN (SELECT id FROM entries))
-FROM entries a WHERE id - 1 NOT IN (SELECT id FROM entries) ORDER BY id
-"""
-"""The first and last index of each part of the WAL that has no gap."""
+_WHOLE_WAL = "the WAL from its first entry"
+_EFFECT = "keys may be missing, values may be old, and deleted keys may be back"
+FindEtcd = Callable[[str], ScratchEtcd]
+"""Returns an etcd for a cluster version, which is empty if unknown. Raises an EtcdtuiError."""
+
+
+class MemberFiles(NamedTuple):
+    """The files of one member on this machine. The database may be missing."""
+
+    database: Path
+    wal: Sequence[Path]
+    raft_snapshots: Sequence[Path]
 
 
 class Verdict(StrEnum):
@@ -67,9 +83,16 @@ class Rescued:
     authentication: bool
     cluster_id: int
     """0 if unknown."""
+    position: LogPosition
+    v2_keys: tuple[str, ...]
+    """The keys of the v2 API, which the database cannot hold."""
+
+    def with_loss(self, loss: str) -> Rescued:
+        """Return the result with another loss, which is reported first."""
+        return replace(self, verdict=Verdict.INCOMPLETE, losses=(loss, *self.losses))
 
 
-def rescue(database: Path, wal_files: Sequence[Path], output: Path, *, bump: int = 0) -> Rescued:
+def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int = 0) -> Rescued:
     """Write a new database with everything that can be saved. The input files are only read.
 
     Args:
@@ -78,161 +101,241 @@ def rescue(database: Path, wal_files: Sequence[Path], output: Path, *, bump: int
 
     Raises UsageError if etcd is using the files, or NodeError if nothing can be saved.
     """
-    scratch = output.with_name(f"{output.name}.sqlite")
-    try:
-        with contextlib.ExitStack() as stack:
-            stack.callback(scratch.unlink, missing_ok=True)
-            store = stack.enter_context(contextlib.closing(Store(scratch)))
-            damage = DatabaseDamage([(0, END)], set(BUCKETS), no_tree=True)
-            if database.exists():
-                stream = stack.enter_context(database.open("rb"))
+    with _workspace(output.parent) as (stack, work, wal):
+        database = None
+        if files.database.exists():
+            stream = stack.enter_context(files.database.open("rb"))
+            try:
                 # The lock also makes an etcd in a restart loop wait.
                 fcntl.flock(stream, fcntl.LOCK_SH | fcntl.LOCK_NB)
-                damage = load_database(DamagedFile(stream), store)
-            rescued = _Rescue(store, damage, load_wal(wal_files, store)).run()
-            if bump:
-                store.bump_revision(bump)
-            store.write(output)
-    except BlockingIOError:
-        raise UsageError(f"{database}: a running etcd uses it", "stop etcd first") from None
+            except BlockingIOError:
+                raise UsageError(f"{files.database}: a running etcd uses it", "stop etcd first") from None
+            database = DamagedFile(stream)
+        wal.load(files.wal)
+        job = _Rescue(stack, work, database, wal, find_etcd)
+        rescued = job.run(recover_v2(files.raft_snapshots, wal, job.etcd, work))
+        if bump:
+            job.store.bump_revision(bump)
+        job.store.write(output)
+        return rescued
+
+
+def rescue_v2(files: MemberFiles, etcd: ScratchEtcd | None, directory: Path) -> V2Data | None:
+    """Return only the v2 store; see `recover_v2`. `directory` is for temporary files. Raises NodeError."""
+    with _workspace(directory) as (_, work, wal):
+        wal.load(files.wal)
+        return recover_v2(files.raft_snapshots, wal, etcd, work)
+
+
+@contextlib.contextmanager
+def _workspace(parent: Path) -> Iterator[tuple[contextlib.ExitStack, Path, Wal]]:
+    try:
+        with contextlib.ExitStack() as stack:
+            work = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=parent))).absolute()
+            yield stack, work, stack.enter_context(contextlib.closing(Wal(work / "wal.sqlite")))
     except OSError as error:
-        raise NodeError(f"{error.filename or output.parent}: {error.strerror}") from None
+        raise NodeError(f"{error.filename or parent}: {error.strerror}") from None
     except sqlite3.Error as error:
-        raise NodeError(f"{output.parent}: {error}", "free three times the size of the data") from None
-    return rescued
+        raise NodeError(f"{parent}: {error}", "free five times the size of the data") from None
 
 
 class _Rescue:
-    """Replays the WAL over the records of the database."""
+    """Repairs the database, and applies the rest of the WAL to it."""
 
-    def __init__(self, store: Store, damage: DatabaseDamage, wal: Wal) -> None:
-        self.store, self.damage, self.wal = store, damage, wal
-        self.applied, self.stored_revision = store.number(b"meta", b"consistent_index"), store.revision
-        self.members = store.count(b"members")
-        if not self.members or store.value("SELECT min(id) FROM entries") == 1:
-            self.members = wal.members
-        self.replayed: list[tuple[int, int]] = []
-        """The revisions before and at the end of each replay that is aligned with the database."""
-        self.from_start = False
-        """Whether the WAL replaced the whole database."""
-        self.disagrees = False
-        self.guessed = False
-        """See `Replay`."""
-        self.index = 0
-        """The entry that was replayed last."""
-        self.skipped = 0
-        """The number of entries that are neither in the database nor readable in the WAL."""
+    def __init__(
+        self, stack: contextlib.ExitStack, work: Path, database: DamagedFile | None, wal: Wal, find: FindEtcd
+    ) -> None:
+        self._stack, self._work, self._numbers, self.wal = stack, work, itertools.count(), wal
+        if database is None:
+            self.store = self._new_store()
+            self.damage = DatabaseDamage([(0, END)], set(BUCKETS), no_meta_page=True)
+        else:
+            self.store, self.damage = self._load(database)
+        self.applied = self.store.applied
+        self.findings, self.sources = list(self._describe_damage()), list(self._describe_database())
+        self.holes: list[str] = []
+        self.losses: list[str] = []
+        self.doubts: set[str] = set()
+        self.is_proven = False
+        """Whether the keys are the result of a WAL that begins at index 1."""
+        self.replayer = ""
+        self.etcd: ScratchEtcd | None = None
+        self._why_no_etcd = ""
+        version = (self.store.get(b"cluster", b"clusterVersion") or b"").decode(errors="replace")
+        try:
+            self.etcd = find(wal.version or version) if wal.last else None
+        except EtcdtuiError as error:
+            self._why_no_etcd = error.message
 
-    def run(self) -> Rescued:
-        """Replay every part of the WAL, and summarize the result."""
-        reached = self.applied
-        for first, last in self.store.sql(_RUNS).fetchall():
-            if not self._replay_aligned(first, last) and last > reached:
-                self.skipped += max(0, first - reached - 1)
-                self._replay(max(first - 1, reached), last, self.store.revision)
-            reached = max(reached, last)
-        self.store.load_live(self.store.revision)
-        return self._summary()
-
-    def _replay_aligned(self, first: int, last: int) -> bool:
-        """Replay from the earliest entry whose revision is known. This verifies and repairs the database."""
-        store = self.store
-        # A WAL that ends early must not replay compacted revisions: their deletions may be in the lost part.
-        is_whole = first == 1 and last >= self.applied and not self.wal.restored
-        start = (0, 1) if is_whole else self._find_start(first, last)
-        for _ in range(_MAX_ATTEMPTS):
-            if start is None:
-                break
-            (index, revision), from_start = start, start[0] == 0
-            store.sql("SAVEPOINT attempt")
-            if from_start:
-                for bucket in (b"alarm", *_STATE_BUCKETS):
-                    store.clear(bucket)
-                store.put(b"meta", b"scheduledCompactRev", None)
-                store.put(b"meta", b"finishedCompactRev", None)
-            try:
-                end = self._replay(index, last, revision, from_start=from_start)
-            except Diverged:
-                store.sql("ROLLBACK TO attempt")
-                start = self._find_start(max(self.index, index + 1), last)
-                # A guessed start may be wrong, but a WAL that begins at index 1 must match.
-                self.disagrees |= index == 0 or start is None
-                continue
-            self.replayed.append((revision if index else -1, end))
-            self.from_start |= from_start
-            return True
-        self.disagrees |= start is not None
-        return False
-
-    def _find_start(self, first: int, last: int) -> tuple[int, int] | None:
-        """Return the index and revision of the first entry whose put matches exactly one record."""
-        last = min(last, self.applied) if self.damage.has_end else last
-        # The keys at earlier revisions are unknown, or were already replayed.
-        earliest = max((self.store.compacted, *(end + 1 for _, end in self.replayed)))
-        query = (
-            "SELECT main, data FROM records WHERE key = ? AND main BETWEEN ? AND ? "
-            "AND NOT deleted AND instr(data, ?) LIMIT 50"
+    def _new_store(self) -> Store:
+        return self._stack.enter_context(
+            contextlib.closing(Store(self._work / f"{next(self._numbers)}.sqlite"))
         )
-        for index, entry in self._entries(first, last):
-            with contextlib.suppress(*_INVALID_REQUEST):
-                for key, value in puts_in(entry):
-                    records = self.store.sql(query, (key, earliest, self.stored_revision, value))
-                    matches = [main for main, data in records if decode(data).get(5, b"") == value]
-                    if len(matches) == 1:
-                        return index, matches[0]
-        return None
 
-    def _entries(self, first: int, last: int) -> Iterator[tuple[int, bytes]]:
-        # One query per entry, because a rollback would abort an open cursor.
-        for index in range(first, last + 1):
-            yield index, self.store.value("SELECT data FROM entries WHERE id = ?", index)
+    def _load(self, file: DamagedFile) -> tuple[Store, DatabaseDamage]:
+        return load_database(
+            file, self._new_store, lambda after, last: not self.wal.count_missing(after, last)
+        )
 
-    def _replay(self, after: int, last: int, revision: int, *, from_start: bool = False) -> int:
-        """Apply the entries after an index to the keys at a revision, and return the last revision."""
-        lossy = bool(after) and (bool(self.skipped) or any(begin <= revision for begin, _ in self._holes()))
-        replay, disagrees = Replay(self.store, revision, lossy=lossy), False
-        for index, entry in self._entries(after + 1, last):
-            self.index = index
-            try:
-                replay.apply(entry, past=index <= self.applied and not from_start)
-            except _INVALID_REQUEST:
-                disagrees = True
-            if index == self.applied and self.damage.has_end:
-                if replay.revision < self.stored_revision:
-                    raise Diverged
-                disagrees |= replay.revision > self.stored_revision
-        self.guessed |= replay.guessed
-        self.disagrees |= disagrees or bool(replay.mismatches)
-        return replay.revision
+    def run(self, v2: V2Data | None) -> Rescued:
+        """Leave the result in `store`, and describe it."""
+        identity = self.store.identity()
+        self._check_members()
+        self._rebuild()
+        self._continue()
+        self.store.set_identity(identity)
+        return self._summary(v2)
 
-    def _holes(self) -> list[tuple[int, int]]:
-        """Return the holes in the database that no replay has filled."""
-        reaches_end = self.wal.last >= self.applied and not self.skipped and not self.guessed
-        return [
-            (begin, end)
-            for begin, end in self.damage.holes
-            if not any(
-                low < begin and (end <= high or (reaches_end and high >= self.store.revision))
-                for low, high in self.replayed
+    def _check_members(self) -> None:
+        """Report other voters, and drop a WAL that does not belong to the database."""
+        wal, store = self.wal, self.store
+        members = {peer[0]: text for _, text in store.items(b"members") if (peer := parse_peer(text))}
+        is_known = 0 < len(members) == store.count(b"members") and b"members" not in self.damage.buckets
+        voters = {member for member, text in members.items() if b'"isLearner":true' not in text}
+        voters = wal.voters(voters, self.applied if is_known else 0)
+        own = f"{wal.member_id:x}".encode()
+        is_listed = store.get(b"members", own) or store.get(b"members_removed", own)
+        if is_known and wal.member_id and not is_listed and wal.member_id not in voters:
+            self.losses.append(
+                f"the WAL was not used: the database does not know its member, {wal.member_id:x}"
             )
-        ]
+            self.wal = self._stack.enter_context(contextlib.closing(Wal(self._work / "empty.sqlite")))
+        elif len(voters | {wal.member_id} - {0}) > 1:
+            text = "the cluster had several members: another one may have had newer writes"
+            if pending := sum(1 for _ in wal.writes(max(wal.committed, self.applied), wal.last)):
+                text += f", and may never have committed the last {plural(pending, 'write')} of this one"
+            self.losses.append(text)
+        elif not is_known and not wal.reach(0):
+            self.losses.append("the members are unknown: another one may have had newer writes")
+
+    def _rebuild(self) -> None:
+        """If the WAL begins at index 1, use it to verify the database, or to replace a damaged one."""
+        wal, damage, reach = self.wal, self.damage, self.wal.reach(0)
+        has_end = damage.has_end and self.applied > 0
+        last = self.applied if has_end else reach
+        if not reach or reach < self.applied:
+            return
+        rebuilt, doubts = self._replay(self._new_store(), lambda: (data for _, data in wal.writes(0, last)))
+        match = compare(self.store, rebuilt, wal, has_end=has_end)
+        is_intact = has_end and not damage.parts and not damage.no_meta_page and match is not Match.REPAIRS
+        if is_intact or match is Match.CONTRADICTS:
+            self.is_proven = match is Match.EQUAL
+            if has_end and not (self.is_proven or doubts or wal.forced):
+                self.losses.append("a replay of the WAL differs from the database, which was kept")
+            rebuilt.close()
+            return
+        if match is Match.REPAIRS and not damage.parts:
+            self.findings.append("the database has damaged records")
+        # Otherwise the last revision of the database confirms the replay.
+        if not has_end:
+            self.doubts |= doubts
+            if wal.forced:
+                self.losses.append("--force-new-cluster dropped writes that the database may have had")
+        self.store.close()
+        self.store, self.damage, self.applied, self.is_proven = rebuilt, DatabaseDamage(), last, True
+        self.sources = [_WHOLE_WAL]
+
+    def _continue(self) -> None:
+        """Apply the entries that the database lacks."""
+        wal, damage, store, applied = self.wal, self.damage, self.store, self.applied
+        missing = wal.count_missing(applied, wal.last)
+        self.holes += self._describe_holes(missing)
+        self._repair_leases_and_users()
+        # If the last records are lost, any entry may be one of them.
+        after = applied if damage.has_end else 0
+        if not applied and store.revision > 1 and damage.has_end:
+            self.losses.append("the WAL was not used: the database does not say which entries it includes")
+            return
+        if not damage.has_end:
+            store.clear(b"alarm")
+
+        def entries() -> Iterator[bytes]:
+            if not self.holes and b"lease" not in damage.buckets:
+                return (data for _, data in wal.writes(after, wal.last))
+            lacks_leases = bool(missing) or b"lease" in damage.buckets
+            return Lenient(store, damage.holes, applied, lacks_leases=lacks_leases).adapt(
+                wal.writes(after, wal.last)
+            )
+
+        if any(wal.writes(after, wal.last)):
+            if _WHOLE_WAL not in self.sources:
+                self.sources.append("the readable part of the WAL")
+            self.store, doubts = self._replay(store, entries)
+            self.doubts |= doubts
+
+    def _replay(self, store: Store, entries: Callable[[], Iterator[bytes]]) -> tuple[Store, set[str]]:
+        """Return the result of applying entries to a store, which is used up, and `Replay.doubts`."""
+        result, doubts = None, set[str]()
+        if self.etcd is not None:
+            try:
+                result = self._replay_with(self.etcd, store, entries())
+                self.replayer = f"etcd {sanitize(self.etcd.version, 40)}"
+            except EtcdtuiError as error:
+                self.etcd, self._why_no_etcd = None, error.message
+        # The files do not say which patch version applied an entry, so the doubts also hold for real etcd.
+        if result is None or may_depend_on_version(store, entries()):
+            replay = Replay(store)
+            for entry in entries():
+                replay.apply(entry)
+            doubts = replay.doubts
+        if result is None or INVALID_READ in doubts:
+            reason = self._why_no_etcd or "etcd may apply a transaction that it had rejected"
+            self.replayer = f"etcdtui ({sanitize(reason, 300)})"
+            return store, doubts
+        store.close()
+        return result, doubts
+
+    def _replay_with(self, etcd: ScratchEtcd, store: Store, entries: Iterator[bytes]) -> Store:
+        with tempfile.TemporaryDirectory(dir=self._work) as name:
+            database = database_in(Path(name))
+            store.set_identity(())
+            store.write(database)
+            apply_entries(etcd, Path(name), ((0, entry) for entry in entries))
+            with database.open("rb") as stream:
+                return load_database(DamagedFile(stream), self._new_store, lambda _after, _last: False)[0]
+
+    def _repair_leases_and_users(self) -> None:
+        """Make sure that keys with a lease expire and that root can log in."""
+        store, auth, recreated = self.store, Auth(self.store), 0
+        if lost := [name for bucket, name in _STATE_BUCKETS.items() if bucket in self.damage.buckets]:
+            self.losses.append(f"these may be missing or outdated: {', '.join(lost)}")
+        store.load_live()
+        for (lease,) in store.sql("SELECT DISTINCT lease FROM live WHERE lease != 0"):
+            if not store.get(b"lease", key := lease.to_bytes(8, signed=True)):
+                store.put(b"lease", key, encode((1, lease), (2, LOST_LEASE_TTL)))
+                recreated += 1
+        if recreated:
+            self.losses.append(f"{plural(recreated, 'lost lease')} recreated with a TTL of one hour")
+        if auth.enabled and not auth.is_root(ROOT):
+            auth.set_enabled(False)
+            self.losses.append("the user root is lost, so authentication is turned off")
 
     # -- the report ------------------------------------------------------------------------
 
-    def _summary(self) -> Rescued:
-        store, groups = self.store, self._groups()
-        earlier = tuple(self._earlier_losses())
-        losses = (*earlier, *self._other_losses(), *self._repair_leases_and_users())
-        if losses and not groups:
+    def _summary(self, v2: V2Data | None) -> Rescued:
+        store, wal = self.store, self.wal
+        store.load_live()
+        groups = self._groups()
+        doubts = (
+            f"etcd versions differ in whether they apply {doubt}: {_EFFECT}" for doubt in sorted(self.doubts)
+        )
+        losses = (*self.holes, *doubts, *self._describe_end(), *self.losses)
+        if v2 and v2.problem and not v2.keys:
+            losses += (f"v2 keys may be lost: {v2.problem}",)
+        if losses and not groups and v2 is None:
             raise NodeError("no key is readable in the database or the WAL", "restore a backup")
-        proven = Verdict.COMPLETE if self.from_start else Verdict.NO_LOSS_FOUND
+        proven = Verdict.COMPLETE if self.is_proven else Verdict.NO_LOSS_FOUND
         # An alarm would block writes in the restored cluster.
         store.clear(b"alarm")
+        source = " and ".join(self.sources) or "the database"
+        source += f"; the WAL was replayed by {self.replayer}" if self.replayer else ""
+        removed = (member.decode(errors="replace") for member, _ in store.items(b"members_removed"))
+        position = wal.position(store.number(b"meta", b"term"), store.applied, removed)
         return Rescued(
-            Verdict.INCOMPLETE if losses else proven, self._source(), tuple(self._damage()), losses,
-            earlier, store.revision, groups.total(), dict(groups.most_common()),
+            Verdict.INCOMPLETE if losses else proven, source, tuple(self.findings), losses,
+            tuple(self.holes), store.revision, groups.total(), dict(groups.most_common()),
             store.count(b"lease"), store.count(USERS), store.count(ROLES), Auth(store).enabled,
-            self.wal.cluster_id,
+            wal.cluster_id, position, v2.keys if v2 else (),
         )  # fmt: skip
 
     def _groups(self) -> Counter[str]:
@@ -244,69 +347,34 @@ class _Rescue:
             groups[name if name and (name in groups or len(groups) < _MAX_GROUPS) else "(other)"] += 1
         return groups
 
-    def _source(self) -> str:
-        if self.from_start:
-            return "the WAL, replayed from its first entry"
-        damage, database = self.damage, "the database"
-        if damage.no_tree:
-            database = "the leaf pages of the database"
-        elif damage.meta_page:
-            database = "the database at its other meta page"
-        elif damage.holes:
-            database = "the readable pages of the database"
-        sources = [database] * (self.stored_revision > 1) + ["the readable part of the WAL"] * bool(
-            self.wal.last
-        )
-        return " and ".join(sources) or database
+    def _describe_database(self) -> Iterator[str]:
+        if self.store.revision > 1:
+            yield "the readable pages of the database" if self.damage.holes else "the database"
 
-    def _damage(self) -> Iterator[str]:
+    def _describe_damage(self) -> Iterator[str]:
         damage = self.damage
-        if damage.no_tree:
+        if damage.no_meta_page:
             yield "the database is missing or has no usable meta page"
-        elif damage.meta_page:
-            yield "the database has an unusable meta page"
-        if not damage.no_tree and (count := len(damage.holes) + len(damage.buckets)):
-            yield f"the database has {plural(count, 'unreadable part')}"
+        elif damage.is_earlier:
+            yield "a meta page or the last transaction of the database is damaged"
+        if not damage.no_meta_page and damage.parts:
+            yield f"the database has {plural(damage.parts, 'unreadable part')}"
         if self.wal.damaged:
             yield "the WAL has unreadable records"
 
-    def _earlier_losses(self) -> Iterator[str]:
-        effect = "keys may be missing, values may be old, and deleted keys may be back"
-        if holes := self._holes():
+    def _describe_holes(self, missing: int) -> Iterator[str]:
+        if holes := self.damage.holes:
             spans = [f"{max(begin, 1)} to {'the end' if end == END else end}" for begin, end in holes[:3]]
             more = f" and {len(holes) - 3} more ranges" if len(holes) > 3 else ""
-            yield f"the database is damaged at revisions {', '.join(spans)}{more}: {effect}"
-        elif not self.applied and not self.from_start and self.wal.last:
-            yield f"the database is empty, and the WAL does not have all earlier writes: {effect}"
-        if self.skipped:
-            yield f"the WAL lacks {self.skipped} of the entries after the database's last one: {effect}"
-        if self.disagrees:
-            yield f"the WAL and the database disagree: {effect}"
+            yield f"the database is damaged at revisions {', '.join(spans)}{more}: {_EFFECT}"
+        if missing:
+            yield f"the WAL lacks {missing} of the entries after the database's last one: {_EFFECT}"
 
-    def _other_losses(self) -> Iterator[str]:
+    def _describe_end(self) -> Iterator[str]:
         effect = f"writes after revision {self.store.revision} are lost, if there were any"
         if not self.wal.last:
             yield f"there is no readable WAL: {effect}"
         elif not self.wal.has_end or self.wal.last < self.applied:
             yield f"the end of the WAL is damaged or may be missing: {effect}"
-        if self.damage.holes and not self._holes() and not self.from_start:
-            yield "the WAL replaced the damaged pages that were found, but older values may be damaged too"
-        if self.members > 1:
-            yield "the cluster had several members: another one may have had newer writes"
-
-    def _repair_leases_and_users(self) -> Iterator[str]:
-        """Make sure that keys with a lease expire and that root can log in. Yields the losses."""
-        store, auth = self.store, Auth(self.store)
-        lost = [name for bucket, name in _STATE_BUCKETS.items() if bucket in self.damage.buckets]
-        if lost and not self.from_start:
-            yield f"these may be missing or outdated: {', '.join(lost)}"
-        recreated = 0
-        for (lease,) in store.sql("SELECT DISTINCT lease FROM live WHERE lease != 0"):
-            if not store.get(b"lease", key := lease.to_bytes(8, signed=True)):
-                store.put(b"lease", key, encode((1, lease), (2, _LOST_LEASE_TTL)))
-                recreated += 1
-        if recreated:
-            yield f"{plural(recreated, 'lost lease')} recreated with a TTL of one hour"
-        if auth.enabled and not auth.is_root(ROOT):
-            auth.set_enabled(False)
-            yield "the user root is lost, so authentication is turned off"
+        if self.damage.no_meta_page and not self.holes and not self.is_proven:
+            yield "without a meta page, parts of the database may be from different times"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sqlite3
 import struct
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +20,7 @@ COMPACTION_KEYS = (b"scheduledCompactRev", b"finishedCompactRev")
 TOMBSTONE = b"t"
 """The suffix of the revision of a deletion."""
 _SCHEMA = """
+PRAGMA journal_mode = OFF;
 PRAGMA synchronous = OFF;
 PRAGMA cache_size = -8000;
 CREATE TABLE records (
@@ -29,7 +30,6 @@ CREATE INDEX by_key ON records (key, main, sub, deleted, lease);
 CREATE TABLE live (key BLOB PRIMARY KEY, record INTEGER, lease INTEGER) WITHOUT ROWID;
 CREATE INDEX by_lease ON live (lease) WHERE lease != 0;
 CREATE TABLE items (bucket BLOB, key BLOB, value BLOB, PRIMARY KEY (bucket, key));
-CREATE TABLE entries (id INTEGER PRIMARY KEY, term INTEGER, data BLOB);
 BEGIN;
 """
 _IS_LATEST = """(main, sub) = (
@@ -48,18 +48,18 @@ def revision_key(main: int, sub: int = 0) -> bytes:
 
 
 class Store:
-    """The tables are ``records`` (the key bucket), ``items`` (other buckets), ``entries`` (the WAL) and
-    ``live`` (the keys at one revision).
-    """
+    """The tables are ``records`` (the key bucket), ``items`` (other buckets) and ``live`` (current keys)."""
 
     def __init__(self, path: Path) -> None:
+        self._path = path
         self._connection = sqlite3.connect(path, isolation_level=None)
         self._connection.executescript(_SCHEMA)
         self.sql = self._connection.execute
 
     def close(self) -> None:
-        """Close the file."""
+        """Close and delete the file."""
         self._connection.close()
+        self._path.unlink(missing_ok=True)
 
     def value(self, query: str, *parameters: object) -> Any:
         """Return the first column of the first row; None if there is no row."""
@@ -95,6 +95,25 @@ class Store:
         return int.from_bytes((self.get(bucket, key) or b"")[:8]) & (1 << 62) - 1
 
     @property
+    def applied(self) -> int:
+        """The index of the last raft entry that the database includes."""
+        return self.number(b"meta", b"consistent_index")
+
+    def identity(self) -> list[tuple[bytes, bytes, bytes]]:
+        """Return the items that tie the database to a cluster and to a position in its raft log."""
+        buckets = (b"cluster", b"members", b"members_removed", b"meta")
+        return [
+            (name, *item) for name in buckets for item in self.items(name) if item[0] not in COMPACTION_KEYS
+        ]
+
+    def set_identity(self, items: Sequence[tuple[bytes, bytes, bytes]]) -> None:
+        """Replace the items of `identity`."""
+        for bucket, key, _ in self.identity():
+            self.put(bucket, key, None)
+        for item in items:
+            self.put(*item)
+
+    @property
     def compacted(self) -> int:
         """The revision of the last compaction, finished or not."""
         return max(self.number(b"meta", key) for key in COMPACTION_KEYS)
@@ -117,14 +136,14 @@ class Store:
         row = (main, sub, key, deleted, wire.signed(lease), data)
         return self.sql("REPLACE INTO records VALUES (?, ?, ?, ?, ?, ?)", row).lastrowid
 
-    def load_live(self, revision: int) -> None:
-        """Fill the table ``live`` with the keys at a revision."""
+    def load_live(self) -> None:
+        """Fill the table ``live`` with the keys at the last revision."""
         self.sql("DELETE FROM live")
         # The record without a key is the marker of `etcdutl snapshot restore --bump-revision`.
         self.sql(
             "INSERT INTO live SELECT key, rowid, lease FROM records r INDEXED BY by_key "  # noqa: S608
             f"WHERE main <= :revision AND NOT deleted AND key != x'' AND {_IS_LATEST}",
-            {"revision": revision},
+            {"revision": self.revision},
         )
 
     def write(self, path: Path) -> None:

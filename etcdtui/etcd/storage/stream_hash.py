@@ -32,7 +32,7 @@ class Contents(NamedTuple):
     """The figures of ``etcdutl snapshot status``."""
 
     hash: int | None
-    """None if the package google-crc32c is missing."""
+    """None if the package google-crc32c lacks its C extension."""
     revision: int
     """The highest revision in the key bucket; 0 if it is empty."""
     entries: int

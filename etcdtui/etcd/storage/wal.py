@@ -5,7 +5,6 @@ A WAL file is a sequence of frames. Each frame has an 8-byte length, a protobuf 
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import re
 import struct
@@ -20,8 +19,8 @@ from etcdtui.model import wire
 METADATA, ENTRY, STATE, CRC, SNAPSHOT = range(1, 6)
 CONF_CHANGE = 1
 """The type of a raft entry that changes the membership."""
-ADD_VOTER, ADD_LEARNER = 0, 3
-"""The types of a raft ConfChange that add a member."""
+ADD_VOTER, REMOVE_MEMBER, ADD_LEARNER = 0, 1, 3
+"""The types of a raft ConfChange. `ADD_VOTER` also promotes a learner."""
 RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
 
@@ -254,18 +253,6 @@ def _integer_fields(data: bytes) -> dict[int, int]:
 
 @functools.cache
 def crc32c() -> Callable[[int, bytes], int]:
-    """Return a function that extends a CRC-32C. The optional package google-crc32c is much faster."""
-    with contextlib.suppress(ImportError):
-        fast: Callable[[int, bytes], int] = import_module("google_crc32c").extend
-        return fast
-    table = list(range(256))
-    for _ in range(8):
-        table = [value >> 1 ^ 0x82F63B78 * (value & 1) for value in table]
-
-    def extend(checksum: int, data: bytes) -> int:
-        checksum ^= 0xFFFFFFFF
-        for byte in data:
-            checksum = table[checksum & 255 ^ byte] ^ checksum >> 8
-        return checksum ^ 0xFFFFFFFF
-
+    """Return a function that extends a CRC-32C."""
+    extend: Callable[[int, bytes], int] = import_module("google_crc32c").extend
     return extend

@@ -36,7 +36,9 @@ def plan_save(request: Request) -> Plan:
         path = save_snapshot.path_for(snapshot, row, location)
         step, location = save_snapshot.save_step(snapshot, row, path, keep, days), str(path.parent)
         access = "the file contains all keys and values; only its owner can read it"
+    v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
     consequences = (
+        *filter(None, [v2_warning]),
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
         f"{describe_lag(revisions_behind(snapshot, row))}; nothing in the cluster changes",
         access,

@@ -10,12 +10,13 @@ from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from etcdtui.errors import EtcdError, ProviderError
+from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_status
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import describe_v2_keys, plural, sanitize
+from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore
@@ -24,6 +25,7 @@ from etcdtui.ops.engine.plan import Step
 _TRANSFER_TIMEOUT = 3600.0
 _COUNT_TIMEOUT = 30.0
 _CLOCK_TIMEOUT = 2.0
+_V2_TIMEOUT = 5.0
 
 
 def source(snapshot: ClusterState) -> EndpointRow:
@@ -147,6 +149,17 @@ def save(
 
     chunks = api.snapshot(_TRANSFER_TIMEOUT)
     return SaveResult(store, name, *store.save(name, chunks, member.db_size, describe, progress, recipient))
+
+
+def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
+    """Return a warning if a member has keys that a snapshot leaves out, else an empty string."""
+    try:
+        keys = api.v2_keys(_V2_TIMEOUT) if may_have_v2_api(status_of(row).version) else ()
+    except NotPermitted:
+        return "warning: the v2 API is enabled, and a snapshot leaves out its keys"
+    except EtcdtuiError:
+        return ""
+    return f"warning: a snapshot leaves out the {describe_v2_keys(keys)}" if keys else ""
 
 
 def _count_keys(api: EtcdReader, revision: int | None) -> int | None:

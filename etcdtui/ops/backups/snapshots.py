@@ -329,10 +329,15 @@ def check_head(path: Path | str, head: bytes) -> None:
     """Raise SnapshotError if a file with these first bytes is not a bbolt database."""
     if not head:
         raise SnapshotError(f"{path}: the file is empty", _USE_ANOTHER)
-    if unpack := next((tool for magic, tool in _COMPRESSED.items() if head.startswith(magic)), ""):
-        raise SnapshotError(f"{path}: the file is compressed", f"unpack it first: {unpack} {Path(path).name}")
+    refuse_compressed(path, head)
     if head[_MAGIC_OFFSET:][: len(_MAGIC)] != _MAGIC:
         raise SnapshotError(f"{path}: not an etcd snapshot", "specify a snapshot file saved by etcd")
+
+
+def refuse_compressed(path: Path | str, head: bytes) -> None:
+    """Raise SnapshotError if a file with these first bytes is compressed."""
+    if unpack := next((tool for magic, tool in _COMPRESSED.items() if head.startswith(magic)), ""):
+        raise SnapshotError(f"{path}: the file is compressed", f"unpack it first: {unpack} {Path(path).name}")
 
 
 def _database_size(path: Path) -> int:

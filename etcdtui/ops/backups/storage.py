@@ -166,7 +166,7 @@ class Bucket:
             self._obstore: Any = import_module("obstore")
             self._stores: Any = import_module("obstore.store")
         except ImportError:
-            hint = install_command("obstore google-crc32c")
+            hint = install_command("obstore")
             raise UsageError(f"{address}: object storage needs the package obstore", hint) from None
         self._errors = (self._obstore.exceptions.BaseError, OSError, ValueError)
         self._options = credentials.options_from_environment(address.cloud)

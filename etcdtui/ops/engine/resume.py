@@ -24,7 +24,7 @@ from etcdtui.ops.engine.verifications import run_check
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
-_READ_ONLY_VERBS = executors.READ_ONLY_VERBS - _SAVES | {"restore.rehearse", "node.require-data"}
+_READ_ONLY_VERBS = executors.READ_ONLY_VERBS - _SAVES | {"restore.rehearse", "node.require-data", "v2.save"}
 """Steps that leave nothing to undo."""
 _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""

@@ -26,6 +26,7 @@ from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.executors import REVISION_BUMP, forcing
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
+from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.capabilities import CanForceNewCluster
 from etcdtui.providers.data_dir import StoredData, find_gap
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
@@ -93,7 +94,8 @@ def plan_restore(request: Request) -> Plan:
         dangerous=True,
     )
     clusters = recovery_steps.held_clusters(pairs, held)
-    return replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
+    plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
+    return plan_transfer(request, [node.name for _, node in pairs]).add_to(plan)
 
 
 def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
@@ -263,11 +265,12 @@ def plan_recover_quorum(request: Request) -> Plan:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
     gone = _quorum_lost_guard(request, held)
+    v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
     if isinstance(provider, CanForceNewCluster):
         survivor = provider.check_force_new(chosen[1].name, request.plan_id)
         plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
         move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
-        return replace(plan, steps=(*plan.steps, *move), clusters=clusters)
+        return v2.add_to(replace(plan, steps=(*plan.steps, *move), clusters=clusters))
     rebuild = _rebuild_from(request, pairs, chosen[1].name, gone)
     sentences = (
         *recovery_steps.absent_sentences(request),
@@ -277,7 +280,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         _WATCHER_NOTE,
     )
     rebuild_plan = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone)
-    return replace(rebuild_plan, founds=rebuild.founds, clusters=clusters)
+    return v2.add_to(replace(rebuild_plan, founds=rebuild.founds, clusters=clusters))
 
 
 def _force_new_cluster(

@@ -8,6 +8,7 @@ from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, Changed, Context, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.recovery.v2_keys import add_saved_keys
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import Archivable, CanForceNewCluster, Restorable
 from etcdtui.providers.data_dir import StoredData
@@ -63,11 +64,13 @@ def _unarchive(args: Args, context: Context) -> str:
 
 @executor("node.restore")
 def _restore(args: Args, context: Context) -> str:
-    """Restore a snapshot on a node. Args: the parameters of `Restorable.restore_node`."""
+    """Restore a snapshot on a node. Args: those of `Restorable.restore_node`; ``v2``, the saved v2 keys."""
     provider, node = context.provider, args["node"]
     result = restorable(provider).restore_node(
         node, args["snapshot"], args["initial_cluster"], args["token"], bump=args["bump"]
     )
+    if "v2" in args:
+        add_saved_keys(provider, node, args["v2"])
     if isinstance(provider, Orchestrated):
         # Skip reading the initial revision, because inspecting a pod's data takes several seconds.
         return result
@@ -83,11 +86,14 @@ def _with_initial_revision(result: str, data: StoredData | None) -> str:
 def _copy(args: Args, context: Context) -> str:
     """Copy archived data back as the data of a single-member cluster.
 
-    Args: ``node``, ``shelf`` (the archive ID), ``keep`` (whether to leave the archive intact), ``bump``.
+    Args: ``node``, ``shelf`` (the archive ID), ``keep`` (whether to leave the archive intact), ``bump``,
+    ``v2`` (the file with the saved v2 keys, if any).
     """
     provider, node = context.provider, args["node"]
     keep, bump = args.get("keep", True), args.get("bump", REVISION_BUMP)
     result = forcing(provider).copy_archived(node, args["shelf"], keep=keep, bump=bump)
+    if "v2" in args:
+        add_saved_keys(provider, node, args["v2"])
     if held := stored_data(provider, node):
         # The raft log starts over, so the next start must not mistake it for rolled-back data.
         accept(node, held)

@@ -7,12 +7,11 @@ The same applies to a cluster that still accepts writes.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, UsageError
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.health import Remedy
 from etcdtui.model.quorum import is_healthy_voter
@@ -27,19 +26,15 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import actions as recovery_actions
-from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.disk_space import space_checks
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.steps import Pair
+from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasDataFiles, Upgradable
-from etcdtui.providers.data_dir import DataFiles
 from etcdtui.providers.orchestrated import Orchestrated
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.salvage.rescue import Rescued
 
 
 @guard("salvage-needed")
@@ -66,10 +61,6 @@ def _salvage_needed(args: Args, snapshot: ClusterState) -> Answer:
         text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
         return Answer(False, f"{text}: start them, then use `etcdtui replace-member {name}`", True)
     return Answer(True, "too few undamaged members are left for a quorum")
-
-
-def _files(provider: Provider, node: str) -> DataFiles:
-    return cast("HasDataFiles", provider).data_files(node)
 
 
 def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
@@ -113,34 +104,21 @@ def plan_salvage(request: Request) -> Plan:
     return _plan_restore(request, pairs, name)
 
 
-def _salvage_nodes(
-    provider: Provider, names: Sequence[str], work: Path, bump: int
-) -> tuple[dict[str, Rescued], dict[str, str]]:
-    """Salvage each node into a numbered file. Returns the results, and the errors of the other nodes."""
-    results, errors = {}, {}
-    for number, name in enumerate(names):
-        try:
-            results[name] = salvage_file.salvage_copy(
-                _files(provider, name), work / f"{number}.db", bump=bump
-            )
-        except EtcdtuiError as error:
-            errors[name] = f"{sanitize(name)}: {error}"
-    if not results:
-        raise NodeError("; ".join(errors.values()))
-    return results, errors
-
-
 def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
+    from etcdtui.ops.recovery import salvage_file
+    from etcdtui.ops.recovery.member_files import work_directory
+    from etcdtui.ops.recovery.salvage_choice import NodeCopies
+
     provider, all_names = request.provider, [node.name for _, node in pairs]
     names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.snapshot.name)
     directory = Path(request.options.get("directory") or default_directory).absolute()
     # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
     tool_bump = REVISION_BUMP if _tools_can_bump(provider, all_names) else 0
-    with salvage_file.work_directory(directory) as work:
-        results, errors = _salvage_nodes(provider, names, work, REVISION_BUMP - tool_bump)
-        best = _best(results, request.snapshot.cluster_id)
-        rescued, database = results[best], work / f"{names.index(best)}.db"
+    with work_directory(directory) as work:
+        copies = NodeCopies(provider, work, REVISION_BUMP - tool_bump)
+        choice = copies.choose(names, request.snapshot.cluster_id)
+        best, rescued, database, results = choice.node, choice.rescued, choice.database, copies.results
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
         path = directory / f"salvaged-{rescued.revision}-{snapshots.check(database)[1][:8]}.db"
         salvage_file.save_snapshot(database, path)
@@ -153,7 +131,12 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump)
     confirm = Step(
         verb="salvage.confirm",
-        args={"node": best, "revision": rescued.revision, "keys": rescued.keys, "directory": str(directory)},
+        args={
+            "node": best,
+            "revision": results[best].revision,
+            "keys": results[best].keys,
+            "directory": str(directory),
+        },
         title=f"check that the data of {sanitize(best)} is still as reviewed",
         call="copy member/snap/db and the WAL to this machine again, and salvage the copy",
     )
@@ -169,11 +152,13 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         compare_step(),
         count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
     )
+    v2 = plan_transfer(request, list(results))
+    if v2.loss and rescued.v2_keys:
+        rescued = rescued.with_loss("the v2 keys cannot be kept completely")
     consequences = (
         *salvage_file.describe(rescued),
         *salvage_file.compare_with_backup(rescued, filter(None, (default_directory, request.kept.to))),
-        *(_runner_up(name, result) for name, result in results.items() if name != best),
-        *(f"warning: not readable: {error}" for error in errors.values()),
+        *copies.describe_others(choice),
         *recovery_steps.absent_sentences(request),
         f"the snapshot is {path}",
         *recovery_actions.restore_consequences(rebuild.founds, pairs),
@@ -182,7 +167,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     plan = make_plan(request, SALVAGE.id, title, steps, consequences, (), dangerous=True)
     clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
     first_start = recovery_actions.first_start(steps)
-    return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
+    return v2.add_to(replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters))
 
 
 def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
@@ -192,34 +177,16 @@ def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
     )
 
 
-def _best(results: Mapping[str, Rescued], cluster_id: int | None) -> str:
-    """Return the node with the newest data that has no holes, otherwise the one with the most keys."""
-    # A spare host may still hold the data of another cluster. The named node has the first result.
-    cluster_id = cluster_id or next(iter(results.values())).cluster_id
-    ours = {name: r for name, r in results.items() if not cluster_id or r.cluster_id in (0, cluster_id)}
-    if not ours:
-        raise UsageError(f"the data belongs to another cluster than {cluster_id:x}", "check the profile")
-
-    def rank(name: str) -> tuple[int, ...]:
-        result = ours[name]
-        return (0, result.keys, result.revision) if result.holes or not result.keys else (1, result.revision)
-
-    return max(ours, key=rank)
-
-
-def _runner_up(name: str, result: Rescued) -> str:
-    holes = ", with earlier writes missing" * bool(result.holes)
-    figures = f"{plural(result.keys, 'key')} at revision {result.revision}{holes}"
-    return f"not used: {sanitize(name)} has {figures}; to use it, salvage it with --only"
-
-
 @executor("salvage.confirm")
 def _confirm(args: Args, context: Context) -> str:
     """Fail if a node has accepted writes since the review. Args: ``node``, ``revision``, ``keys``,
     ``directory`` for temporary files.
     """
-    with salvage_file.work_directory(Path(args["directory"])) as work:
-        now = salvage_file.salvage_copy(_files(context.provider, args["node"]), work / "again.db")
+    from etcdtui.ops.recovery.member_files import work_directory
+    from etcdtui.ops.recovery.salvage_choice import NodeCopies
+
+    with work_directory(Path(args["directory"])) as work:
+        now = NodeCopies(context.provider, work).salvage(args["node"]).rescued
     figures = f"{sanitize(args['node'])} has {plural(now.keys, 'key')} at revision {now.revision}"
     if (now.revision, now.keys) != (args["revision"], args["keys"]):
         raise NodeError(f"the data has changed since the review: {figures}", "run salvage again")

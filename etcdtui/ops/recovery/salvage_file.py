@@ -3,25 +3,19 @@
 from __future__ import annotations
 
 import contextlib
-import tempfile
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError, NodeError, UsageError
-from etcdtui.etcd.storage.database import BLOCK
-from etcdtui.model.text import plural, sanitize
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.salvage.rescue import Rescued, rescue
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+from etcdtui.model.text import describe_v2_keys, plural, sanitize
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.providers.data_dir import DATABASE, DataFiles
+from etcdtui.ops.recovery.member_files import find_files, local_etcd, unpacked, work_directory
 
-if TYPE_CHECKING:
-    from etcdtui.etcd.salvage.rescue import Rescued
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-
-_COPY_BLOCKS = (4 << 20) // BLOCK
 _SHOWN_GROUPS = 8
 _EXPLANATIONS = {
     "complete": "every write since the cluster was created was replayed, with valid checksums",
@@ -30,62 +24,14 @@ _EXPLANATIONS = {
 }
 
 
-@contextlib.contextmanager
-def work_directory(parent: Path) -> Iterator[Path]:
-    """Yield a private temporary directory. It is not in /tmp, which is often small and in memory."""
-    try:
-        parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        directory = tempfile.TemporaryDirectory(prefix=".etcdtui-salvage-", dir=parent)
-    except OSError as error:
-        raise UsageError(f"{parent}: cannot be written: {error.strerror}") from None
-    with directory:
-        yield Path(directory.name)
-
-
-def find_files(path: Path, wal_dir: Path | None = None) -> tuple[Path, list[Path]]:
-    """Return the database and the WAL files of a data directory, its ``member`` directory, or a file."""
-    try:
-        member = path / "member" if (path / "member").is_dir() else path
-        database = path if path.is_file() else member / DATABASE
-        directory = wal_dir or member / "wal"
-        wal = sorted(directory.iterdir()) if wal_dir or directory.is_dir() else []
-        wal = [file for file in wal if file.suffix == ".wal" and file.is_file()]
-        # Unlike `exists`, this reports a missing permission.
-        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
-            database.stat()
-    except OSError as error:
-        raise UsageError(f"{error.filename}: cannot be read: {error.strerror}") from None
-    if not wal and not database.is_file():
-        raise UsageError(
-            f"{path}: has neither member/snap/db nor a WAL file", "specify an etcd data directory"
-        )
-    return database, wal
-
-
-def salvage_files(path: Path, output: Path, wal_dir: Path | None = None, *, bump: int = 0) -> Rescued:
-    """Write a database without a checksum; see `rescue`. Raises UsageError or NodeError."""
-    from etcdtui.etcd.salvage.rescue import rescue
-
-    return rescue(*find_files(path, wal_dir), output, bump=bump)
-
-
-def salvage_copy(files: DataFiles, output: Path, *, bump: int = 0) -> Rescued:
-    """Copy a node's data to this machine, next to `output`, and salvage the copy."""
-    with work_directory(output.parent) as copy:
-        listing = files.list()
-        if not listing:
-            raise NodeError(f"{sanitize(files.path)} holds no data")
-        try:
-            for name, (size, _) in listing.items():
-                # The names come from another host.
-                target = copy / DATABASE if name == DATABASE else copy / "wal" / Path(name).name
-                target.parent.mkdir(exist_ok=True)
-                with target.open("wb") as stream:
-                    for first in range(0, -(-size // BLOCK), _COPY_BLOCKS):
-                        stream.writelines(files.read(name, [(first, _COPY_BLOCKS)]))
-        except OSError as error:
-            raise NodeError(f"{output.parent}: {error.strerror}", "free some space") from None
-        return salvage_files(copy, output, bump=bump)
+def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Rescued:
+    """Write a database without a checksum from local files; see `rescue`. Raises an EtcdtuiError."""
+    with work_directory(output.parent) as work:
+        rescued = rescue(find_files(unpacked(path, work), wal_dir), output, local_etcd)
+    if not rescued.v2_keys:
+        return rescued
+    keys = describe_v2_keys(rescued.v2_keys)
+    return rescued.with_loss(f"a snapshot cannot hold the {keys}: `etcdtui salvage NODE PROFILE` keeps them")
 
 
 def save_snapshot(database: Path, path: Path) -> None:
@@ -101,8 +47,6 @@ def readable_keys(path: Path) -> Iterator[SnapshotFile]:
 
     `SnapshotFile.warnings` then says what was skipped.
     """
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-
     with contextlib.ExitStack() as stack:
         try:
             if not path.is_dir():
@@ -115,7 +59,8 @@ def readable_keys(path: Path) -> Iterator[SnapshotFile]:
             except EtcdtuiError:
                 raise error from None
             keys = SnapshotFile(copy)
-            skipped = rescued.losses if path.is_dir() else rescued.holes or ("any value may be wrong",)
+            has_wal = path.is_dir() or rescued.cluster_id
+            skipped = rescued.losses if has_wal else rescued.holes or ("any value may be wrong",)
             keys.warnings = (
                 *(f"may be incomplete: {text}" for text in skipped),
                 f"{error.message}; reading the {plural(rescued.keys, 'key')} that could be salvaged",

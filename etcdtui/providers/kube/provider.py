@@ -389,6 +389,8 @@ class KubeProvider(KubePods):
     archive = _delegate(lambda kube: kube.data_dir.archive)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
     data_files = _delegate(lambda kube: kube.data_dir.data_files)
+    scratch_etcd = _delegate(lambda kube: kube.data_dir.scratch_etcd)
+    write_data_file = _delegate(lambda kube: kube.data_dir.write_data_file)
     describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)
     unarchive = _delegate(lambda kube: kube.data_dir.unarchive)
     restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)

@@ -13,15 +13,18 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, ProviderError
+from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.formats import newer
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
+from etcdtui.paths import replace_file
 from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
 from etcdtui.providers.local.node import LocalNode
+from etcdtui.providers.scratch_etcd import on_this_machine
 from etcdtui.providers.sole_member import PART
 
 ASIDE = "aside"
@@ -47,6 +50,18 @@ class LocalArchive:
 
     def data_files(self, node: str) -> LocalFiles:
         return LocalFiles(self._cluster.node(node).data_dir)
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        binary = self._cluster.binary_for(node)
+        return on_this_machine(binary.path, binary.version)
+
+    def write_data_file(self, node: str, name: str, content: bytes) -> None:
+        local = self._cluster.node(node)
+        local.check_stopped()
+        try:
+            replace_file(local.data_dir / "member" / name, content)
+        except OSError as error:
+            raise NodeError(f"{node}: {error.filename}: {error.strerror}") from None
 
     def _last_archive(self, node: str) -> str:
         """Return the path of a node's newest archive, or an empty string."""

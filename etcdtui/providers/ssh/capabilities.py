@@ -13,6 +13,7 @@ from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Release
 
 if TYPE_CHECKING:
+    from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.upgrade_settings import Setting
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
@@ -95,6 +96,14 @@ class NodeCapabilities:
 
     def data_files(self, node: str) -> DataFiles:
         return self._host(node).data_dir.data_files()
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        from etcdtui.providers.ssh.host.scratch_etcd import on_host
+
+        return on_host(self._host(node))
+
+    def write_data_file(self, node: str, name: str, content: bytes) -> None:
+        self._configurable_host(node).data_dir.write_file(name, content)
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         return self._configurable_host(node).data_dir.restore_disks()

@@ -28,9 +28,10 @@ def test_member_in_a_crash_loop_is_salvaged(place, tmp_path):
         return any(s["restartCount"] for pod in pods for s in pod["status"].get("containerStatuses", ()))
 
     wait_until(crashes, "the pod is restarted", 120, 0.5)
-    cli = Cli(tmp_path, place.kube.environ(), timeout=400)
+    cli = Cli(tmp_path, {**place.kube.environ(), "XDG_CACHE_HOME": str(tmp_path / "cache")}, timeout=400)
     context = place.kube.run("config", "current-context").strip()
     result = cli("salvage", "etcd-0", "--context", context, "-n", place.name, "--yes", "-o", "json")
+    assert "replayed by etcd 3" in result.stderr
     outcome = json.loads(result.stdout)
     assert (outcome["outcome"], outcome["title"]) == ("done", "salvage 5 keys from etcd-0 (complete)")
     assert place.etcdctl("get", "--prefix", "/") == before

@@ -5,19 +5,22 @@ from __future__ import annotations
 import hashlib
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
+from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.helper_pod import (
     HELPER_COMMAND_TIMEOUT,
     HELPER_DATABASE_TIMEOUT,
+    PRIVATE_URLS,
     SCRATCH,
     Helper,
     HelperPods,
@@ -25,7 +28,7 @@ from etcdtui.providers.kube.statefulset.helper_pod import (
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
-from etcdtui.providers.sole_member import COMMIT, commit_arguments
+from etcdtui.providers.sole_member import COMMIT, commit_arguments, isolation_flags
 
 NOTE = "as-it-started"
 """File in the archive that holds a copy of the pod's configuration file. Empty if the pod has none."""
@@ -87,6 +90,11 @@ _CHECK_COMMANDS = (
 _CHECK_TARGET = f"""
 if [ -d "$1/member" ]; then cat -- "$1/member/{TOKEN}" 2>/dev/null; exit {OTHER}; fi
 rm -rf -- "$2"
+"""
+_REPLACE = f"""
+set -e
+{_SYNC}
+cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced "$2.part"; mv -- "$2.part" "$2"; synced "$2"
 """
 _MOVE_RESTORED = f"""
 set -e; data=$1 part=$2
@@ -313,18 +321,18 @@ class DataDir:
         self._client.delete_helpers(helper.pod, wait=False)
         return f"{node}: restored from {snapshot} with {version}"
 
-    def _upload(self, helper: Helper, path: Path) -> None:
-        """Upload the snapshot unless the pod has a copy with the same SHA-256. Raises ProviderError."""
+    def _upload(self, helper: Helper, path: Path, target: str = FILE) -> None:
+        """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""
         try:
             size, expected = path.stat().st_size, _digest_of(path)
-            if self._digest(helper, FILE) != expected:
+            if self._digest(helper, target) != expected:
                 self._client.events.report(
                     Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
                 )
-                self._pods.put(helper, _blocks(path), size, FILE)
+                self._pods.put(helper, _blocks(path), size, target)
         except OSError as error:
             raise ProviderError(f"{path}: {error.strerror}") from None
-        if self._digest(helper, FILE) != expected:
+        if self._digest(helper, target) != expected:
             raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
 
     def _digest(self, helper: Helper, path: str) -> str:
@@ -366,8 +374,33 @@ class DataDir:
         """Return the database and WAL files on a stopped pod's volume; see `HasDataFiles`."""
         return self._files(self._pods.create(node))
 
-    def _files(self, helper: Helper) -> ShellFiles:
-        return ShellFiles(helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)))
+    def write_data_file(self, node: str, name: str, content: bytes) -> None:
+        helper, upload = self._pods.create(node), f"{SCRATCH}/upload"
+        self._pods.put(helper, [content], len(content), upload)
+        self._pods.script(helper, _REPLACE, upload, f"{helper.place.data_dir}/member/{name}")
+        self._client.delete_helpers(helper.pod, wait=False)
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        helper = self._pods.create(node)
+        output = self._pods.run(helper, ["etcd", "--version"], etcd=True).out
+        return ScratchEtcd(output.partition("\n")[0].rpartition(" ")[2], partial(self._run_scratch, helper))
+
+    def _run_scratch(self, helper: Helper, directory: Path, flags: Sequence[str]) -> str:
+        self._pods.script(helper, 'rm -rf -- "$1"; mkdir -p -- "$1/member/snap" "$1/member/wal"', APPLIED)
+        for path in directory.glob("member/*/*"):
+            self._upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
+        # The two containers can have different users. Only this pod sees the directory.
+        self._pods.script(helper, 'chmod -R a+rwX -- "$1"', APPLIED)
+        argv = ["etcd", *isolation_flags("scratch", APPLIED, *PRIVATE_URLS), *flags]
+        result = self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT, allow=range(256))
+        download(self._files(helper, APPLIED), directory / "member", "snap/*")
+        self._pods.script(helper, 'rm -rf -- "$1"', APPLIED)
+        return result.err
+
+    def _files(self, helper: Helper, data_dir: str = "") -> ShellFiles:
+        return ShellFiles(
+            data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv))
+        )
 
     def _inspect(self, helper: Helper) -> StoredData:
         return inspect(helper.node, self._files(helper))

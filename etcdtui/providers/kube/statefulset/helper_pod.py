@@ -52,6 +52,8 @@ ETCD, TOOLS = "etcd", "tools"
 """Container names. The tools container exists only if `helper_image` is set."""
 SCRATCH = "/etcdtui"
 """Scratch directory (emptyDir) that is deleted with the pod."""
+PRIVATE_URLS = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
+"""The client and peer URL of an etcd that replays a WAL in a helper pod."""
 HELPER_POD_TTL = 7200
 """activeDeadlineSeconds of a helper pod, so that Kubernetes terminates it even if etcdtui has exited."""
 IDLE_COMMAND = ("sh", "-c", f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait")
@@ -410,8 +412,7 @@ class HelperPods:
 
         Raises NodeError if etcd exits before it finishes.
         """
-        client, peer = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
-        argv = ["etcd", *flags_alone(helper.node, data_dir, client, peer)]
+        argv = ["etcd", *flags_alone(helper.node, data_dir, *PRIVATE_URLS)]
         applied, output = run_until(
             self._client.container(helper.pod, ETCD), argv, READY, HELPER_DATABASE_TIMEOUT
         )

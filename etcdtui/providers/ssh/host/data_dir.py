@@ -20,6 +20,7 @@ from etcdtui.providers.ssh.host.files import Files, sha256, stamp
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.settings import change_settings, for_data_only, owner, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
+from etcdtui.providers.ssh.host.writer import WRITER
 
 NOTE = "node.json"
 """File stored next to archived data. It records the node's initial-cluster settings."""
@@ -251,6 +252,17 @@ class DataDir:
         tool = self._run(_TOOL + _RESTORE, *given, timeout=RESTORE_TIMEOUT)
         host.shell.run(["rm", "-f", "--", path])
         return f"{host.name}: restored from {snapshot} with {tool}"
+
+    def write_file(self, name: str, content: bytes) -> None:
+        """Replace a file in the ``member`` directory."""
+        self.host.require_stopped("restored")
+        script = 'set -e; stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}"'
+        self._run(
+            WRITER + '[ ! -L "$1" ] || fail "$1 is a symlink"; ' + script,
+            f"{self.path()}/member/{name}",
+            str(len(content)),
+            stdin=content,
+        )
 
     # -- helpers -------------------------------------------------------------------------------------
 

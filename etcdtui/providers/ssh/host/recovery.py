@@ -46,6 +46,14 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
     data = inspect_survivor(host.name, ShellFiles(path, lambda argv: host.files.run(argv).out))
     if data.empty:
         raise NodeError(f"{host.name}: {path} holds no data", "choose another node")
+    means = find_tools(host, path)
+    token = read(host).settings.get("initial-cluster-token") or DEFAULT_TOKEN
+    new = f"recovered-{archive_id}"
+    return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
+
+
+def find_tools(host: EtcdHost, path: str) -> RecoveryTools:
+    """Return the binaries that the owner of a data directory can run. Raises NodeError without etcd."""
     started = str(int(host.etcd.manager is ServiceManager.SYSTEMD))
     output = host.files.run(["sh", "-c", _FIND_TOOLS_SCRIPT, "sh", *tool_arguments(host), path, started]).text
     fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
@@ -55,10 +63,7 @@ def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str
             "install the member's etcd version on the host, or restore a snapshot instead",
         )
     tool, reason = fields.get("tool", ""), fields.get("why", "")
-    means = RecoveryTools(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
-    token = read(host).settings.get("initial-cluster-token") or DEFAULT_TOKEN
-    new = f"recovered-{archive_id}"
-    return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
+    return RecoveryTools(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
 
 
 def describe_copy(host: EtcdHost, archive_id: str, sole: SoleMember) -> str:

@@ -1,0 +1,104 @@
+"""Lets a real etcd apply raft entries, in a scratch data directory.
+
+The directory gets a new WAL with only these entries, all of them committed. Its member is never the only
+voter, so it never leads: no lease or v2 key expires, and nothing else is written. The last entry removes the
+member, so etcd flushes its files and exits without a signal.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Sequence
+from itertools import chain
+from pathlib import Path
+from typing import NamedTuple
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.storage import wal
+from etcdtui.etcd.storage.database import DAMAGED, read_file
+from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot
+from etcdtui.model.text import sanitize
+from etcdtui.model.wire import encode
+
+_CLUSTER_ID, _MEMBER_ID, _ABSENT_ID = 0x5A17A6E0, 0x5A17A6E1, 0x5A17A6E2
+_INDEX_ZERO = b"\x08\x00\x10\x00"
+"""The snapshot record with which a WAL begins. Its zeros must be explicit."""
+Entry = tuple[int, bytes]
+"""The type and the data of a raft entry."""
+
+
+class ScratchEtcd(NamedTuple):
+    """An etcd binary, on this machine or on a node."""
+
+    version: str
+    run: Callable[[Path, Sequence[str]], str]
+    """Runs etcd with additional flags on a local data directory until it exits, and returns the end of its
+    log. The directory then has the new content of ``member/snap``. Raises an EtcdtuiError."""
+
+
+def database_in(directory: Path) -> Path:
+    """Create a scratch data directory, and return the path of its database."""
+    directory.mkdir(mode=0o700, exist_ok=True)
+    for name in ("member/snap", "member/wal"):
+        (directory / name).mkdir(parents=True, exist_ok=True)
+    return directory / "member/snap/db"
+
+
+def absent_url(name: str) -> str:
+    """Return a peer URL at which nothing listens, and which is not on any network."""
+    return f"unix://absent-{name}:1"
+
+
+def apply_entries(
+    etcd: ScratchEtcd, directory: Path, entries: Iterable[Entry], start: RaftSnapshot | None = None
+) -> None:
+    """Apply entries to the database in a directory. etcd also writes its v2 store to a new ``.snap`` file.
+
+    Args:
+        start: the v2 store before the first entry. The entries are numbered from its index on, or from 1.
+
+    Raises an EtcdtuiError unless etcd has applied all entries.
+    """
+    if start is not None:
+        database_in(directory).with_name(start.file_name).write_bytes(start.to_bytes())
+    removal = wal.CONF_CHANGE, encode((2, wal.REMOVE_MEMBER), (3, _MEMBER_ID))
+    ending = (_addition(_ABSENT_ID), _addition(_MEMBER_ID), removal)
+    count = _write_wal(directory / f"member/wal/{0:016x}-{0:016x}.wal", chain(entries, ending), start)
+    # The WAL has the alarms that the member's own quota raised.
+    log = etcd.run(directory, ["--quota-backend-bytes=-1", f"--snapshot-count={count - 1}"])
+    try:
+        has_finished = _MEMBER_ID in read_file(database_in(directory)).removed
+    except DAMAGED:
+        has_finished = False
+    if not has_finished:
+        reason = sanitize(exit_reason(log.splitlines()) or "it exited early", 200)
+        raise NodeError(f"etcd {sanitize(etcd.version, 40)} could not replay the WAL: {reason}")
+
+
+def _addition(member: int) -> Entry:
+    context = json.dumps({"id": member, "peerURLs": [absent_url(f"{member:x}")]})
+    return wal.CONF_CHANGE, encode((2, wal.ADD_VOTER), (3, member), (4, context.encode()))
+
+
+def _write_wal(path: Path, entries: Iterable[Entry], start: RaftSnapshot | None) -> int:
+    """Write a WAL file and return the number of its entries."""
+    first, term = (start.raft_index, start.raft_term) if start else (0, 1)
+    checksum, extend, index = 0, wal.crc32c(), first
+    with path.open("wb") as stream:
+
+        def write(kind: int, data: bytes) -> None:
+            nonlocal checksum
+            checksum = extend(checksum, data)
+            stream.write(wal.frame_of(kind, data, checksum))
+
+        write(wal.CRC, b"")
+        write(wal.METADATA, encode((1, _MEMBER_ID), (2, _CLUSTER_ID)))
+        write(wal.SNAPSHOT, _INDEX_ZERO)
+        if start is not None:
+            write(wal.SNAPSHOT, encode((1, first), (2, term), (3, start.conf_state)))
+        for kind, data in entries:
+            index += 1
+            write(wal.ENTRY, encode((1, kind), (2, term), (3, index), (4, data)))
+        write(wal.STATE, encode((1, term), (3, index)))
+    return index - first

@@ -1,0 +1,160 @@
+"""Finds a member's files in a directory, in an archive or on a node, and an etcd that can replay them."""
+
+from __future__ import annotations
+
+import contextlib
+import gzip
+import lzma
+import shutil
+import tarfile
+import tempfile
+import zlib
+from collections.abc import Iterator
+from pathlib import Path, PurePosixPath
+
+from etcdtui import paths
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.etcd.salvage.rescue import MemberFiles
+from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.model.text import sanitize
+from etcdtui.model.versions import minor_version, version_key
+from etcdtui.ops.backups import encryption, snapshots
+from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.data_dir import DATABASE, DataFiles, download
+from etcdtui.providers.local.binaries import find_releases
+from etcdtui.providers.scratch_etcd import on_this_machine
+
+_ARCHIVE_ERRORS = (tarfile.TarError, EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile)
+
+
+@contextlib.contextmanager
+def work_directory(parent: Path) -> Iterator[Path]:
+    """Yield a private temporary directory. It is not in /tmp, which is often small and in memory."""
+    try:
+        parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        directory = tempfile.TemporaryDirectory(prefix=".etcdtui-salvage-", dir=parent)
+    except OSError as error:
+        raise UsageError(f"{parent}: cannot be written: {error.strerror}") from None
+    with directory:
+        yield Path(directory.name)
+
+
+def find_files(path: Path, wal_dir: Path | None = None) -> MemberFiles:
+    """Return the files of a data directory, given that directory, a directory in it, or a database file."""
+    try:
+        folder = (path.parent if path.is_file() else path).resolve()
+        if folder.name in ("snap", "wal") and not (path / "member").is_dir():
+            member = folder.parent
+        else:
+            member = path / "member" if (path / "member").is_dir() else path
+        database = path if path.is_file() and path.suffix not in (".wal", ".snap") else member / DATABASE
+        directory = wal_dir or member / "wal"
+        wal = sorted(directory.iterdir()) if wal_dir or directory.is_dir() else []
+        wal = [file for file in wal if file.suffix == ".wal" and file.is_file()]
+        raft_snapshots = [file for file in member.glob("snap/*.snap") if file.is_file()]
+        # Unlike `exists`, this reports a missing permission.
+        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
+            database.stat()
+    except OSError as error:
+        raise UsageError(f"{error.filename}: cannot be read: {error.strerror}") from None
+    if not wal and not database.is_file():
+        raise UsageError(
+            f"{path}: has neither member/snap/db nor a WAL file", "specify an etcd data directory"
+        )
+    return MemberFiles(database, wal, raft_snapshots)
+
+
+def copy_files(files: DataFiles, member: Path, *patterns: str) -> MemberFiles:
+    """Copy a node's files to a directory on this machine; see `download`. Raises NodeError if it has none."""
+    if not download(files, member, *patterns):
+        raise NodeError(f"{sanitize(files.path)} holds no data")
+    return MemberFiles(
+        member / DATABASE, sorted(member.glob("wal/*.wal")), sorted(member.glob("snap/*.snap"))
+    )
+
+
+def unpacked(path: Path, member: Path) -> Path:
+    """Unpack a tar archive or a gzip file into an empty directory and return that; return any other path.
+
+    Raises UsageError for an archive that is damaged, ambiguous or of another kind.
+    """
+    try:
+        if not path.is_file():
+            return path
+        with path.open("rb") as stream:
+            head = stream.read(64)
+        if head.startswith(encryption.MAGIC):
+            raise UsageError(f"{path}: the file is encrypted", "decrypt it first with `age --decrypt`")
+        for name in ("snap", "wal"):
+            (member / name).mkdir()
+        # A database that begins with zeroed pages looks like an empty tar archive.
+        if tarfile.is_tarfile(path) and _unpack_tar(path, member):
+            return member
+        if head.startswith(b"\x1f\x8b"):
+            with gzip.open(path) as source, (member / DATABASE).open("wb") as target:
+                shutil.copyfileobj(source, target)
+            return member
+    except _ARCHIVE_ERRORS as error:
+        hint = "copy it again, or unpack what is left of it and salvage that"
+        raise UsageError(f"{path}: the archive is damaged: {sanitize(str(error))}", hint) from None
+    except OSError as error:
+        raise UsageError(f"{error.filename or path}: {error.strerror or error}") from None
+    snapshots.refuse_compressed(path, head)
+    return path
+
+
+def _unpack_tar(path: Path, member: Path) -> bool:
+    """Unpack one member's files, ignoring their paths. Return False if the archive has no entry."""
+    with tarfile.open(path) as archive:
+        entries = archive.getmembers()
+        # macOS adds a file that starts with "._" for each file.
+        files = {PurePosixPath(e.name): e for e in entries if e.isfile() and "/._" not in f"/{e.name}"}
+        wal = [name for name in files if name.suffix == ".wal"]
+        databases = [name for name in files if name.name == "db"]
+        databases = databases or [name for name in files if name.suffix == ".db" and not wal]
+        for found in (databases, list({name.parent for name in wal})):
+            if len(found) > 1:
+                names = sanitize(", ".join(sorted(map(str, found))), 200)
+                raise UsageError(
+                    f"{path}: the archive has several members: {names}", "unpack it, and name one"
+                )
+        if entries and not databases and not wal:
+            raise UsageError(
+                f"{path}: the archive has no etcd database or WAL", "unpack it, and name the file"
+            )
+        folders = {".wal": "wal", ".snap": "snap"}
+        for name, entry in files.items():
+            if (name in databases or name.suffix in folders) and (source := archive.extractfile(entry)):
+                target = member / DATABASE if name in databases else member / folders[name.suffix] / name.name
+                with target.open("wb") as stream:
+                    shutil.copyfileobj(source, stream)
+    return bool(entries)
+
+
+def local_etcd(version: str) -> ScratchEtcd:
+    """Return the newest etcd of a minor version on this machine, or of any version. Raises NodeError."""
+    minor = minor_version(version)
+    binaries = [b for b in find_releases(paths.cache_dir()) if not minor or minor_version(b.version) == minor]
+    if not binaries:
+        raise NodeError(f"no etcd{f' {minor[0]}.{minor[1]}' if minor else ''} is on PATH")
+    binary = max(binaries, key=lambda binary: (binary.version == version, version_key(binary.version)))
+    return on_this_machine(binary.path, binary.version)
+
+
+def node_etcd(provider: HasDataFiles, node: str, version: str = "") -> ScratchEtcd:
+    """Return a node's etcd. A local one of the same version is preferred, because it needs no transfer.
+
+    Args:
+        version: the cluster version, for a node whose etcd cannot be run.
+    """
+    try:
+        own = provider.scratch_etcd(node)
+    except EtcdtuiError:
+        with contextlib.suppress(NodeError):
+            if version:
+                return local_etcd(version)
+        raise
+    with contextlib.suppress(NodeError):
+        if (local := local_etcd(own.version)).version == own.version:
+            return local
+    return own

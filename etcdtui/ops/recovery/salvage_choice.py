@@ -1,0 +1,103 @@
+"""Salvages copies of several nodes' data on this machine, and chooses the best result."""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple, cast
+
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.etcd.salvage.rescue import Rescued, rescue
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.data_dir import DATABASE
+
+_MIN_SHARE_OF_KEYS = 0.9
+"""A result with holes competes only if it has this share of the keys of the largest one."""
+
+
+class Salvaged(NamedTuple):
+    node: str
+    rescued: Rescued
+    database: Path
+
+
+class NodeCopies:
+    """Salvages nodes into files in the directory `work`. `bump` is passed to `rescue`."""
+
+    def __init__(self, provider: Provider, work: Path, bump: int = 0) -> None:
+        self._provider, self._work, self._bump = cast("HasDataFiles", provider), work, bump
+        self._numbers = itertools.count()
+        self._errors: list[str] = []
+        self.results: dict[str, Rescued] = {}
+        """The result of each readable node, after `choose`."""
+
+    def salvage(self, node: str, database_of: str = "") -> Salvaged:
+        """Salvage a node, optionally with the database of another one. Raises an EtcdtuiError."""
+        output = self._work / f"{next(self._numbers)}.db"
+        with work_directory(self._work) as copy:
+            patterns = ("*.snap", "*.wal") if database_of else ("*",)
+            files = copy_files(self._provider.data_files(node), copy, *patterns)
+            if database_of:
+                copy_files(self._provider.data_files(database_of), copy, DATABASE)
+            rescued = rescue(files, output, partial(node_etcd, self._provider, node), bump=self._bump)
+        if database_of:
+            source = f"{rescued.source}; the database is from {sanitize(database_of)}"
+            rescued = replace(rescued, source=source, damage=self.results[node].damage)
+        return Salvaged(node, rescued, output)
+
+    def choose(self, nodes: Sequence[str], cluster_id: int | None) -> Salvaged:
+        """Return the result of the node that would win an election, unless it has lost many keys."""
+        candidates = []
+        for node in nodes:
+            try:
+                candidates.append(self.salvage(node))
+            except EtcdtuiError as error:
+                self._errors.append(f"{sanitize(node)}: {error}")
+        if not candidates:
+            raise NodeError("; ".join(self._errors))
+        self.results = {node: rescued for node, rescued, _ in candidates}
+        # A spare host may still hold the data of another cluster. The named node has the first result.
+        cluster_id = cluster_id or candidates[0].rescued.cluster_id
+        ours = [c for c in candidates if not cluster_id or c.rescued.cluster_id in (0, cluster_id)]
+        if not ours:
+            raise UsageError(f"the data belongs to another cluster than {cluster_id:x}", "check the profile")
+        ranked = sorted(ours, key=partial(_rank, ours), reverse=True)
+        newest = ranked[0].rescued
+        whole = next((c for c in ranked if not c.rescued.holes and c.rescued.keys), None)
+        if newest.holes and whole and whole.rescued.position.may_precede(newest.position):
+            # Committed entries are the same on all members, so a WAL continues any member's database.
+            with contextlib.suppress(EtcdtuiError):
+                combined = self.salvage(ranked[0].node, whole.node)
+                if (
+                    not combined.rescued.holes
+                    and combined.rescued.position.last == ranked[0].rescued.position.last
+                ):
+                    return combined
+        enough = _MIN_SHARE_OF_KEYS * max(c.rescued.keys for c in ranked)
+        return next(c for c in ranked if not c.rescued.holes or c.rescued.keys >= enough)
+
+    def describe_others(self, choice: Salvaged) -> Iterator[str]:
+        """Describe the unused nodes. It is a warning if one may have writes that the choice lacks."""
+        used = choice.rescued
+        for node, other in self.results.items():
+            if node != choice.node:
+                is_ahead = other.revision > used.revision or other.position.term > used.position.term
+                warning = "warning: " * bool(is_ahead or (used.holes and not other.holes))
+                term = f" in raft term {other.position.term}" * bool(other.position.term)
+                holes = ", with earlier writes missing" * bool(other.holes)
+                figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
+                yield f"{warning}not used: {sanitize(node)} has {figures}; to use it, salvage it with --only"
+        yield from (f"warning: not readable: {error}" for error in self._errors)
+
+
+def _rank(candidates: Sequence[Salvaged], candidate: Salvaged) -> tuple[int, ...]:
+    own = candidate.rescued
+    newness = own.position.rank([other.rescued.position for other in candidates])
+    return bool(own.keys or own.v2_keys), *newness, not own.holes, own.keys

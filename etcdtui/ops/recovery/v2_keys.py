@@ -1,0 +1,225 @@
+"""Carries the keys of etcd's v2 API into a rebuilt cluster. Patroni's ``etcd:`` section uses them.
+
+A snapshot does not hold them. They are read from a stopped node, and written into the restored data of each
+node before it starts. A client must never see the store without them: Patroni would promote a stale replica.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from etcdtui.errors import EtcdtuiError, NodeError
+from etcdtui.etcd.storage.database import BLOCK
+from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
+from etcdtui.model.cluster import RunState
+from etcdtui.model.formats import newer
+from etcdtui.model.setting_values import is_same
+from etcdtui.model.text import describe_v2_keys, sanitize
+from etcdtui.model.versions import may_have_v2_api
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
+from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import CanForceNewCluster, HasDataFiles, Upgradable
+from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.orchestrated import Orchestrated
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.salvage.v2 import V2Data
+
+_PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
+_RESTORED = f"snap/{1:016x}-"
+"""The name prefix of the raft snapshot that a restore writes. The first election starts term 2."""
+
+
+@dataclass(frozen=True, slots=True)
+class V2Transfer:
+    """What a plan that rebuilds a cluster does about v2 keys."""
+
+    save: Step | None = None
+    loss: str = ""
+    note: str = ""
+
+    def add_to(self, plan: Plan) -> Plan:
+        """Return the plan with the transfer, and with any loss at the top of its review."""
+        steps = list(plan.steps)
+        if self.save is not None:
+            for at, step in enumerate(steps):
+                if step.verb in ("node.restore", "data.copy"):
+                    args = {**step.args, "v2": self.save.args["path"]}
+                    steps[at] = replace(step, args=args, call=f"{step.call}; add the v2 keys to member/snap/")
+            at = next(at for at, step in enumerate(steps) if step.verb == "data.shelve")
+            # The archive may be the first step, which has the guards of the whole plan.
+            steps.insert(at, replace(self.save, guards=steps[at].guards))
+        if self.loss:
+            steps = [
+                replace(step, title=step.title.replace("all of its data", "its v3 data")) for step in steps
+            ]
+        lines = (self.loss and f"warning: {self.loss}; {_PATRONI}", *plan.consequences, self.note)
+        undone_before = plan.undone_before + (self.save is not None)
+        return replace(
+            plan, steps=tuple(steps), consequences=tuple(filter(None, lines)), undone_before=undone_before
+        )
+
+
+def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool = False) -> V2Transfer:
+    """Plan to keep the v2 keys of the node with the newest data.
+
+    Args:
+        is_recovery: whether the new cluster is created from the data of the only given node.
+    """
+    provider, state = request.provider, request.snapshot
+    # A diagnosis has no reader. It only asks whether the action is possible.
+    if request.reader is None or not isinstance(provider, HasDataFiles):
+        return V2Transfer()
+    versions = [status.version for status in state.answers]
+    if _has_pods(request) and isinstance(provider, Upgradable):
+        versions = versions or [provider.node_release(nodes[0])]
+    if versions and not any(map(may_have_v2_api, versions)):
+        return V2Transfer()
+    directory = Path(request.options.get("directory") or snapshots.directory_for(state.name)).absolute()
+    path = directory / f"{request.plan_id}.v2"
+    args = {"nodes": list(nodes), "path": str(path), "recovery": request.plan_id if is_recovery else ""}
+    save = Step(
+        "v2.save", args, "save the v2 keys", f"let etcd replay member/snap/*.snap and the WAL > {path}"
+    )
+    if _has_pods(request):
+        served = served_keys(request)
+        return V2Transfer(save, note=_kept(served) if served else "")
+    try:
+        data = read_newest(provider, nodes, directory)
+    except EtcdtuiError as error:
+        return V2Transfer(loss=f"v2 keys will be lost, if there are any: {sanitize(error.message, 200)}")
+    if data is None:
+        if not any(_is_enabled(provider, node) for node in nodes):
+            return V2Transfer()
+        loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
+        return V2Transfer(save, "" if is_recovery or served_keys(request) == () else loss)
+    if data.store is None:
+        return V2Transfer(loss=f"{describe_v2_keys(data.keys)} will be lost: {data.problem}")
+    loss = data.problem and f"v2 keys may be missing or outdated: {data.problem}"
+    return V2Transfer(replace(save, args={**args, "accept_damage": bool(loss)}), loss, _kept(data.keys))
+
+
+def _kept(keys: Sequence[str]) -> str:
+    return f"kept from the data directory, with current values: {describe_v2_keys(keys)}"
+
+
+def _has_pods(request: Request) -> bool:
+    """Return whether pods use the volumes, so that they cannot be read yet."""
+    states = {node.run_state for node in request.snapshot.nodes}
+    return isinstance(request.provider, Orchestrated) and states != {RunState.STOPPED}
+
+
+def _is_enabled(provider: Provider, node: str) -> bool:
+    with contextlib.suppress(EtcdtuiError):
+        if isinstance(provider, HasNodeConfig):
+            return is_same("enable-v2", provider.node_config(node).settings.get("enable-v2", "false"), "true")
+    return False
+
+
+def served_keys(request: Request) -> tuple[str, ...] | None:
+    """Return the v2 keys that the members serve; None if no member lists them."""
+    keys = None
+    for row in request.snapshot.rows:
+        with contextlib.suppress(EtcdtuiError):
+            if request.reader is not None and row.reading.answered and not keys:
+                keys = request.reader(row.endpoint).v2_keys(CALL_TIMEOUT)
+    return keys
+
+
+def existing_keys(request: Request) -> tuple[str, ...] | None:
+    """Return the v2 keys of a running cluster; None if that is unknown."""
+    if (served := served_keys(request)) or request.reader is None or _has_pods(request):
+        return served
+    # The API hides keys that start with an underscore, and may need a password.
+    with contextlib.suppress(EtcdtuiError):
+        if isinstance(request.provider, HasDataFiles):
+            nodes = [row.node.name for row in request.snapshot.rows if row.node and row.member]
+            data = read_newest(request.provider, nodes, snapshots.directory_for(request.snapshot.name))
+            return data.keys if data else ()
+    return served
+
+
+def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:
+    """Return the newest v2 store that can be read from these nodes; None if it is unused.
+
+    Args:
+        directory: for temporary files.
+    """
+    from etcdtui.etcd.salvage.rescue import rescue_v2
+    from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
+
+    source, results = cast("HasDataFiles", provider), []
+    for node in nodes:
+        if (files := source.data_files(node)).may_have_v2():
+            etcd = None
+            with contextlib.suppress(EtcdtuiError):
+                etcd = node_etcd(source, node)
+            with work_directory(directory) as work:
+                results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), etcd, work))
+    stores = [data for data in results if data is not None]
+    positions = [data.position for data in stores]
+
+    def rank(data: V2Data) -> tuple[int, ...]:
+        # A node may have missed a restore, and still hold the data of the former cluster.
+        peers = [other for other in positions if other.cluster_id == data.position.cluster_id]
+        return data.store is not None, len(peers), *data.position.rank(peers), data.is_whole
+
+    return max(stores, key=rank, default=None)
+
+
+@executor("v2.save")
+def _save(args: Args, context: Context) -> str:
+    """Write the v2 store of stopped nodes to a file.
+
+    Args: ``nodes``; ``path``; ``recovery``, the archive ID if the cluster is recovered from the only node;
+    ``accept_damage``, if the review has warned of it.
+    """
+    provider, nodes, path = context.provider, args["nodes"], Path(args["path"])
+    store, result = None, "there are no v2 keys"
+    is_forced = args["recovery"] and isinstance(provider, CanForceNewCluster)
+    if (
+        is_forced
+        and not cast("CanForceNewCluster", provider).check_force_new(nodes[0], args["recovery"]).tool
+    ):
+        result = "the v2 keys stay in the WAL"
+    elif data := read_newest(provider, nodes, path.parent):
+        if data.store is None or not (data.is_whole or args.get("accept_damage")):
+            hint = "stop all nodes and plan again: the review then shows the loss"
+            raise NodeError(f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint)
+        store, result = (
+            data.store,
+            "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem))),
+        )
+    content = json.dumps({"format": 1, "store": store}).encode()
+    with snapshots.atomic_writer(path, len(content)) as write:
+        write(content)
+    return result
+
+
+def add_saved_keys(provider: Provider, node: str, path: str) -> None:
+    """Write the saved v2 store into a node's restored data. Idempotent. Raises NodeError."""
+    try:
+        saved = json.loads(Path(path).read_bytes())
+        if reason := newer(saved):
+            raise ValueError(reason)
+        if saved["store"] is None:
+            return
+        source = cast("HasDataFiles", provider)
+        files = source.data_files(node)
+        name, (size, _) = max(item for item in files.list().items() if item[0].endswith(".snap"))
+        if not name.startswith(_RESTORED):
+            raise ValueError("its data does not come from the restore")
+        restored = parse_snapshot(files.read(name, [(0, size // BLOCK + 1)])[0])
+        source.write_data_file(node, name, restored.with_keys_of(saved["store"]).to_bytes())
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        raise NodeError(
+            f"{sanitize(node)}: cannot add the v2 keys of {path}: {error}", "undo the plan"
+        ) from None
