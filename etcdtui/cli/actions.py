@@ -76,7 +76,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
     if answer != name if failed else answer.lower() not in ("y", "yes"):
         print(f"{offer.action} was skipped", file=sys.stderr)
         return 0
-    args.override = plan.cluster_name if failed else None
+    args.override, args.accept_data_loss = plan.cluster_name if failed else None, False
     return _run_plan(args, session, plan)
 
 
@@ -129,8 +129,12 @@ def review(plan: Plan, verdicts: Sequence[Verdict]) -> list[str]:
     lines = [sanitize(plan.title), *(prefixes[kind] + text for kind, text in summary(plan, verdicts))]
     for number, step in enumerate(plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
-    if any(not v.ok for v in verdicts) and all(v.ok or v.overridable for v in verdicts):
-        lines.append(f"Override with --override {sanitize(plan.cluster_name)}")
+    failed = [verdict for verdict in verdicts if not verdict.ok]
+    if all(verdict.overridable or verdict.loses_data for verdict in failed):
+        if any(verdict.overridable for verdict in failed):
+            lines.append(f"Override with --override {sanitize(plan.cluster_name)}")
+        if any(verdict.loses_data for verdict in failed):
+            lines.append("To give up the data, add --accept-data-loss")
     return lines
 
 
@@ -138,7 +142,8 @@ def _dry_run(
     args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Verdict], **details: Any
 ) -> int:
     failed = [v for v in verdicts if not v.ok]
-    refused = [v for v in failed if not (v.overridable and _overrides(args, plan))]
+    override, accept = _overrides(args, plan), args.accept_data_loss
+    refused = [v for v in failed if not v.yields(override=override, accept_data_loss=accept)]
     if args.output == "json":
         print_outcome(
             "refused" if refused else "planned",
@@ -164,7 +169,13 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     show = ProgressLines(stop, silent=args.output == "json")
     try:
         with command_signals.handling(stop.handle), command_signals.ignoring_suspend():
-            result = session.execute(plan, override=args.override, progress=show, cancel=stop.cancel)
+            result = session.execute(
+                plan,
+                override=args.override,
+                accept_data_loss=args.accept_data_loss,
+                progress=show,
+                cancel=stop.cancel,
+            )
     except command_signals.Stopped as stopped:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
@@ -242,6 +253,8 @@ class ProgressLines:
 def _hint(result: Result) -> str:
     if result.outcome is Outcome.REFUSED and result.overridable:
         return f" (override with --override {sanitize(result.plan.cluster_name)})"
+    if result.loses_data:
+        return " (to give up the data, add --accept-data-loss)"
     if result.outcome is Outcome.UNKNOWN:
         return " (check with `etcdtui status` before you retry)"
     return ""
@@ -330,6 +343,8 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
     """
     if args.save or args.override:
         raise UsageError("--save and --override work only with one cluster", "specify a single profile")
+    if args.accept_data_loss:
+        raise UsageError("--accept-data-loss works only with one cluster", "specify a single profile")
     if not (args.yes or args.dry_run):
         raise UsageError("cannot ask for confirmation with several clusters", "use --yes or --dry-run")
     stop = Stop(_STEP_END_WAIT)

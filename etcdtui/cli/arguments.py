@@ -170,6 +170,9 @@ def add_decision(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--override", metavar="CLUSTER", help="override a safety check; requires the cluster name"
     )
+    command.add_argument(
+        "--accept-data-loss", action="store_true", help="run even if the only copy of some data is lost"
+    )
     add_output(command, "text", "json")
 
 

@@ -257,6 +257,9 @@ def _snapshots(commands: Subparsers) -> None:
     )
     save.add_argument("--recipient", metavar="KEY", help="encrypt for this age or SSH public key")
     save.add_argument(
+        "--accept-data-loss", action="store_true", help="save even if the cluster has lost its data"
+    )
+    save.add_argument(
         "--allow-stale",
         action="store_true",
         help="save even without quorum; recent writes may be missing",

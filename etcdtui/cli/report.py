@@ -38,7 +38,7 @@ def report(args: argparse.Namespace) -> int:
         with closing(_history(session.profile)) as history:
             wait_for_snapshot(session, timeout)
             time.sleep(SAMPLE_DURATION)
-            now = session.snapshot()
+            now = session.check_data(session.snapshot())
             result = Report(now, history, now.wall_time - args.since, gather(session, now))
     if args.output == "json":
         print_json(result.object())

@@ -97,6 +97,12 @@ def _save(
     if args.file and recipient:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
     snapshot = _wait_for_quorum(session, timeout, allow_stale=args.allow_stale)
+    if loss := session.check_data(snapshot).data_loss:
+        if not args.accept_data_loss:
+            hint = "see `etcdtui diagnose`, or save it anyway with --accept-data-loss"
+            raise GuardRefused(f"{sanitize(snapshot.name)}: {loss.sentence()}", hint)
+        if not loss.keeper:
+            session.accept_data()
     row = save_snapshot.source(snapshot)
     file = Path(args.file).expanduser().absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)

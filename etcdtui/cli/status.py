@@ -49,7 +49,7 @@ def status(args: argparse.Namespace) -> int:
 
         return status_of(profiles, args)
     with opened(args, config) as (session, timeout):
-        snapshot = wait_for_snapshot(session, timeout)
+        snapshot = session.check_data(wait_for_snapshot(session, timeout))
     if args.output == "json":
         print_json(status_objects(snapshot))
     else:
@@ -107,6 +107,7 @@ def health(args: argparse.Namespace) -> int:
 def _check_health(session: Session, snapshot: ClusterState, timeout: float | None) -> HealthReport:
     from etcdtui.model.findings import combine
 
+    snapshot = session.check_data(snapshot)
     report = session.check_health(snapshot, timeout)
     findings = session.plan_remedies(combine(snapshot, report.findings), snapshot)
     return dataclasses.replace(report, findings=findings)

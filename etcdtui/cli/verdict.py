@@ -12,7 +12,7 @@ _BAD = (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED)
 
 def problems(snapshot: ClusterState) -> list[str]:
     """Return the cluster's problems, most important first."""
-    messages = []
+    messages = [snapshot.data_loss.sentence()] if snapshot.data_loss else []
     quorum = quorum_status(snapshot)
     if not snapshot.rows:
         messages.append("no endpoints")

@@ -91,6 +91,8 @@ def _until(
     while True:
         snapshot = wait_for_snapshot(session, timeout)
         missing[:] = CONDITIONS[condition](snapshot)
+        if condition == "healthy" and (not missing or snapshot.data_loss):
+            missing[:] = problems(session.check_data(snapshot))
         if not missing:
             return snapshot
         if not reported:

@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 import etcdtui
+from etcdtui.model.text import sanitize
 
 if TYPE_CHECKING:
     import etcdtui.model.facts
@@ -235,6 +236,11 @@ class Member:
         return bool(self.name)
 
     @property
+    def never_joined(self) -> bool:
+        """Whether the member is one of the initial cluster, but has never published its client URLs."""
+        return self.started and not self.client_urls
+
+    @property
     def status(self) -> str:
         """``started`` or ``unstarted``, as in etcdctl."""
         return "started" if self.started else "unstarted"
@@ -373,6 +379,29 @@ class RevisionGap(NamedTuple):
     """The revision of the member that is ahead."""
 
 
+class DataLoss(NamedTuple):
+    """Data that the cluster held, and that a quorum of its members has lost."""
+
+    cluster_id: int
+    revision: int
+    """The revision of that data."""
+    current: int | None
+    """The revision of the members that lost it; None if they have no leader."""
+    since: float
+    """Unix time at which the loss was first noticed."""
+    keeper: str = ""
+    """The node with the newest copy of the data; empty if no node has one."""
+    is_verified: bool = False
+    """Whether the copy was read. Otherwise the node was only seen with it earlier."""
+
+    def sentence(self) -> str:
+        now = {None: "", 1: " and is empty"}.get(self.current, f" and is at revision {self.current}")
+        if not self.keeper:
+            return f"the cluster has lost its data (revision {self.revision}){now}: no node has a copy"
+        has = f"{sanitize(self.keeper, 60)} {'has' if self.is_verified else 'may have'}"
+        return f"{has} the only copy of the data (revision {self.revision}): the cluster has lost it{now}"
+
+
 class BackupState(NamedTuple):
     every: float
     """Seconds between two snapshots."""
@@ -431,6 +460,8 @@ class ClusterState:
     """`Remedy.key` of the remedies that the planner refuses now. Only a console asks the planner."""
     as_planned: bool = False
     """Whether a running plan stops, starts or adds members, and no other member has failed."""
+    data_loss: DataLoss | None = None
+    """The result of the last `Session.check_data`."""
 
     @property
     def activities(self) -> str:

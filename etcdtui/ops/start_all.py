@@ -128,10 +128,10 @@ def _outdated_quorum(held: Mapping[str, StoredData], quorum: int) -> str:
 
 
 def _with_data_loss_guard(step: Step, gap: Gap) -> Step:
-    """Add a guard to the step that warns about lost writes and must be overridden."""
+    """Add a guard to the step that refuses unless the operator accepts the loss of writes."""
     text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
     reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"
-    check = Check("data-is-older", {"node": gap.keeper, "reason": reason})
+    check = Check("data-is-older", {"node": gap.keeper, "reason": reason, "loses_data": True})
     return replace(step, guards=(*step.guards, check))
 
 

@@ -10,7 +10,7 @@ import contextlib
 import subprocess
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from fnmatch import fnmatch
 from functools import partial
@@ -21,6 +21,7 @@ from etcdtui.errors import NodeError
 from etcdtui.etcd.storage.database import BLOCK, DAMAGED, Database, File, Parts, parse_peer, read_database
 from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_wal
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 
 DATABASE = "snap/db"
 _DOWNLOAD_BLOCKS = (4 << 20) // BLOCK
@@ -64,6 +65,19 @@ class StoredData:
     """The location to which a restore or recovery moved the missing data; empty if unknown."""
     commit: CommitRecord | None = None
     """The record that a recovery appends to the WAL to keep the entries after `committed`."""
+    unapplied_writes: int = 0
+    """The number of the `replayed` entries that may be client writes."""
+    start: LogStart = field(default_factory=LogStart)
+
+    @property
+    def latest_revision(self) -> int:
+        """The highest revision that the data can have once the WAL is applied."""
+        return self.revision + self.unapplied_writes
+
+    @property
+    def has_writes(self) -> bool:
+        """Whether clients have ever written. Writes to the v2 store do not change the revision."""
+        return self.latest_revision > 1 or bool(self.start.writes) or self.start.is_purged
 
     @property
     def empty(self) -> bool:
@@ -128,6 +142,20 @@ def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
     order = sorted(behind, key=lambda name: behind[name].progress, reverse=True)
     lacks = {name: kept.committed - behind[name].raft_index for name in order}
     return Gap(keeper, lacks, kept.progress > behind[order[0]].progress)
+
+
+def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> bool:
+    """Return whether a quorum of nodes has founded an empty cluster that lacks the writes in `data`."""
+    urls = {url for _, own in data.peers for url in own}
+
+    def lacks(other: StoredData) -> bool:
+        if other.cluster_id != data.cluster_id:
+            return not urls.isdisjoint(dict(other.peers).get(other.member_id, ()))
+        # The disks are not read at the same moment, so a slightly shorter log proves nothing.
+        is_shorter = other.raft_index < data.committed // 2
+        return is_shorter or data.start.conflicts_with(other.start)
+
+    return data.has_writes and sum(data.start.predates(o.start) and lacks(o) for o in others) >= quorum
 
 
 class DataFiles(Protocol):
@@ -201,10 +229,17 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         raise NodeError(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied
+    writes, start = max(0, unapplied), LogStart(is_purged=FIRST_WAL not in listing)
+    # Damage in an entry must not hide the rest of the summary.
+    with contextlib.suppress(TypeError, *DAMAGED):
+        writes = writes and count_writes(wal, database.applied, log[-1])
+        if not start.is_purged:
+            first = wal if len(logs) == 1 else _open(files, FIRST_WAL, listing[FIRST_WAL][0])
+            start = read_start(first, is_only_file=len(logs) == 1)
     return StoredData(
         files.path, *log, database.revision, max(0, unapplied), size, latest,
         database.members, database.peers, len(database.removed),
-        unapplied < 0, committed, commit=commit,
+        unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start,
     )  # fmt: skip
 
 

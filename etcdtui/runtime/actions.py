@@ -40,7 +40,10 @@ _SEVERITY = {
 
 
 _CHECKING = READ_ONLY_VERBS | {"restore.rehearse", "node.require-data"}
+_REPLACING_VERBS = frozenset({"node.restore", "data.copy"})
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
+_REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
+"""Actions whose source of data depends on `ClusterState.data_loss`."""
 
 
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
@@ -122,7 +125,11 @@ class ActionService:
             _refuse_other_cluster(action_id, snapshot, row)
         values = engine_action.values(action, options or {})
         session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])
+        if action_id in _REBUILDING_ACTIONS:
+            snapshot = session.check_data(snapshot, "planning")
         plan = action.plan(replace(request, snapshot=snapshot, reader=session.reader, scan=session.scan))
+        if action_id not in _REBUILDING_ACTIONS:
+            self._check_data(plan, snapshot)
         public = engine_action.without_secret_values(action, values)
         plan = replace(plan, target="" if row is None else row.key, options=public)
         interrupted = (
@@ -131,6 +138,11 @@ class ActionService:
             else []
         )
         return replace(plan, origin=interrupted[-1].id) if interrupted else plan
+
+    def _check_data(self, plan: Plan, state: ClusterState) -> None:
+        """Update `ClusterState.data_loss`, if the plan's guards depend on it."""
+        if guards.depends_on_data(plan):
+            self._session.check_data(state, "quiet" if only_reads(plan.steps) else "planning")
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
@@ -206,15 +218,17 @@ class ActionService:
         plan: Plan,
         *,
         override: str | None = None,
+        accept_data_loss: bool = False,
         progress: Callable[[runner.Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
         """Run a reviewed plan. Blocks until it finishes."""
         session = self._session
-        session.note(
-            Severity.OK, f"{plan.title}: started" + (" (safety check overridden)" if override else "")
-        )
-        result = self._run(plan, override, progress, cancel)
+        overridden = " (safety check overridden)" if override or accept_data_loss else ""
+        session.note(Severity.OK, f"{plan.title}: started{overridden}")
+        result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
+        if result.outcome is Outcome.DONE and self._gives_up_data(plan, accepted=accept_data_loss):
+            session.accept_data()
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
@@ -231,6 +245,17 @@ class ActionService:
         session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
         session.refresh_now()
         return result
+
+    def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
+        """Return whether the cluster's earlier data no longer counts after this plan."""
+        if plan.action in ("bootstrap", "destroy") or any(
+            step.verb in _REPLACING_VERBS for step in plan.steps
+        ):
+            return True
+        if not accepted:
+            return False
+        loss = self._session.check_data(self._session.fresh(FRESH_SNAPSHOT_TIMEOUT)).data_loss
+        return loss is None or not loss.keeper
 
     def already_done(self, plan: Plan) -> str:
         """Return the reason a plan to start or stop nodes is no longer needed; empty if it is still needed.
@@ -257,11 +282,14 @@ class ActionService:
         override: str | None,
         progress: Callable[[runner.Progress], None] | None,
         cancel: threading.Event | None = None,
+        *,
+        accept_data_loss: bool = False,
     ) -> Result:
         return runner.run(
             plan,
             self._session,
             override=override,
+            accept_data_loss=accept_data_loss,
             progress=progress,
             cancel=cancel,
             lock=self._lock,
@@ -306,6 +334,7 @@ class ActionService:
         rest = resume.finish_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, snapshot, self._session.provider)
         rest = check_resumed(rest, self._session.provider, snapshot)
+        self._check_data(rest, snapshot)
         return guard_resume(rest, interrupted, self._session.provider)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
@@ -320,6 +349,7 @@ class ActionService:
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, snapshot, self._session.provider)
+        self._check_data(undo, snapshot)
         return guard_undo(undo, interrupted, snapshot, self._session.provider, key)
 
     def dismiss(self, plan: InterruptedPlan) -> None:

@@ -73,6 +73,9 @@ class SavedCluster(Protocol):
     def fresh(self, timeout: float) -> ClusterState:
         """Return a state whose polls all started after this call."""
 
+    def check_data(self, state: ClusterState) -> ClusterState:
+        """Return a state with its `data_loss` up to date."""
+
     def reader(self, url: str) -> EtcdReader:
         """Return read access to an endpoint."""
 
@@ -197,6 +200,8 @@ class Backups:
         snapshot = self._session.fresh(10)
         if not (quorum := quorum_status(snapshot)).has_quorum:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
+        if loss := self._session.check_data(snapshot).data_loss:
+            raise GuardRefused(loss.sentence(), "see `etcdtui diagnose`")
         row = save_snapshot.source(snapshot)
         saved = save_snapshot.save(
             self._session.reader(row.endpoint), snapshot, row, store, self._raise_if_stopped,

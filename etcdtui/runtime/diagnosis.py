@@ -168,6 +168,21 @@ def _data(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Ite
         yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(hint))
 
 
+def _unread_volume(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+    """Warn about a pod that missed the founding of the cluster, because its volume may be older."""
+    is_down = row.node is not None and row.node.run_state.has_ended and row.activity is None
+    is_absent = row.member is not None and row.member.never_joined and state.leader_id is not None
+    if is_down and is_absent and state.data_loss is None and isinstance(session.provider, Orchestrated):
+        yield warning(
+            "lost data",
+            f"{sanitize(row.name, 60)} has never joined this cluster: its volume may have the only copy of "
+            "earlier data",
+            row=row.key,
+            cause="If the other pods lost their volumes, they have founded an empty cluster.",
+            manual="if keys are missing, run `stop-all`, then `recover-quorum`, which compares the volumes",
+        )
+
+
 def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Find out why a member that runs does not answer: it has no file descriptors left, or it is blocked."""
     stopped = row.node is not None and row.node.run_state.cannot_answer
@@ -284,6 +299,7 @@ SOURCES = (
     Source("alerts", _alert_deliveries, per_row=False),
     Source("logs", _log),
     Source("lost data", _data),
+    Source("lost data", _unread_volume),
     Source("stuck member", _hanging),
     Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),

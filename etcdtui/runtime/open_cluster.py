@@ -5,9 +5,11 @@ from __future__ import annotations
 from typing import Protocol
 
 from etcdtui.config.profiles import OnFinding, Snapshots
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import HasLogs
+from etcdtui.runtime.data_loss import Depth
 
 
 class OpenCluster(Context, Protocol):
@@ -31,6 +33,12 @@ class OpenCluster(Context, Protocol):
 
     def note(self, severity: Severity, text: str) -> None:
         """Add an event to the timeline."""
+
+    def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
+        """Return a state with its `data_loss` up to date."""
+
+    def accept_data(self) -> None:
+        """Forget what the cluster held before."""
 
     def refresh_now(self) -> None:
         """Trigger a poll of the cluster without blocking."""

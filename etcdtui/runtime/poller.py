@@ -32,6 +32,7 @@ from etcdtui.model.cluster import (
     NO_ANSWER,
     BackupState,
     ClusterState,
+    DataLoss,
     EndpointStatus,
     Node,
     Reading,
@@ -142,6 +143,7 @@ class Poller:
         self.metrics: MetricsReader | None = None
         """If set, the poller also scrapes the metrics."""
         self.facts: ClusterFacts | None = None
+        self.data_loss: DataLoss | None = None
         self.backups: BackupState | None = None
 
     # -- start and stop --------------------------------------------------------------------
@@ -607,6 +609,7 @@ class Poller:
             measures=self.metrics.measures() if self.metrics is not None else {},
             facts=self.facts,
             backups=self.backups,
+            data_loss=self.data_loss,
             metrics_errors=dict(self.metrics.errors) if self.metrics is not None else {},
             quorum_confirmed=confirmed,
             revision_gaps=known.cross.gaps,

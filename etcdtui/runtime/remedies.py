@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.errors import EtcdtuiError, GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Finding, Remedy
@@ -114,8 +114,12 @@ def _without_helper_pods(provider: Provider) -> Provider:
     """Return a provider whose planning creates nothing: Kubernetes reads a stopped member's data in a pod."""
     if not isinstance(provider, Orchestrated):
         return provider
+
+    def refuse(node: str) -> None:
+        raise NotOffered(f"{node}: reading its data needs a helper pod")
+
     limited = copy.copy(provider)
-    vars(limited)["inspect_data"] = None
+    vars(limited)["inspect_data"] = refuse
     return limited
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
-from etcdtui.model.cluster import BackupState, ClusterState, EndpointRow
+from etcdtui.model.cluster import BackupState, ClusterState, DataLoss, EndpointRow
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.text import sanitize
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.alerts import Alerts
     from etcdtui.runtime.backups import Backups
+    from etcdtui.runtime.data_loss import DataLossWatcher, Depth
     from etcdtui.runtime.facts import FactsWatcher
     from etcdtui.runtime.history import History
     from etcdtui.runtime.planned_work import PlannedWork
@@ -95,7 +96,8 @@ class Session:
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
         """The profile's settings for scheduled snapshots and alerts; see `start_background_tasks`."""
-        self._background_tasks: list[Alerts | Backups | FactsWatcher] = []
+        self._background_tasks: list[Alerts | Backups | DataLossWatcher | FactsWatcher] = []
+        self._data_watcher: DataLossWatcher | None = None
         self._facts_watcher: FactsWatcher | None = None
         self._opened_at = time.time()
         self.history: History | None = None
@@ -166,6 +168,8 @@ class Session:
         """Stop polling, and close the connections and the provider."""
         self._closed = True
         self._remember(self._latest)
+        if self._latest.answers:
+            self._data.remember(self._latest)
         for task in self._background_tasks:
             task.close()
         if self._remedies is not None:
@@ -256,7 +260,7 @@ class Session:
             history.note(event)
 
     def start_background_tasks(self, on_saved: Callable[[str], None] | None = None) -> None:
-        """Start the background tasks: certificate and settings checks, backup monitoring and alerts.
+        """Start the background tasks: checks of data, certificates, settings and backups, and alerts.
 
         Later calls do nothing.
 
@@ -266,7 +270,8 @@ class Session:
         self.watch_plans()
         if self._background_tasks:
             return
-        self._background_tasks.append(self._facts)
+        self._background_tasks += self._facts, self._data
+        self.subscribe(self._data.on_poll)
         self.subscribe(self._facts.on_poll)
         if self.snapshots.every:
             from etcdtui.runtime.backups import Backups
@@ -290,6 +295,33 @@ class Session:
         if self._facts_watcher is None:
             self._facts_watcher = FactsWatcher(self.provider, self.reader, publish, failed, self._opened_at)
         return self._facts_watcher
+
+    @property
+    def _data(self) -> DataLossWatcher:
+        from etcdtui.runtime.data_loss import DataLossWatcher
+
+        def publish(loss: DataLoss | None) -> None:
+            if loss != self._poller.data_loss:
+                self._poller.data_loss = loss
+                with self._lock:
+                    self._latest = replace(self._latest, data_loss=loss)
+                self._poller.changed()
+
+        def failed(text: str) -> None:
+            self.note(Severity.WARNING, f"the members' data is not compared: {text}", "provider")
+
+        if self._data_watcher is None:
+            self._data_watcher = DataLossWatcher(self.provider, self.reader, publish, failed)
+        return self._data_watcher
+
+    def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
+        """Return a state with its `data_loss` up to date. Later states have it too. May block."""
+        loss = self._data.check(state, depth)
+        return state if loss == state.data_loss else replace(state, data_loss=loss)
+
+    def accept_data(self) -> None:
+        """Forget what the cluster held before, because its data was replaced or given up on purpose."""
+        self._data.forget(self._latest)
 
     def know_backups(self, state: BackupState) -> None:
         self._poller.backups = state
@@ -379,6 +411,7 @@ class Session:
         """Add the events since the previous state to the timeline."""
         if len(snapshot.answers) < len(old.answers) and not self._closed:
             self._remember(snapshot)
+            self._data.remember(old)
         self._publish_new_events()
         if event := self._replacement.check(snapshot):
             self._publish([event])
@@ -519,6 +552,7 @@ class Session:
         while self.connects_first and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
             time.sleep(0.3)
             snapshot = self.fresh(timeout)
+        snapshot = self.check_data(snapshot, "thorough")
         snapshot = replace(snapshot, facts=self._facts.read(snapshot, DIAGNOSIS_TIMEOUT))
         report = self.check_health(snapshot, on_result=on_result)
         findings = complete(self, snapshot, report, with_hashes=compare_data)
@@ -606,10 +640,13 @@ class Session:
         plan: Plan,
         *,
         override: str | None = None,
+        accept_data_loss: bool = False,
         progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        return self.changes.execute(plan, override=override, progress=progress, cancel=cancel)
+        return self.changes.execute(
+            plan, override=override, accept_data_loss=accept_data_loss, progress=progress, cancel=cancel
+        )
 
 
 def _is_planned_outage(snapshot: ClusterState) -> bool:

@@ -56,6 +56,9 @@ def _worst(snapshot: ClusterState, *, demo: bool) -> Headline | None:
     quorum = quorum_status(snapshot)
     if snapshot.as_planned and not (quorum.known and quorum.has_quorum):
         return None
+    if snapshot.data_loss is not None:
+        loss = _problems(snapshot)[0]
+        return Headline(loss.message, loss.severity, loss.remedy)
     if not snapshot.answers:
         return _stopped_nodes_headline(snapshot)
     if not quorum.confirmed and (not quorum.known or quorum.is_uncertain):

@@ -209,8 +209,8 @@ def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
         with console(provider, tmp_path) as session:
             ready(session, answering=2)
             plan = prepare(session, "replace-member", "n3")
-            result = session.execute(plan)
-            assert (result.outcome, result.overridable) == (Outcome.REFUSED, True)
+            result = session.execute(plan, override="demo")
+            assert (result.outcome, result.loses_data) == (Outcome.REFUSED, True)
             assert re.search(r"n3 was at revision 2\d, and the cluster is at \d now: if the", result.message)
             done(do(session, "stop-all", override="demo"))
             done(do(session, "recover-quorum", "n3", override="demo"))

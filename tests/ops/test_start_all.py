@@ -46,7 +46,7 @@ def order(plan: Plan) -> list[str | None]:
 
 
 def refusals(plan: Plan, snapshot: ClusterState) -> list[str]:
-    return [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok and verdict.overridable]
+    return [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok and verdict.loses_data]
 
 
 def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
@@ -106,7 +106,7 @@ def test_learner_is_ignored_when_comparing_data() -> None:
     assert planned(ALL_DOWN, Disks(**disks(9, 9, 9))).member_ids == (1, 2, 3)
 
 
-def test_start_needs_an_override_if_the_newest_data_can_no_longer_win() -> None:
+def test_start_needs_acceptance_if_the_newest_data_can_no_longer_win() -> None:
     """Two nodes with old data were started externally and have elected a leader since."""
     plan = planned(ALL_DOWN, Disks(**disks(100, 90, 700, term=4)))
     (reason,) = refusals(plan, ALL_DOWN)

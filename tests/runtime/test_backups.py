@@ -14,7 +14,7 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.model.cluster import BackupState, ClusterState
+from etcdtui.model.cluster import BackupState, ClusterState, DataLoss
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.ops.backups import claims
@@ -48,6 +48,9 @@ class FakeSession:
 
     def fresh(self, _timeout: float) -> ClusterState:
         return self.cluster
+
+    def check_data(self, state: ClusterState) -> ClusterState:
+        return state
 
     def reader(self, _url: str) -> SavedMember:
         return self.member
@@ -193,6 +196,13 @@ def test_claim_that_cannot_be_deleted_is_free_for_others(fake_s3, monkeypatch) -
         assert first and not second
     with Claim(storage, "c1.saving").held() as third:
         assert third
+
+
+def test_emptied_cluster_is_not_saved(start, saved, tmp_path) -> None:
+    emptied = snapshot([up(1)], data_loss=DataLoss(1, revision=50, current=1, since=0))
+    lines = start(FakeSession(saved.read_bytes(), emptied), tmp_path / "store")
+    wait_for_line(lines, "no snapshot was saved: the cluster has lost its data")
+    assert not list(tmp_path.glob("store/*.db"))
 
 
 def test_unexpected_error_is_reported_and_retried(start, saved, tmp_path) -> None:

@@ -385,10 +385,11 @@ class ScriptedSession(Session):
         plan: Plan,
         *,
         override: str | None = None,
+        accept_data_loss: bool = False,
         progress: Callable[[Any], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        self.executed.append((plan.action, override))
+        self.executed.append((plan.action, "data loss" if accept_data_loss else override))
         for n, step in enumerate(plan.steps):
             if progress:
                 progress(Progress(n, len(plan.steps), StepPhase.RUN, step.call))

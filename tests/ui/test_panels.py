@@ -124,6 +124,22 @@ async def test_override_requires_typing_the_cluster_name() -> None:
         assert session.executed == [("stop-node", "demo")]
 
 
+async def test_data_loss_has_its_own_question() -> None:
+    refusal = replace(verdict(False, "n1 has the only copy"), loses_data=True)
+    session = ScriptedSession(healthy(), verdict=(refusal, NO))
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "Give up the only copy", 'type "lose data of demo"')
+        await focused(app, pilot, "override")
+        await pilot.press(*"demo", "enter", "enter")
+        assert isinstance(app.screen, Review) and session.executed == []
+        await pilot.press(*["backspace"] * 4, *"lose data of demo", "enter")
+        await shows(app, pilot, "Enter: lose data and run")
+        await pilot.press("enter")
+        await until(pilot, lambda: session.executed)
+        assert session.executed == [("stop-node", "data loss")]
+
+
 async def test_review_without_override_can_only_be_closed() -> None:
     session = ScriptedSession(healthy(), verdict=(verdict(False, "another change is in flight"),))
     async with console(session) as (app, pilot):

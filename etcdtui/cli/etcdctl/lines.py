@@ -169,6 +169,7 @@ GLOBAL: tuple[Flag, ...] = (
     ("--hex", bool, "print keys, values and IDs in hexadecimal"),
     ("--password", str, "password of --user; prefer ETCDCTL_PASSWORD"),
     ("--override", str, "override a safety check; requires the cluster name"),
+    ("--accept-data-loss", bool, "run even if the only copy of some data is lost"),
 )
 IGNORED = ("--dial-timeout", "--keepalive-time", "--keepalive-timeout")
 """Duration flags that are accepted but ignored, because etcdtui monitors connections differently."""

@@ -40,9 +40,10 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
 
 def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
     """Run a plan without asking for confirmation, like etcdctl. Raises LineError if it fails."""
-    result = session.execute(plan, override=args.override)
+    result = session.execute(plan, override=args.override, accept_data_loss=bool(args.accept_data_loss))
     if result.outcome is not Outcome.DONE:
         hint = f"; override with --override={plan.cluster_name}" if result.overridable else ""
+        hint = "; or give the data up with --accept-data-loss" if result.loses_data else hint
         raise LineError(f"{result.message}{hint}", OF_OUTCOME[result.outcome])
 
 

@@ -16,6 +16,7 @@ from etcdtui.model.findings import (
     availability,
     certificates,
     consistency,
+    data_loss,
     metrics,
     settings,
     startup,
@@ -46,6 +47,8 @@ def findings(snapshot: ClusterState) -> tuple[Finding, ...]:
 def combine(snapshot: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
     """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
     linked = link_causes(dict.fromkeys(_without_planned(snapshot, results)))
+    if snapshot.data_loss is not None:
+        return tuple(data_loss.subordinate(linked))
     silent = {row.key for row in snapshot.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}
@@ -107,6 +110,7 @@ def _voter_count(snapshot: ClusterState) -> Iterator[Finding]:
 
 
 _CHECKS: tuple[_Check, ...] = (
+    data_loss.data_loss,
     availability.leader,
     availability.quorum,
     availability.members,

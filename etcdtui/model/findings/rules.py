@@ -29,6 +29,10 @@ class Rule:
 
 
 RULES = (
+    Rule("data loss",
+         "the cluster lacks writes that one node still has, or that it held before",
+         "The data directories of a quorum were deleted or replaced, or are not mounted.",
+         "op-guide/recovery/"),
     Rule("lost data",
          "the data directory of a voter is gone or older than before",
          "The member has lost writes that it acknowledged, so it must not vote again.", "op-guide/recovery/"),

@@ -65,7 +65,7 @@ FAILURES = (
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory",
             "lost data", "its data files are gone", _REPLACE),
     Failure(r"crc mismatch|max entry size limit exceeded|wal: (file|snapshot) not found|wal: slice bounds|"
-            r"(failed to read|cannot read|read wal error).*(WAL|unexpected EOF)|walpb:|"
+            r"(failed to read(?! \w+ on stream)|cannot read|read wal error).*(WAL|unexpected EOF)|walpb:|"
             r"tocommit\(\d+\) is out of range|state\.commit \d+ is out of range",
             "damaged data", "its write-ahead log is damaged", _REPLACE),
     Failure(r"freepages: failed to get all reachable pages|page \d+ already freed|Page expected to be|"
@@ -133,6 +133,10 @@ def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[
             yield warning("startup", text, Remedy("start-node", row.key), manual="read its log")
         return
     if failure.is_in_facts and _facts_are_complete(snapshot, row):
+        return
+    is_retired = snapshot.members_known and row.member is None and row.node and row.node.run_state.has_ended
+    if is_retired and failure.check in ("damaged data", "lost data"):
+        # The message is about data that no member uses any more, for example after a recovery.
         return
     match = re.search(failure.pattern, message)
     text = f"{names([row])}: {failure.meaning} ({_quote(message, match.start() if match else 0)})"

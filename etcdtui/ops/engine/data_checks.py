@@ -81,6 +81,8 @@ class StartCheck:
     hint: str = REPLACE
     """The recommended alternative."""
     overridable: bool = False
+    loses_data: bool = False
+    """Whether overriding the problem can lose writes that no running member has."""
 
     def sentence(self) -> str:
         """Describe the node's data, or return an empty string if it is unknown."""
@@ -93,7 +95,8 @@ class StartCheck:
         """
         if self.problem and not self.overridable:
             raise GuardRefused(self.problem, self.hint)
-        args = {"node": self.node, "reason": f"{self.problem}; {self.hint}"}
+        args: dict[str, object] = {"node": self.node, "reason": f"{self.problem}; {self.hint}"}
+        args |= {"loses_data": True} if self.loses_data else {}
         return (Check("data-is-older", args),) if self.problem else ()
 
     def accepted(self) -> Args:
@@ -103,8 +106,13 @@ class StartCheck:
 
 @guard("data-is-older")
 def _data_is_older(args: Args, _snapshot: ClusterState) -> Answer:
-    """Refuse unless the operator overrides. Args: ``node``, ``reason`` (determined at planning time)."""
-    return Answer(False, args["reason"], True)
+    """Always refuse. Args: ``node``; ``reason`` and ``loses_data``, determined at planning time."""
+    return _refusal(args)
+
+
+def _refusal(args: Args) -> Answer:
+    loses_data = bool(args.get("loses_data"))
+    return Answer(False, args["reason"], not loses_data, loses_data)
 
 
 @guard("data-is-newer")
@@ -113,7 +121,7 @@ def _data_is_newer(args: Args, snapshot: ClusterState) -> Answer:
     status = _leader_status(snapshot)
     if status is not None and status.raft_index >= args["raft_index"]:
         return Answer(True, f"the leader has all the data that {sanitize(args['node'])} had")
-    return Answer(False, args["reason"], True)
+    return _refusal(args)
 
 
 def _leader_status(snapshot: ClusterState) -> EndpointStatus | None:
@@ -136,7 +144,10 @@ def check_removal(snapshot: ClusterState, row: EndpointRow) -> tuple[Check, ...]
     name = sanitize(row.name)
     text = f"at {last.when} {name} was at revision {last.revision}, and the cluster is at {now.revision} now"
     reason = f"{text}: if the others have lost their data, stop all nodes and recover the quorum from {name}"
-    return (Check("data-is-newer", {"node": row.name, "reason": reason, "raft_index": last.raft_index}),)
+    args = {"node": row.name, "reason": reason, "raft_index": last.raft_index}
+    # A revision above the raft index means that the cluster was restored on purpose.
+    is_lost = now.revision < min(last.revision, now.raft_index) and not row.reading.answered
+    return (Check("data-is-newer", {**args, "loses_data": is_lost}),)
 
 
 def check_start(provider: Provider, snapshot: ClusterState, name: str) -> StartCheck:
@@ -173,7 +184,8 @@ def check_votes(provider: Provider, snapshot: ClusterState, check: StartCheck) -
 
     That happens if the disks of a majority were rolled back. The check is skipped while there is a leader.
     """
-    if check.problem or check.held is None or snapshot.leader_id is not None:
+    is_final = check.problem and (check.loses_data or not check.overridable)
+    if is_final or check.held is None or snapshot.leader_id is not None:
         return check
     quorum = quorum_to_elect(snapshot)
     running = {check.node, *(node.name for node in snapshot.nodes if not node.run_state.has_ended)}
@@ -185,7 +197,7 @@ def check_votes(provider: Provider, snapshot: ClusterState, check: StartCheck) -
     recover = f"recover the quorum from {sanitize(gap.keeper)}"
     hint = f"start {sanitize(gap.keeper)} first, or {recover}" if gap.can_lead else recover
     text = f"{sanitize(check.node)} could elect a leader that lacks acknowledged writes: {gap.sentence()}"
-    return replace(check, problem=text, hint=hint, overridable=True)
+    return replace(check, problem=text, hint=hint, overridable=True, loses_data=True)
 
 
 def quorum_to_elect(snapshot: ClusterState) -> int:
@@ -240,13 +252,15 @@ def _check_empty(
         text = f"{name} holds no data, and too few members are running to check whether it lost any"
         return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
     others, unread = _data_of_others(provider, snapshot, node)
-    best = newest(others.values())
-    if best is not None and best.members != 2 and best.revision > 1:
+    best = newest(data for data in others.values() if data.has_writes)
+    if best is not None and best.members != 2:
         holder = next(sanitize(other) for other, data in others.items() if data is best)
         text = f"{name} holds no data, and {holder} has some: {best.sentence()}"
         return StartCheck(node.name, held, text, START_OTHERS)
     text = f"{name} holds no data, and the data on {', '.join(map(sanitize, unread))} is unknown"
-    return StartCheck(node.name, held, text if unread else "", START_OTHERS, overridable=True)
+    return StartCheck(
+        node.name, held, text if unread else "", START_OTHERS, overridable=True, loses_data=bool(unread)
+    )
 
 
 def _data_of_others(

@@ -30,6 +30,12 @@ class Verdict:
     """Whether the operator may override a refusal by typing the cluster's name."""
     warning: bool = False
     """Whether the guard passes with a warning."""
+    loses_data: bool = False
+    """Whether the refusal protects the only copy of data. It yields only to ``--accept-data-loss``."""
+
+    def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
+        """Return whether the plan may run with these decisions of the operator."""
+        return self.ok or (self.overridable and override) or (self.loses_data and accept_data_loss)
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +45,7 @@ class Answer:
     ok: bool
     reason: str
     overridable: bool = False
+    loses_data: bool = False
 
 
 Guard = Callable[[Args, ClusterState], Answer]
@@ -65,7 +72,7 @@ def evaluate(check: Check, snapshot: ClusterState) -> Verdict:
             f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version",
         )
     answer = function(check.args, snapshot)
-    return Verdict(check, answer.ok, answer.reason, answer.overridable)
+    return Verdict(check, answer.ok, answer.reason, answer.overridable, loses_data=answer.loses_data)
 
 
 def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:
@@ -122,8 +129,53 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
 
 def review(plan: Plan, snapshot: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
-    verdicts = (evaluate(check, snapshot) for check in initial_checks(plan))
+    checks = (*data_loss_checks(plan, snapshot), *initial_checks(plan))
+    verdicts = (evaluate(check, snapshot) for check in checks)
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
+
+
+# -- lost data -----------------------------------------------------------------------------
+
+_SAVING_VERBS = frozenset({"snapshot.save", "backup.save"})
+_STARTING_VERBS = frozenset({"node.start", "nodes.start"})
+_ENDANGERING_VERBS = frozenset({
+    *_SAVING_VERBS, *_STARTING_VERBS, *_MEMBERSHIP_VERBS,
+    "node.restart", "node.kill", "node.renew", "node.reconfigure", "member.update", "data.shelve",
+})  # fmt: skip
+"""Once a node starts, the leader can overwrite its data, and the start script of a pod can delete it."""
+
+
+def depends_on_data(plan: Plan) -> bool:
+    """Return whether a plan can do harm if the cluster has lost its data."""
+    # An interrupted rebuild has its own guards, and its nodes are expected to differ.
+    is_own = plan.action == "bootstrap" or (plan.origin and plan.action in _REBUILDS)
+    return not is_own and any(step.verb in _ENDANGERING_VERBS for step in plan.steps)
+
+
+_REBUILDS = ("restore", "recover-quorum", "salvage")
+
+
+def data_loss_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:
+    """Return the check that refuses a plan because of `ClusterState.data_loss`, if it applies."""
+    if (loss := state.data_loss) is None or not depends_on_data(plan):
+        return ()
+    verbs = {step.verb for step in plan.steps}
+    if loss.keeper:
+        sources = {step.args["node"] for step in plan.steps if step.verb in ("data.copy", "data.salvage")}
+        is_harmful = sources != {loss.keeper}
+    else:
+        founds_empty = loss.current is None and verbs & _STARTING_VERBS
+        is_harmful = plan.action not in _REBUILDS and bool(founds_empty or verbs & _SAVING_VERBS)
+    return (Check("only-copy"),) if is_harmful else ()
+
+
+@guard("only-copy")
+def _only_copy(_args: Args, state: ClusterState) -> Answer:
+    """Refuse while the cluster has lost its data."""
+    if (loss := state.data_loss) is None:
+        return Answer(True, "")
+    way = f"recover the quorum from {sanitize(loss.keeper)}" if loss.keeper else "restore a snapshot"
+    return Answer(False, f"{loss.sentence()}; {way}", loses_data=True)
 
 
 # -- the cluster ---------------------------------------------------------------------------

@@ -197,6 +197,8 @@ class Result:
     steps_done: int = 0
     overridable: bool = False
     """For REFUSED: whether the operator may override it by typing the cluster's name."""
+    loses_data: bool = False
+    """For REFUSED: whether the plan runs only if the operator accepts a loss of data."""
 
 
 FORMAT = 2

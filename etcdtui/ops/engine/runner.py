@@ -111,11 +111,14 @@ class Progress:
 class _PlanStopped(Exception):
     """Raised inside a step to stop the plan."""
 
-    def __init__(self, outcome: Outcome, message: str, overridable: bool = False) -> None:
+    def __init__(
+        self, outcome: Outcome, message: str, overridable: bool = False, loses_data: bool = False
+    ) -> None:
         super().__init__(message)
         self.outcome = outcome
         self.message = message
         self.overridable = overridable
+        self.loses_data = loses_data
 
 
 def run(
@@ -123,6 +126,7 @@ def run(
     context: Context,
     *,
     override: str | None = None,
+    accept_data_loss: bool = False,
     progress: Callable[[Progress], None] | None = None,
     cancel: threading.Event | None = None,
     executors: Mapping[str, Executor] = EXECUTORS,
@@ -136,6 +140,7 @@ def run(
 
     Args:
         override: the cluster name as typed by the operator, to override guards that allow it. It is logged.
+        accept_data_loss: whether to pass the guards that protect the only copy of data. It is logged.
         executors: the executor for each step verb.
         lock: prevents other consoles from changing the cluster at the same time. None disables locking.
         store: persists the plan so that it can be resumed after an interruption. None disables this.
@@ -151,7 +156,7 @@ def run(
         with one_plan_per_cluster(plan):
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
-            run = _Run(plan, context, log, override, progress, stop, executors)
+            run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss)
             return log.end(run.all(None if only_reads(plan.steps) else lock))
     except GuardRefused as error:
         return Result(plan, Outcome.REFUSED, str(error))
@@ -168,6 +173,7 @@ class _Run:
     progress: Callable[[Progress], None] | None
     cancel: threading.Event
     executors: Mapping[str, Executor]
+    accept_data_loss: bool = False
     lock: HeldLock | None = None
     index: int = 0
 
@@ -195,7 +201,7 @@ class _Run:
             if self.index:
                 message += self._completed_before()
             message += self._stopped_now(message)
-            return Result(self.plan, end.outcome, message, self.index, end.overridable)
+            return Result(self.plan, end.outcome, message, self.index, end.overridable, end.loses_data)
         except AuditError as error:
             # If steps have already completed, return a result that lists them instead of raising.
             if not self.index:
@@ -252,7 +258,8 @@ class _Run:
         deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
-            can_retry = self.override is None and guards.is_temporary(self.snapshot)
+            is_decided = self.override is not None or all(verdict.loses_data for verdict in refused)
+            can_retry = not is_decided and guards.is_temporary(self.snapshot)
             if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
@@ -279,25 +286,28 @@ class _Run:
         if foreign := foreign_data(self.context.provider, self.plan, step, self.snapshot):
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
+        if not self.index:
+            checks = (*guards.data_loss_checks(self.plan, self.snapshot), *checks)
         return [v for c in checks if not (v := guards.evaluate(c, self.snapshot)).ok]
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
-        """Stop the plan, unless the operator typed the cluster name to override these guards."""
-        reasons = "; ".join(v.reason for v in refused)
-        overridable = all(v.overridable for v in refused)
-        if self.override is None or not overridable:
-            self._refuse(step, reasons, overridable)
-        self.log.write(
-            Phase.OVERRIDE,
-            self.index,
-            result=f"{self.override!r} was typed to override: {reasons}",
-            before=self.snapshot,
-        )
+        """Stop the plan, unless the operator has overridden these guards or accepted the loss of data."""
+        reasons, typed = "; ".join(v.reason for v in refused), self.override is not None
+        if left := [
+            v for v in refused if not v.yields(override=typed, accept_data_loss=self.accept_data_loss)
+        ]:
+            can_pass = all(v.overridable or v.loses_data for v in left)
+            loses_data = can_pass and any(v.loses_data for v in left)
+            self._refuse(step, reasons, can_pass and not loses_data, loses_data)
+        accepted = any(v.loses_data for v in refused)
+        decision = "data loss was accepted" if accepted else f"{self.override!r} was typed"
+        text = f"{decision} to override: {reasons}"
+        self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.snapshot)
 
-    def _refuse(self, step: Step, reason: str, overridable: bool = False) -> None:
+    def _refuse(self, step: Step, reason: str, overridable: bool = False, loses_data: bool = False) -> None:
         self.log.write(Phase.REFUSED, self.index, result=reason, before=self.snapshot)
         if not self.index:
-            raise _PlanStopped(Outcome.REFUSED, reason, overridable)
+            raise _PlanStopped(Outcome.REFUSED, reason, overridable, loses_data)
         text = f"stopped before step {self.index + 1} of {len(self.plan.steps)} ({step.title}): {reason}"
         raise _PlanStopped(Outcome.FAILED, text)
 

@@ -6,16 +6,18 @@ started alone, so that node's data is restored on all nodes instead.
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 from etcdtui.errors import NodeError, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.backups import save_snapshot, snapshots
+from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import quorum_to_elect
@@ -38,6 +40,8 @@ def newest(request: Request) -> str | None:
 
     Snapshots of other clusters with the same name are skipped if the cluster ID is known.
     """
+    if request.snapshot.data_loss is not None:
+        return _last_before_loss(request, request.snapshot.data_loss)
     try:
         saved = snapshots.list_snapshots(snapshots.directory_for(request.snapshot.name))
     except snapshots.SnapshotError:
@@ -45,6 +49,24 @@ def newest(request: Request) -> str | None:
     cluster_id = request.snapshot.cluster_id
     ours = [entry for entry in saved if cluster_id is None or entry.origin.cluster_id == f"{cluster_id:x}"]
     return str(ours[-1].path) if ours else None
+
+
+def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
+    """Return the last snapshot of the lost data. Later ones can be snapshots of the emptied store."""
+    state, candidates = request.snapshot, list[snapshots.Saved]()
+    for place in filter(None, (request.kept.to, str(snapshots.directory_for(state.name)))):
+        # Planning a restore downloads its snapshot, which a diagnosis must not do.
+        if not is_address(place):
+            with contextlib.suppress(snapshots.SnapshotError):
+                candidates += snapshots.list_snapshots(Path(place).expanduser())
+    ours = [
+        saved
+        for saved in candidates
+        if saved.origin.cluster_id == f"{loss.cluster_id:x}" and saved.origin.time < loss.since
+        if (saved.origin.revision or 0) > 1
+    ]
+    ours = [saved for saved in ours if (saved.origin.revision or 0) > (loss.current or 0)] or ours
+    return str(max(ours, key=lambda saved: saved.origin.time).path) if ours else None
 
 
 def require_all_managed(request: Request) -> None:
@@ -169,10 +191,11 @@ RESTORE = Action(
 def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Check:
     """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
     gap = find_gap(held, quorum_to_elect(request.snapshot))
+    empty = [name for name, data in held.items() if data.empty]
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
     if gap is None or (gap.can_lead and not isinstance(request.provider, Orchestrated)):
-        return Check("quorum-gone", {})
-    return Check("quorum-gone", {"old": list(gap.lacks)})
+        return Check("quorum-gone", {"old": empty} if empty else {})
+    return Check("quorum-gone", {"old": [*gap.lacks, *empty]})
 
 
 def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Check) -> ClusterRebuild:
@@ -220,13 +243,24 @@ def survivors(request: Request) -> tuple[str, ...]:
         return ()
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(request.provider, pairs)
-    return tuple(node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True))
+    names = [node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True)]
+    keeper = _keeper(request.snapshot, held)
+    return tuple(sorted(names, key=lambda name: name != keeper))
+
+
+def _keeper(state: ClusterState, held: Mapping[str, StoredData]) -> str:
+    """Return the node with committed writes that a quorum lacks, even if it would lose an election."""
+    if state.data_loss is not None:
+        return state.data_loss.keeper
+    gap = find_gap(held, quorum_to_elect(state))
+    return gap.keeper if gap is not None and not gap.can_lead else ""
 
 
 def best(request: Request) -> str | None:
     """Return the node with the newest data, or None if that is unknown."""
     pairs = recovery_steps.pairs_of(request) if request.snapshot.nodes else ()
-    return _best(pairs, recovery_steps.held_data(request.provider, pairs))
+    held = recovery_steps.held_data(request.provider, pairs)
+    return _keeper(request.snapshot, held) or _best(pairs, held)
 
 
 def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None:
@@ -249,7 +283,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
     provider, pairs = request.provider, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    node_name = request.options.get("node") or _best(pairs, held)
+    node_name = request.options.get("node") or _keeper(request.snapshot, held) or _best(pairs, held)
     if not node_name:
         names = ", ".join(sanitize(node.name) for _, node in pairs)
         raise UsageError(
@@ -264,6 +298,8 @@ def plan_recover_quorum(request: Request) -> Plan:
     if (data := held.get(chosen[1].name)) is not None and data.empty:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
+    if (loss := request.snapshot.data_loss) is not None and loss.keeper == node_name:
+        lost = (*_writes_since(loss), *(line for line in lost if _NEWER_DATA not in line))
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
     if isinstance(provider, CanForceNewCluster):
@@ -355,6 +391,16 @@ def first_start(steps: tuple[Step, ...]) -> int:
     return next(i for i, step in enumerate(steps) if step.verb in started)
 
 
+_NEWER_DATA = "has newer data than"
+
+
+def _writes_since(loss: DataLoss) -> tuple[str, ...]:
+    """Describe a loss, and the fate of what clients have written since."""
+    if loss.current == 1:
+        return (loss.sentence(),)
+    return loss.sentence(), "warning: writes since the loss are not merged: they stay in the archived data"
+
+
 def _writes_lost_by_recovery(
     held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair
 ) -> tuple[str, ...]:
@@ -375,7 +421,7 @@ def _writes_lost_by_recovery(
         other = _data_rank(held, pair)
         if other[:2] > (term, index):
             text = f"raft index {other[1]} in term {other[0]}"
-            consequences.append(f"warning: {sanitize(pair[1].name)} has newer data than {name}: {text}")
+            consequences.append(f"warning: {sanitize(pair[1].name)} {_NEWER_DATA} {name}: {text}")
     consequences += [f"{sanitize(node)}: {data.sentence()}" for node, data in held.items()]
     return tuple(consequences)
 

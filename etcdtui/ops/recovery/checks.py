@@ -76,9 +76,11 @@ def may_return(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
 def _quorum_gone(args: Args, snapshot: ClusterState) -> Answer:
     """Check that the quorum is lost and that starting nodes cannot restore it.
 
-    Args: ``old`` (optional; nodes that must not be started because they lack acknowledged writes).
+    Args: ``old`` (optional; nodes that must not be started because they are empty or lack writes).
     """
     status = quorum_status(snapshot)
+    if snapshot.data_loss is not None and snapshot.data_loss.keeper:
+        return Answer(False, "the recovery replaces the cluster that the other members have formed", True)
     if not snapshot.members_known:
         return Answer(False, "the member list is unknown, so a lost quorum cannot be confirmed", True)
     if status.has_quorum:

@@ -152,14 +152,14 @@ def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
     archived = "undo archives its data and restarts the cluster on the old data"
     changes, before = args["changes"], args["revision"]
     if changes is None:
-        return Answer(False, f"clients may have written to the new cluster: {archived}", True)
+        return Answer(False, f"clients may have written to the new cluster: {archived}", loses_data=True)
     now = max((revision for revision, _ in _answering(args, snapshot)), default=before)
     # Add the writes since planning. There is no baseline if the cluster was down at that time.
     changes += max(0, now - before - _OWN_REVISIONS) if before else 0
     if not changes:
         return Answer(True, "the new cluster has accepted no writes")
     text = f"the new cluster has accepted {plural(changes, 'change')}, which will be lost"
-    return Answer(False, f"{text}: {archived}", True)
+    return Answer(False, f"{text}: {archived}", loses_data=True)
 
 
 def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -> Plan:
@@ -177,7 +177,7 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
         data for data in read_data(provider, names).values() if data.cluster_id in entry.plan.clusters
     ]
     # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
-    later = [data.revision - revision for data in old_data if data.raft_term > term]
+    later = [data.latest_revision - revision for data in old_data if data.raft_term > term]
     others = {step.args["node"] for step in interrupted.done if step.verb == "data.shelve"}
     if len(later) < quorum_of(len(others.union(names))) or (since := max(later)) <= 0:
         return rest
@@ -188,7 +188,7 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
 
 @guard("old-cluster-unused")
 def _old_cluster_unused(args: Args, _snapshot: ClusterState) -> Answer:
-    """Refuse unless the operator overrides. Args: ``changes`` (writes since the plan started)."""
+    """Refuse unless the loss is accepted. Args: ``changes`` (writes since the plan started)."""
     changes = plural(args["changes"], "change")
     text = f"the old cluster was running again: {changes} since this plan started will be lost"
-    return Answer(False, text, True)
+    return Answer(False, text, loses_data=True)

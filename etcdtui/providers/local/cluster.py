@@ -15,7 +15,7 @@ from etcdtui.model.quorum import quorum_of
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, read_json
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.paths import cache_dir
-from etcdtui.providers.data_dir import LocalFiles, find_gap, inspect
+from etcdtui.providers.data_dir import LocalFiles, find_gap, inspect, is_outvoted
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, find_etcd, find_releases
 from etcdtui.providers.local.cluster_file import (
@@ -258,8 +258,8 @@ class LocalCluster:
         for name, node in others.items():
             try:
                 data = inspect(name, LocalFiles(node.data_dir))
-                # Revision 1 has no keys to lose. This is the case when a new cluster is started node by node.
-                evidence = f"revision {data.revision}" if data.revision > 1 else ""
+                # A new cluster that is started node by node has no keys to lose.
+                evidence = f"revision {data.latest_revision}" if data.has_writes else ""
             except ProviderError as error:
                 evidence = "" if node.process() else error.message
             if evidence:
@@ -279,6 +279,10 @@ class LocalCluster:
             with contextlib.suppress(ProviderError):
                 data_by_node[name] = inspect(name, LocalFiles(self.node(name).data_dir))
         quorum = quorum_of(len(self.nodes))
+        for keeper, data in data_by_node.items():
+            if is_outvoted(data, data_by_node.values(), quorum):
+                text, hint = f"stays stopped: only {keeper} has the data", f"recover the quorum from {keeper}"
+                return {name: NodeError(f"{name} {text}", hint) for name in data_by_node if name not in run}
         gap = find_gap(data_by_node, quorum)
         if gap is None:
             return {}

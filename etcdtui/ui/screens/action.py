@@ -118,6 +118,7 @@ class Approval(NamedTuple):
     """The cluster name that the operator typed to override a failed check."""
     options: bool = False
     """Return to the form instead of running the plan."""
+    accept_data_loss: bool = False
 
 
 _REMARK_STYLES = {
@@ -199,13 +200,23 @@ class Review(Panel[Approval]):
     @property
     def overridable(self) -> bool:
         """Return whether all failed checks can be overridden."""
-        return self.refused and all(v.overridable for v in self._verdicts if not v.ok)
+        return self.refused and all(v.overridable or v.loses_data for v in self._verdicts if not v.ok)
+
+    @property
+    def loses_data(self) -> bool:
+        """Return whether a failed check protects the only copy of data."""
+        return any(v.loses_data for v in self._verdicts)
+
+    @property
+    def _answer(self) -> str:
+        """Return the text to type. The cluster name alone is typed too routinely to give up data."""
+        return f"lose data of {self.plan.cluster_name}" if self.loses_data else self.plan.cluster_name
 
     @property
     def allowed(self) -> bool:
         """Return whether the plan can run now."""
         typed = self.query_one("#override", Input).value
-        overridden = self.overridable and typed == self.plan.cluster_name
+        overridden = self.overridable and typed == self._answer
         return self.ready and (overridden or not self.refused)
 
     def show_verdicts(self, verdicts: Sequence[Verdict], *, force: bool = False) -> None:
@@ -219,8 +230,13 @@ class Review(Panel[Approval]):
         run.display = not self.refused or self.overridable
         run.label = "Override and run" if self.overridable else "Run (y)"
         if self.overridable:
-            name = sanitize(self.plan.cluster_name)
-            self.hint(f"To override, type the cluster name ({name}), then press Run · Esc: cancel")
+            answer, field = sanitize(self._answer), self.query_one("#override", Input)
+            if self.loses_data:
+                run.label, field.placeholder = "Lose data and run", "Give up the only copy of this data?"
+                self.hint(f'To accept the loss, type "{answer}" · Esc: cancel')
+            else:
+                field.placeholder = "cluster name"
+                self.hint(f"To override, type the cluster name ({answer}), then press Run · Esc: cancel")
             if force or not before:
                 self.query_one("#override").focus()
         else:
@@ -246,7 +262,7 @@ class Review(Panel[Approval]):
         self.on_input_changed()
         if self.overridable and self.allowed:
             self.query_one("#run").focus()
-            self.hint("Enter: override and run · Esc: cancel")
+            self.hint(f"Enter: {'lose data' if self.loses_data else 'override'} and run · Esc: cancel")
 
     def on_input_changed(self) -> None:
         """Enable the Run button if the cluster name is correct."""
@@ -276,7 +292,9 @@ class Review(Panel[Approval]):
     def action_run(self) -> None:
         """Approve the plan if it can run."""
         if self.allowed:
-            self.dismiss(Approval(self.plan.cluster_name if self.refused else None))
+            overrides = any(v.overridable and not v.ok for v in self._verdicts)
+            name = self.plan.cluster_name if overrides else None
+            self.dismiss(Approval(name, accept_data_loss=self.loses_data))
 
 
 TONES = {

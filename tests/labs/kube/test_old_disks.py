@@ -1,4 +1,4 @@
-"""Volumes that were rolled back while all pods were stopped must not outvote the newest volume."""
+"""Volumes that were rolled back or emptied while all pods were stopped must not outvote the newest volume."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.model.findings.rules import ranked
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.kube import settings
 from tests.labs.kube.support import Console, console_on
@@ -45,8 +46,33 @@ def test_start_all_is_refused_if_a_majority_of_volumes_was_rolled_back(place: Pl
         for number, folder in enumerate(old):
             shutil.rmtree(folder)
             shutil.copytree(tmp_path / str(number), folder)
-        refused = console.session.execute(console.prepare("start-all"))
-        assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True), refused.message
+        refused = console.session.execute(console.prepare("start-all"), override="test")
+        assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True), refused.message
         assert "etcd-0 lacks" in refused.message and "recover the quorum from etcd-2" in refused.message
         # Only the helper pods that inspected the volumes may exist.
         assert all(name.endswith("-etcdtui") for name in place.pods())
+
+
+def test_cluster_is_recovered_from_the_only_volume_with_data(place: Place, tmp_path: Path) -> None:
+    place.config_files(3, image=image())
+    place.wait_ready(3)
+    for number in range(5):
+        place.etcdctl("put", "color", f"blue-{number}")
+    assert "blue-4" in place.etcdctl("get", "color", pod="etcd-2")
+    with console_on(place, tmp_path) as console:
+        console.ready(3)
+        stop(console, place)
+    place.run("delete", "pvc", "data-etcd-0", "data-etcd-1")
+    place.run("scale", "statefulset/etcd", "--replicas=2")
+    place.wait_ready(2)
+    with console_on(place, tmp_path) as console:
+        console.until(lambda state: state.members_known and state.leader_id and len(state.answers) == 2)
+        first = ranked(console.session.diagnose().findings)[0]
+        assert "etcd-2 may have the only copy" in first.message and first.remedy == "recover-quorum", first
+        refused = console.session.execute(console.prepare("start-all"), override="test")
+        assert refused.loses_data and "etcd-2 has the only copy" in refused.message, refused.message
+        options = dict(first.remedies[0].options, directory=str(tmp_path / "saved"))
+        result = console.session.execute(console.prepare(first.remedy, **options), override="test")
+        assert result.outcome is Outcome.DONE, result.message
+        assert "blue-4" in place.etcdctl("get", "color")
+        assert console.session.check_data(console.session.fresh(5)).data_loss is None

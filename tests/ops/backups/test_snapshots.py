@@ -183,6 +183,15 @@ def test_new_file_without_db_suffix_counts_towards_keep(saved: Path, tmp_path: P
     assert named.exists()
 
 
+def test_snapshots_of_an_emptied_store_never_displace_earlier_ones(saved: Path, tmp_path: Path) -> None:
+    save_several(saved, tmp_path / "s", (NOW, 40), (NOW, 50))
+    for number, revision in enumerate((0, 20, 60, 70, 80), 2):
+        new = Path(shutil.copy(saved, tmp_path / "s" / f"{number}.db"))
+        record(new, revision=revision)
+        prune(new, "c1", 2, 0, NOW)
+    assert remaining(tmp_path / "s") == ["0", "1", "2", "5", "6"]
+
+
 def test_records_of_earlier_versions_are_ordered_by_revision(saved: Path, tmp_path: Path) -> None:
     files = save_several(saved, tmp_path / "s", (NOW + 90 * DAY, 5), (NOW, 9), (NOW + DAY, 7))
     for file in files:
@@ -192,7 +201,7 @@ def test_records_of_earlier_versions_are_ordered_by_revision(saved: Path, tmp_pa
     result = snapshots.list_snapshots(tmp_path / "s")
     assert [item.path.stem for item in result] == ["0", "2", "1"]
     new = Path(shutil.copy(saved, tmp_path / "s" / "3.db"))
-    assert record(new, time=0, revision=2).number == 1
+    assert record(new, time=0, revision=6).number == 1
     assert snapshots.list_snapshots(tmp_path / "s")[-1].path == new
     prune(new, "c1", 2, 0, NOW)
     assert remaining(tmp_path / "s") == ["1", "3"]

@@ -119,7 +119,7 @@ def test_voter_that_lost_its_data_does_not_start(
         assert check.guards() == ()
 
 
-def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
+def test_empty_node_needs_acceptance_while_other_data_is_unknown() -> None:
     """Other nodes are unreachable or damaged and no node has known data, so the cluster may be new
     or lost.
     """
@@ -130,7 +130,7 @@ def test_empty_node_needs_override_while_other_data_is_unknown() -> None:
     assert check.problem == "n3 holds no data, and the data on n1, n2 is unknown"
     (guard,) = check.guards()
     verdict = evaluate(guard, ONE_DOWN)
-    assert (verdict.ok, verdict.overridable) == (False, True)
+    assert (verdict.ok, verdict.loses_data) == (False, True)
     assert verdict.reason == f"{check.problem}; {START_OTHERS}"
     assert check.accepted() == {"raft_index": 0}
 

@@ -51,7 +51,7 @@ def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
 ) -> None:
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, **args}
     verdict = guards.evaluate(Check(UNUSED, asked), snapshot)
-    assert (verdict.ok, verdict.overridable) == (not reason, bool(reason))
+    assert (verdict.ok, verdict.loses_data) == (not reason, bool(reason))
     assert reason in verdict.reason
 
 

@@ -1,4 +1,4 @@
-"""Undoing a restore on real etcd. Discarding writes requires an override with the cluster name."""
+"""Undoing a restore on real etcd. Discarding writes requires accepting their loss."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def put(provider: LocalProvider, name: str, count: int) -> None:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-def test_discarding_writes_to_a_restored_cluster_requires_an_override(tmp_path: Path, version: str) -> None:
+def test_discarding_writes_to_a_restored_cluster_requires_acceptance(tmp_path: Path, version: str) -> None:
     """Two of three members are serving when the restore is interrupted, and are down when it is undone."""
     with cluster(tmp_path / "c", 3, version) as provider:
         with console(provider, tmp_path) as session:
@@ -40,22 +40,22 @@ def test_discarding_writes_to_a_restored_cluster_requires_an_override(tmp_path: 
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
             put(provider, serving[0], 100)
             (interrupted,) = later.changes.interrupted()
-            refused = later.execute(later.changes.undo(interrupted))
-            assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
+            refused = later.execute(later.changes.undo(interrupted), override=NAME)
+            assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
             assert "the new cluster has accepted 100 changes, which will be lost" in refused.message
             # With all members down, the consoles' lock writes are counted too.
             for name in serving:
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.undo(interrupted))
+            refused = later.execute(later.changes.undo(interrupted), override=NAME)
             assert re.search(r"has accepted 10\d changes, which will be lost", refused.message)
-            done(later.execute(later.changes.undo(interrupted), override=NAME))
+            done(later.execute(later.changes.undo(interrupted), accept_data_loss=True))
             assert ready(later).cluster_id == old
             assert value(provider, "n1") == "red"
 
 
 @pytest.mark.timeout(120)
-def test_undo_stops_externally_started_nodes_and_requires_an_override(tmp_path: Path) -> None:
+def test_undo_stops_externally_started_nodes_and_requires_acceptance(tmp_path: Path) -> None:
     """The restore is interrupted before any start. Two of three nodes are then started externally."""
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -77,21 +77,21 @@ def test_undo_stops_externally_started_nodes_and_requires_an_override(tmp_path: 
             for name in serving:
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.undo(interrupted))
+            refused = later.execute(later.changes.undo(interrupted), override=NAME)
             assert re.search(r"has accepted 1\d\d changes, which will be lost", refused.message)
             serve()
             back = later.changes.undo(interrupted)
             first = {step.args["node"] for step in back.steps[:2] if step.verb == "node.stop"}
             assert first == set(serving)
-            done(later.execute(back, override=NAME))
+            done(later.execute(back, accept_data_loss=True))
             assert ready(later).cluster_id == old
             assert value(provider, "n1") == "red"
 
 
 @pytest.mark.timeout(120)
-def test_resume_requires_an_override_if_the_old_cluster_accepted_writes(tmp_path: Path) -> None:
-    """The restore is interrupted after archiving one node. The others are started, written to and stopped."""
-    with cluster(tmp_path / "c") as provider:
+def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path: Path) -> None:
+    """The restore is interrupted after archiving one node. The others are started, written to and killed."""
+    with cluster(tmp_path / "c", options=("--backend-batch-interval=1h",)) as provider:
         with console(provider, tmp_path) as session:
             ready(session)
             plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
@@ -101,16 +101,14 @@ def test_resume_requires_an_override_if_the_old_cluster_accepted_writes(tmp_path
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
             (interrupted,) = later.changes.interrupted()
-            assert not any(
-                verdict.overridable for verdict in later.verdicts(later.changes.resume(interrupted))
-            )
+            assert not any(not verdict.ok for verdict in later.verdicts(later.changes.resume(interrupted)))
             for name in others:
                 provider.start_node(name)
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
             put(provider, others[0], 100)
             for name in others:
-                provider.stop_node(name, 20)
+                provider.kill_node(name)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
-            refused = later.execute(later.changes.resume(interrupted))
-            assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
+            refused = later.execute(later.changes.resume(interrupted), override=NAME)
+            assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
             assert re.search(r"running again: 1\d\d changes since this plan started", refused.message)

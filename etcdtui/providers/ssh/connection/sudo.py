@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.unattended import UNATTENDED
 
 if TYPE_CHECKING:
     import paramiko
@@ -109,7 +110,7 @@ class Sudo:
             return list(argv), b""
         if root is Root.SUDO:
             return ["sudo", "-n", "--", *argv], b""
-        if root is Root.PASSWORD and (ask or self._password_accepted):
+        if root is Root.PASSWORD and ((ask and not UNATTENDED.get()) or self._password_accepted):
             # Without -k, sudo could use cached credentials and pass the password on to the command's stdin.
             whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", "sh", "-c", _ANNOUNCE, "sh", *argv]
             return whole, f"{self._password()}\n".encode()

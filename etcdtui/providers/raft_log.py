@@ -1,0 +1,101 @@
+"""Finds the clients' writes in a member's WAL, and tells apart two clusters that have the same IDs."""
+
+from __future__ import annotations
+
+import re
+import zlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from etcdtui.etcd.storage.database import CHUNK, File
+from etcdtui.etcd.storage.wal import ENTRY, SNAPSHOT, STATE, _frames, _integer_fields, _read_tail
+from etcdtui.model import wire
+
+FIRST_WAL = "wal/0000000000000000-0000000000000000.wal"
+MAX_COMPARED_BYTES = 1 << 20
+"""A longer log is not compared entry by entry. An empty cluster needs long to reach its raft index."""
+MAX_READ_ENTRIES = 1000
+_V3_WRITES = {4, 5, 6}
+"""The fields put, delete_range and txn of InternalRaftRequest."""
+_V2_WRITE = re.compile(rb"\x12(\x03PUT|\x04POST|\x06DELETE)\x1a.{1,2}/1/", re.DOTALL)
+"""The method and the path of a v2 request. Clients' keys are below /1."""
+_HEADER = 100
+
+
+@dataclass(frozen=True, slots=True)
+class LogStart:
+    """The beginning of a member's raft log."""
+
+    founded: int = 0
+    """When the sender of the first request started, in Unix milliseconds modulo 2**40; 0 if unknown."""
+    is_restored: bool = False
+    """Whether `snapshot restore` created the log."""
+    is_purged: bool = False
+    """Whether etcd has deleted the first WAL file."""
+    writes: frozenset[int] = frozenset()
+    """The indexes of the first client writes."""
+    checksums: Mapping[int, int] = field(default_factory=dict, repr=False, hash=False)
+    """Of all committed entries, by index. Empty if the log is long, or a leader's snapshot replaced it."""
+
+    def predates(self, other: LogStart) -> bool:
+        """Return whether the other log was started later, and without data."""
+        is_older = self.is_purged or 0 < self.founded < other.founded
+        return bool(other.founded) and not other.is_restored and is_older
+
+    def conflicts_with(self, other: LogStart) -> bool:
+        """Return whether the other member has committed something else in the place of a write."""
+        common = self.writes & self.checksums.keys() & other.checksums.keys()
+        return any(self.checksums[index] != other.checksums[index] for index in common)
+
+
+def read_start(file: File, *, is_only_file: bool) -> LogStart:
+    """Read the beginning of the file `FIRST_WAL`. Raises one of `DAMAGED`."""
+    filled = file.filled() if is_only_file else MAX_COMPARED_BYTES
+    is_whole = filled < MAX_COMPARED_BYTES
+    if is_whole:
+        file.read(0, filled + 1)  # Fills the cache in one round trip.
+    log: list[bytes] = []
+    committed, is_restored = 0, False
+    for frame in _frames(file, 0):
+        fields = _integer_fields(frame.data)
+        if frame.kind == ENTRY and 0 < fields.get(3, 0) <= len(log) + 1:
+            log[fields[3] - 1 :] = [_request(file.read(*frame.data_range))]
+        elif frame.kind == STATE and fields.get(3, 0) <= len(log):
+            committed = fields.get(3, 0)
+        elif frame.kind == SNAPSHOT and fields.get(1, 0) <= committed:
+            # No leader exists in term 1, so only a restore writes a snapshot in it.
+            is_restored |= fields.get(2) == 1
+        elif frame.kind in (ENTRY, STATE, SNAPSHOT):
+            is_whole = False
+            break
+        if not is_whole and frame.end > CHUNK:
+            break
+    entries = dict(enumerate(log[:committed], 1))
+    first = wire.decode(next(filter(None, entries.values()), b""))
+    request_id = wire.decode(first[_HEADER]).get(1, 0) if _HEADER in first else first.get(1, 0)
+    return LogStart(
+        # A request ID has 2 bytes of the member ID, 5 of a timestamp and 1 of a counter (pkg/idutil).
+        founded=(request_id >> 8) % (1 << 40) if isinstance(request_id, int) else 0,
+        is_restored=is_restored,
+        writes=frozenset(index for index, request in entries.items() if _is_write(request)),
+        checksums={index: zlib.crc32(request) for index, request in entries.items()} if is_whole else {},
+    )
+
+
+def count_writes(file: File, applied: int, last: int) -> int:
+    """Return how many of the entries after the index `applied` may be client writes."""
+    _, entries = _read_tail(file, max(applied, last - MAX_READ_ENTRIES))
+    frames = (frame for index, frame in entries.items() if applied < index <= last)
+    return last - applied - sum(not _is_write(_request(file.read(*frame.data_range))) for frame in frames)
+
+
+def _request(entry: bytes) -> bytes:
+    """Return the request in a raft entry; empty for an election or a change of the membership."""
+    fields = wire.decode(entry)
+    data = fields.get(4)
+    return data if isinstance(data, bytes) and not fields.get(1) else b""
+
+
+def _is_write(request: bytes) -> bool:
+    fields = wire.decode(request)
+    return bool(_V3_WRITES & fields.keys() if _HEADER in fields else _V2_WRITE.search(request, 0, 48))

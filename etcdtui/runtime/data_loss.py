@@ -1,0 +1,196 @@
+"""Collects the evidence for `only_copy`. It reads no data directory while all voters agree."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+import zlib
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Literal
+
+from etcdtui.errors import EtcdtuiError, NotPermitted
+from etcdtui.etcd.values import prefix_range
+from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
+from etcdtui.runtime import held_before
+from etcdtui.runtime.held_before import HeldBefore
+from etcdtui.runtime.only_copy import Evidence, voting_rows
+from etcdtui.runtime.worker import Worker, run_all
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.api import EtcdReader
+    from etcdtui.providers.base import Provider
+    from etcdtui.providers.data_dir import StoredData
+
+CHECK_INTERVAL = 300.0
+"""Seconds between two checks in the background while nothing changes. Hosts log each sudo."""
+REQUEST_TIMEOUT = 3.0
+YOUNG = 10_000
+"""The revision up to which a cluster's first writes are compared, which is cheap in a small store."""
+
+Depth = Literal["quiet", "thorough", "planning"]
+"""When a check reads data directories. ``quiet``: on suspicion, and never with a password prompt.
+``thorough``: also in a young cluster that looks healthy. ``planning``: also through helper pods."""
+_DISK_TIMEOUTS = {"quiet": 5.0, "thorough": 10.0, "planning": 180.0}
+
+
+class DataLossWatcher:
+    """Checks one cluster on request, or in the background while `on_poll` is called.
+
+    Args:
+        reader_of: returns the open connection to an endpoint.
+        publish: receives the result of every check.
+        failed: receives the text of an unexpected exception in the background.
+    """
+
+    def __init__(
+        self,
+        provider: Provider,
+        reader_of: Callable[[str], EtcdReader],
+        publish: Callable[[DataLoss | None], None],
+        failed: Callable[[str], None],
+    ) -> None:
+        self._provider, self._reader_of, self._publish = provider, reader_of, publish
+        self._worker = Worker(self._refresh, failed)
+        self._state = ClusterState(provider.name)
+        self._outline: object = None
+        self._due_at = self._valid_from = 0.0
+
+    def close(self) -> None:
+        self._worker.close()
+
+    def on_poll(self, state: ClusterState) -> None:
+        """Start a background check if the members have changed. Does not block."""
+        if state.as_planned or state.paused or state.is_pending:
+            return
+        rows = [(row.key, row.reading.answered, row.node and row.node.unreachable) for row in state.rows]
+        outline = rows, state.leadership, bool(state.revision_gaps), state.history[:1]
+        if outline != self._outline or state.taken_at >= self._due_at:
+            self._state, self._outline, self._due_at = state, outline, state.taken_at + CHECK_INTERVAL
+            self._worker.wake(again=True)
+
+    def _refresh(self) -> None:
+        self.check(self._state, "quiet")
+
+    def forget(self, state: ClusterState) -> None:
+        """Take the cluster's current data as intended."""
+        self._valid_from, self._outline = time.monotonic(), None
+        held_before.forget(state)
+        self._publish(None)
+
+    def remember(self, state: ClusterState) -> None:
+        """Store the members' revisions without a check."""
+        if state.taken_at >= self._valid_from:
+            held_before.advance(state, held_before.load(state))
+
+    def check(self, state: ClusterState, depth: Depth) -> DataLoss | None:
+        """Return the loss, and store and publish it. Never raises."""
+        has_clone = any(row.reading.route is Route.CLONE for row in state.rows)
+        if has_clone or sum(status.is_leader for status in state.answers) > 1:
+            # Both sides of a split brain accept writes. It has its own finding.
+            return state.data_loss
+        evidence = self._collect(state, depth)
+        loss = evidence.loss()
+        if state.taken_at >= self._valid_from:
+            self._valid_from = state.taken_at
+            _store(evidence, loss)
+            self._publish(loss)
+        return loss
+
+    def _collect(self, state: ClusterState, depth: Depth) -> Evidence:
+        # Behind a load balancer, a follower may be the only member that responds.
+        led = [(row.endpoint, status) for row, status in state.answering if status.leader and row.is_voter]
+        url, status = max(led, key=lambda pair: pair[1].is_leader, default=("", None))
+        is_young = status is not None and status.revision < YOUNG
+        first_write = self._first_write(url) if status and is_young and status.revision > 1 else 0
+        absent = frozenset(member.id for member in state.members if member.never_joined)
+        evidence = self._confirm(
+            Evidence(state, held_before.load(state), {}, status, first_write, absent), url
+        )
+        if (
+            evidence.before.lost_at
+            or evidence.loss()
+            or state.revision_gaps
+            or not all(row.reading.answered for row in voting_rows(state).values())
+            or (is_young and (depth != "quiet" or self._has_stuck_member(state)))
+        ):
+            return self._confirm(replace(evidence, disks=self._read_disks(state, depth)), url)
+        return evidence
+
+    def _confirm(self, evidence: Evidence, url: str) -> Evidence:
+        """Read the leader again if it seems to lack something, because its status may just be older."""
+        now = evidence.current
+        if now is None or not (evidence.loss() or now.revision < evidence.before.revision(evidence.state)):
+            return evidence
+        try:
+            api = self._reader_of(url)
+            # After a linearizable read, even a denied one, a member has applied all committed entries.
+            with contextlib.suppress(NotPermitted):
+                api.get(b"health", REQUEST_TIMEOUT)
+            members = api.member_list(REQUEST_TIMEOUT) if evidence.absent else ()
+            later = api.status(REQUEST_TIMEOUT)
+        except EtcdtuiError:
+            later = None
+        if later is None or (later.cluster_id, later.member_id) != (now.cluster_id, now.member_id):
+            self._due_at = min(self._due_at, time.monotonic() + 10 * REQUEST_TIMEOUT)
+            return replace(evidence, current=None)
+        return replace(evidence, current=later, absent=frozenset(m.id for m in members if m.never_joined))
+
+    def _has_stuck_member(self, state: ClusterState) -> bool:
+        """Return whether the slowest member is behind and makes no progress."""
+        row, slowest = min(state.answering, key=lambda pair: pair[1].raft_index)
+        if state.nodes and any(status.raft_index > slowest.raft_index for status in state.answers):
+            with contextlib.suppress(EtcdtuiError):
+                return self._reader_of(row.endpoint).status(REQUEST_TIMEOUT).raft_index == slowest.raft_index
+        return False
+
+    def _first_write(self, url: str) -> int:
+        with contextlib.suppress(EtcdtuiError):
+            page = self._reader_of(url).read_range(
+                *prefix_range(b""), REQUEST_TIMEOUT, revision=2, limit=1, keys_only=True, serializable=True
+            )
+            return sum(zlib.crc32(item.key) for item in page.keys)
+        return 0
+
+    def _read_disks(self, state: ClusterState, depth: Depth) -> dict[str, StoredData]:
+        if not state.nodes:
+            return {}
+        from etcdtui.ops.engine.data_checks import stored_data
+        from etcdtui.providers.orchestrated import Orchestrated
+        from etcdtui.providers.unattended import UNATTENDED
+
+        disks, names, has_pods = {}, [], isinstance(self._provider, Orchestrated)
+        for name, row in voting_rows(state).items():
+            if row.node is None or row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
+                continue
+            is_suspect = state.leader_id is None or (row.member is not None and row.member.never_joined)
+            is_stopped = row.node.run_state is RunState.STOPPED
+            if not has_pods or (depth == "planning" and is_suspect and is_stopped):
+                names.append(name)
+
+        def read(name: str) -> None:
+            UNATTENDED.set(depth == "quiet" or voting_rows(state)[name].reading.answered)
+            if (data := stored_data(self._provider, name)) is not None:
+                disks[name] = data
+
+        run_all((partial(read, name) for name in names), "data", _DISK_TIMEOUTS[depth])
+        return dict(disks)
+
+
+def _store(evidence: Evidence, loss: DataLoss | None) -> None:
+    state, before, now = evidence.state, evidence.before, evidence.current
+    if now is None:
+        return
+    if loss is not None:
+        keepers = {loss.keeper: loss.revision} if loss.is_verified else evidence.likely_keepers()
+        leadership = now.raft_term, now.leader
+        revisions = before.revisions or {0: loss.revision}
+        lost = before._replace(
+            revisions=revisions, lost_at=loss.since, leadership=leadership, keepers=keepers
+        )
+        held_before.save(state, lost)
+        return
+    if before.lost_at or now.revision < before.revision(state):
+        before = HeldBefore()
+    held_before.advance(state, before._replace(first_write=evidence.first_write))

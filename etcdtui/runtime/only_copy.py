@@ -1,0 +1,153 @@
+"""Decides whether a cluster has lost its data, and which node still has it. No I/O.
+
+Members that lose their disks can found an empty cluster with the same IDs. Clients may then write to it until
+its term, raft index and revision are all higher than before, so these alone do not reveal the loss.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
+from etcdtui.model.quorum import quorum_of
+from etcdtui.runtime.held_before import HeldBefore
+
+if TYPE_CHECKING:
+    from etcdtui.providers.data_dir import StoredData
+
+
+def voting_rows(state: ClusterState) -> dict[str, EndpointRow]:
+    """Return the voters by the name of their node. Without a member list, all nodes count."""
+    rows = state.voters if state.members_known else (row for row in state.rows if row.node)
+    return {row.node.name if row.node else row.name: row for row in rows}
+
+
+@dataclass(frozen=True)
+class Evidence:
+    """Everything that is known about the data of a cluster."""
+
+    state: ClusterState
+    before: HeldBefore
+    disks: Mapping[str, StoredData]
+    """The data directories that could be read, by node."""
+    current: EndpointStatus | None
+    """The leader's status, read after everything else; None if there is no leader."""
+    first_write: int
+    """See `HeldBefore.first_write`."""
+    absent: frozenset[int]
+    """The IDs of the members for which `Member.never_joined` is true."""
+
+    def loss(self) -> DataLoss | None:
+        """Return the loss; None if there is none, or none can be proven."""
+        now = self.current.revision if self.current else None
+        since = self.before.lost_at or self.state.wall_time
+        cluster = self.state.cluster_id or self.before.cluster_id
+        if proven := self._proven_keepers():
+            name = max(proven, key=self._progress)
+            leads = voting_rows(self.state)[name].member_id == self.state.leader_id
+            return DataLoss(cluster, proven[name], None if leads else now, since, name, is_verified=True)
+        if not self._held_more():
+            return None
+        likely = self.likely_keepers()
+        if name := max(likely, key=likely.__getitem__, default=""):
+            return DataLoss(cluster, likely[name], now, since, name)
+        return DataLoss(cluster, self.before.revision(self.state), now, since)
+
+    def _progress(self, name: str) -> tuple[int, int]:
+        if name in self.disks:
+            return self.disks[name].progress
+        status = voting_rows(self.state)[name].reading.answer
+        return (status.raft_term, status.raft_index) if status else (0, 0)
+
+    @property
+    def _quorum(self) -> int:
+        return quorum_of(len(voting_rows(self.state)))
+
+    @property
+    def _leader_disk(self) -> StoredData | None:
+        row = self.state.leader_row if self.current else None
+        return self.disks.get(row.node.name) if row and row.node else None
+
+    # -- comparing the nodes with each other -----------------------------------------------
+
+    def _proven_keepers(self) -> dict[str, int]:
+        """Return the nodes that have committed writes which the cluster lacks, with their revision."""
+        keepers, now = {}, self.current
+        for name, row in voting_rows(self.state).items():
+            data, status = self.disks.get(name), row.reading.answer
+            if data is not None:
+                if data.has_writes and (self._is_ahead(row, data) or self._is_outvoted(data)):
+                    keepers[name] = status.revision if status else data.latest_revision
+            elif status and now and status.cluster_id == now.cluster_id:
+                is_ahead = status.raft_index > now.raft_index and status.revision > now.revision
+                if is_ahead and not self._was_restored():
+                    keepers[name] = status.revision
+        return keepers
+
+    def _is_ahead(self, row: EndpointRow, data: StoredData) -> bool:
+        """Return whether a node has data that cannot have come from the current leader."""
+        now, leader = self.current, self._leader_disk
+        if now is None or data.cluster_id != now.cluster_id or row.member_id == now.member_id:
+            return False
+        has_same_start = leader is not None and 0 < leader.start.founded == data.start.founded
+        if not has_same_start and self._was_restored():
+            return False
+        # A member can receive entries and crash before it has announced itself. Its log is not older then.
+        is_older = leader is not None and data.start.predates(leader.start)
+        return data.committed > now.raft_index or (is_older and row.member_id in self.absent)
+
+    def _is_outvoted(self, data: StoredData) -> bool:
+        # Imported late, because `status` reads no data directory of a healthy cluster.
+        from etcdtui.providers.data_dir import is_outvoted
+
+        return is_outvoted(data, self.disks.values(), self._quorum)
+
+    # -- comparing the cluster with its past -----------------------------------------------
+
+    def _was_restored(self) -> bool:
+        """Return whether the running cluster began with a snapshot, and not empty."""
+        now, leader = self.current, self._leader_disk
+        if leader is not None and (leader.start.founded or leader.start.is_purged):
+            return leader.start.is_restored
+        # In a cluster that began empty, each revision and each member has its own raft entry.
+        return now is not None and now.revision > now.raft_index - len(self.state.members)
+
+    def _held_more(self) -> bool:
+        before, now, revision = self.before, self.current, self.before.revision(self.state)
+        if now is None:
+            disks = [self.disks.get(name) for name in voting_rows(self.state)]
+            are_empty = bool(disks) and all(data and data.empty and not data.archived for data in disks)
+            return bool(before.lost_at) or (revision > 1 and are_empty)
+        if self._was_restored():
+            return False
+        if before.lost_at and before.leadership == (now.raft_term, now.leader):
+            # The data can only come back with another leader.
+            return True
+        if any(before.revisions.get(member, 0) > 1 for member in self.absent):
+            return True
+        if before.first_write and self.first_write and before.first_write != self.first_write:
+            return True
+        if sum(status.revision >= revision for status in self.state.answers) >= self._quorum:
+            return False
+        # Without the WAL, only the first key shows that a very small snapshot was restored.
+        is_same_history = self._leader_disk is None and 0 < self.first_write == before.first_write
+        return now.revision < revision and not is_same_history
+
+    def likely_keepers(self) -> dict[str, int]:
+        """Return the nodes that had the data and are not known to have lost it, with their revision."""
+        before, keepers = self.before, {}
+        for name, row in voting_rows(self.state).items():
+            data, status = self.disks.get(name), row.reading.answer
+            seen = before.keepers.get(name) if before.lost_at else before.revisions.get(row.member_id or 0)
+            if seen is None or (status and (status.revision < seen or self._follows(status))):
+                continue
+            if data is None or (not self.current and data.has_writes and data.latest_revision >= seen):
+                keepers[name] = seen
+        return keepers
+
+    def _follows(self, status: EndpointStatus) -> bool:
+        """Return whether a member takes part in the cluster that has lost the data."""
+        now = self.current
+        return now is not None and status.leader == now.leader and status.revision <= now.revision
