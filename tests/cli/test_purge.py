@@ -222,6 +222,15 @@ def test_review_leads_with_likely_mistakes(api, run, arguments, warnings):
     assert plan["consequences"][len(warnings)].startswith("deletes ")
 
 
+@pytest.mark.parametrize("flags", ["--yes", "--yes -o json"])
+def test_warnings_begin_the_review_and_are_printed_with_yes(api, run, flags):
+    flood(api, 3)
+    line = "purge /jobs prod --except typo"
+    first, second = run(f"{line} --dry-run").stdout.splitlines()[1:3]
+    assert first == "warning: --except typo excludes nothing" and "does not end in /" in second
+    assert run(f"{line} {flags}").stderr.splitlines() == [first, second]
+
+
 def test_bare_age_is_spelled_out(api, run):
     put_all(api, {"/registry/secrets/ci/a": secret("a")})
     for decision in ("--dry-run", "--yes"):

@@ -14,14 +14,16 @@ _SHOWN_GROUPS = 8
 
 def review(selection: Selection, prefix: str) -> tuple[str, ...]:
     """Return the consequences of the plan. The prefix must be sanitized."""
-    return *(f"warning: {text}" for text in _likely_mistakes(selection)), *_effects(selection, prefix)
+    return *(f"warning: {text}" for text in _likely_mistakes(selection, prefix)), *_effects(selection)
 
 
-def _likely_mistakes(selection: Selection) -> Iterator[str]:
+def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[str]:
     yield from selection.filters.warnings()
     if len(selection.kinds) > 1:
         kinds = [f"{sanitize(kind, 100)} ({count:,})" for kind, count in selection.kinds.most_common()]
         yield f"the prefix spans {len(kinds)} kinds: {join_names(kinds, _SHOWN_GROUPS)}"
+    elif not prefix.endswith("/"):
+        yield f"the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
     for tally, text in (
         (selection.rbac, "RBAC objects, so users and controllers can lose their permissions"),
         (selection.helm, "Helm release records, which Helm needs to upgrade, roll back and uninstall"),
@@ -32,7 +34,7 @@ def _likely_mistakes(selection: Selection) -> Iterator[str]:
         yield "this user may not read all keys, so dependents below other roots were not checked"
 
 
-def _effects(selection: Selection, prefix: str) -> Iterator[str]:
+def _effects(selection: Selection) -> Iterator[str]:
     total = selection.total
     yield f"deletes {count_keys(total.keys)} ({si_bytes(total.size)}); {selection.kept:,} do not match"
     largest = sorted(selection.groups.items(), key=lambda item: -item[1].keys)[:_SHOWN_GROUPS]
@@ -44,8 +46,6 @@ def _effects(selection: Selection, prefix: str) -> Iterator[str]:
     if writers := selection.writers.most_common(3):
         names = ", ".join(f"{sanitize(name, 60)} ({count:,})" for name, count in writers)
         yield f"written by {names}; stop the writer first, or the objects come back"
-    if not prefix.endswith("/"):
-        yield f"warning: the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
     if selection.has_objects:
         yield "warning: this bypasses the API server: no admission webhook runs, and it logs no audit event"
     if selection.leased:
