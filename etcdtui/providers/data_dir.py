@@ -18,7 +18,16 @@ from pathlib import Path
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.storage.database import BLOCK, DAMAGED, Database, File, Parts, parse_peer, read_database
+from etcdtui.etcd.storage.database import (
+    BLOCK,
+    DAMAGED,
+    Database,
+    File,
+    Parts,
+    parse_peer,
+    read_database,
+    read_root,
+)
 from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_wal
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.raft_log import FIRST_WAL, LogStart, count_writes, read_start
@@ -68,6 +77,8 @@ class StoredData:
     unapplied_writes: int = 0
     """The number of the `replayed` entries that may be client writes."""
     start: LogStart = field(default_factory=LogStart)
+    absent: tuple[int, ...] = ()
+    """The IDs of the members that have never published their client URLs."""
 
     @property
     def latest_revision(self) -> int:
@@ -153,7 +164,8 @@ def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> 
             return not urls.isdisjoint(dict(other.peers).get(other.member_id, ()))
         # The disks are not read at the same moment, so a slightly shorter log proves nothing.
         is_shorter = other.raft_index < data.committed // 2
-        return is_shorter or data.start.conflicts_with(other.start)
+        is_stranger = data.member_id in other.absent and data.member_id not in data.absent
+        return is_shorter or is_stranger or data.start.conflicts_with(other.start)
 
     return data.has_writes and sum(data.start.predates(o.start) and lacks(o) for o in others) >= quorum
 
@@ -219,7 +231,8 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
-        database = read_database(_open(files, DATABASE, size))
+        stored = _open(files, DATABASE, size)
+        database, absent = read_database(stored), _absent_members(stored)
         if wal_members and log[-1] > database.applied:
             database = _with_added_members(database, wal)
         committed = max(committed, database.applied)
@@ -239,8 +252,14 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     return StoredData(
         files.path, *log, database.revision, max(0, unapplied), size, latest,
         database.members, database.peers, len(database.removed),
-        unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start,
+        unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
     )  # fmt: skip
+
+
+def _absent_members(database: File) -> tuple[int, ...]:
+    members = read_root(database)[0].bucket(b"members")
+    values = (value for _, value, _ in (members.items() if members else ()) if b'"clientURLs"' not in value)
+    return tuple(member for member, _ in filter(None, map(parse_peer, values)))
 
 
 def _with_added_members(database: Database, wal: File) -> Database:

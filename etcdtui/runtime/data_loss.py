@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
 CHECK_INTERVAL = 300.0
 """Seconds between two checks in the background while nothing changes. Hosts log each sudo."""
+RETRY_INTERVAL = 30.0
 REQUEST_TIMEOUT = 3.0
 YOUNG = 10_000
 """The revision up to which a cluster's first writes are compared, which is cheap in a small store."""
@@ -32,7 +33,10 @@ YOUNG = 10_000
 Depth = Literal["quiet", "thorough", "planning"]
 """When a check reads data directories. ``quiet``: on suspicion, and never with a password prompt.
 ``thorough``: also in a young cluster that looks healthy. ``planning``: also through helper pods."""
-_DISK_TIMEOUTS = {"quiet": 5.0, "thorough": 10.0, "planning": 180.0}
+DISK_TIMEOUT = 10.0
+"""Seconds to wait for the data directories if a member is merely down, because its disk may hang."""
+SUSPICION_TIMEOUT = 120.0
+"""Seconds to wait for them before a change, or if there are signs of a loss."""
 
 
 class DataLossWatcher:
@@ -55,7 +59,7 @@ class DataLossWatcher:
         self._worker = Worker(self._refresh, failed)
         self._state = ClusterState(provider.name)
         self._outline: object = None
-        self._due_at = self._valid_from = 0.0
+        self._due_at = self._valid_from = self._checked_at = 0.0
 
     def close(self) -> None:
         self._worker.close()
@@ -64,7 +68,7 @@ class DataLossWatcher:
         """Start a background check if the members have changed. Does not block."""
         if state.as_planned or state.paused or state.is_pending:
             return
-        rows = [(row.key, row.reading.answered, row.node and row.node.unreachable) for row in state.rows]
+        rows = [(row.key, row.reading.answered, row.node and row.node.run_state) for row in state.rows]
         outline = rows, state.leadership, bool(state.revision_gaps), state.history[:1]
         if outline != self._outline or state.taken_at >= self._due_at:
             self._state, self._outline, self._due_at = state, outline, state.taken_at + CHECK_INTERVAL
@@ -72,6 +76,9 @@ class DataLossWatcher:
 
     def _refresh(self) -> None:
         self.check(self._state, "quiet")
+
+    def _retry_soon(self) -> None:
+        self._due_at = min(self._due_at, time.monotonic() + RETRY_INTERVAL)
 
     def forget(self, state: ClusterState) -> None:
         """Take the cluster's current data as intended."""
@@ -92,8 +99,9 @@ class DataLossWatcher:
             return state.data_loss
         evidence = self._collect(state, depth)
         loss = evidence.loss()
-        if state.taken_at >= self._valid_from:
-            self._valid_from = state.taken_at
+        # A slow check may have read more than a later one, so it can report a loss, but not end one.
+        if state.taken_at >= self._valid_from and (loss or state.taken_at >= self._checked_at):
+            self._checked_at = max(self._checked_at, state.taken_at)
             _store(evidence, loss)
             self._publish(loss)
         return loss
@@ -115,7 +123,9 @@ class DataLossWatcher:
             or not all(row.reading.answered for row in voting_rows(state).values())
             or (is_young and (depth != "quiet" or self._has_stuck_member(state)))
         ):
-            return self._confirm(replace(evidence, disks=self._read_disks(state, depth)), url)
+            is_patient = depth == "planning" or absent or evidence.loss()
+            disks = self._read_disks(state, depth, SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
+            return self._confirm(replace(evidence, disks=disks), url)
         return evidence
 
     def _confirm(self, evidence: Evidence, url: str) -> Evidence:
@@ -133,7 +143,7 @@ class DataLossWatcher:
         except EtcdtuiError:
             later = None
         if later is None or (later.cluster_id, later.member_id) != (now.cluster_id, now.member_id):
-            self._due_at = min(self._due_at, time.monotonic() + 10 * REQUEST_TIMEOUT)
+            self._retry_soon()
             return replace(evidence, current=None)
         return replace(evidence, current=later, absent=frozenset(m.id for m in members if m.never_joined))
 
@@ -153,7 +163,7 @@ class DataLossWatcher:
             return sum(zlib.crc32(item.key) for item in page.keys)
         return 0
 
-    def _read_disks(self, state: ClusterState, depth: Depth) -> dict[str, StoredData]:
+    def _read_disks(self, state: ClusterState, depth: Depth, timeout: float) -> dict[str, StoredData]:
         if not state.nodes:
             return {}
         from etcdtui.ops.engine.data_checks import stored_data
@@ -174,7 +184,10 @@ class DataLossWatcher:
             if (data := stored_data(self._provider, name)) is not None:
                 disks[name] = data
 
-        run_all((partial(read, name) for name in names), "data", _DISK_TIMEOUTS[depth])
+        deadline = time.monotonic() + timeout
+        run_all((partial(read, name) for name in names), "data", timeout)
+        if time.monotonic() >= deadline:
+            self._retry_soon()
         return dict(disks)
 
 
@@ -184,7 +197,7 @@ def _store(evidence: Evidence, loss: DataLoss | None) -> None:
         return
     if loss is not None:
         keepers = {loss.keeper: loss.revision} if loss.is_verified else evidence.likely_keepers()
-        leadership = now.raft_term, now.leader
+        leadership = (now.raft_term, now.leader) if loss.current else ()
         revisions = before.revisions or {0: loss.revision}
         lost = before._replace(
             revisions=revisions, lost_at=loss.since, leadership=leadership, keepers=keepers

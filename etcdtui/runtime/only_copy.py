@@ -96,7 +96,8 @@ class Evidence:
             return False
         # A member can receive entries and crash before it has announced itself. Its log is not older then.
         is_older = leader is not None and data.start.predates(leader.start)
-        return data.committed > now.raft_index or (is_older and row.member_id in self.absent)
+        differs = any(row.member_id in (gap.ahead, gap.behind) for gap in self.state.revision_gaps)
+        return data.committed > now.raft_index or (is_older and (differs or row.member_id in self.absent))
 
     def _is_outvoted(self, data: StoredData) -> bool:
         # Imported late, because `status` reads no data directory of a healthy cluster.
@@ -119,10 +120,13 @@ class Evidence:
         if now is None:
             disks = [self.disks.get(name) for name in voting_rows(self.state)]
             are_empty = bool(disks) and all(data and data.empty and not data.archived for data in disks)
-            return bool(before.lost_at) or (revision > 1 and are_empty)
+            # The old disks may have been mounted again.
+            are_back = sum(data.latest_revision >= revision for data in disks if data) >= self._quorum
+            return bool(before.lost_at and (before.keepers or not are_back)) or (revision > 1 and are_empty)
         if self._was_restored():
             return False
-        if before.lost_at and before.leadership == (now.raft_term, now.leader):
+        has_same_start = 0 < self.first_write == before.first_write
+        if before.leadership == (now.raft_term, now.leader) and (before.keepers or not has_same_start):
             # The data can only come back with another leader.
             return True
         if any(before.revisions.get(member, 0) > 1 for member in self.absent):
@@ -132,7 +136,7 @@ class Evidence:
         if sum(status.revision >= revision for status in self.state.answers) >= self._quorum:
             return False
         # Without the WAL, only the first key shows that a very small snapshot was restored.
-        is_same_history = self._leader_disk is None and 0 < self.first_write == before.first_write
+        is_same_history = self._leader_disk is None and has_same_start
         return now.revision < revision and not is_same_history
 
     def likely_keepers(self) -> dict[str, int]:

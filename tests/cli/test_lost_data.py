@@ -117,7 +117,7 @@ def test_only_copy_is_named_protected_and_recovered(cli):
         assert "recover demo from n1" in stage.run("recover-quorum demo --dry-run --override demo")
         resolve_incident(
             "Two members lose their disks and form an empty cluster.", cli, "demo",
-            message="n1 has the only copy", remaining=("nodes", "members", "known issues"),
+            message="n1 has the only copy", remaining=("nodes", "known issues"),
         )  # fmt: skip
         assert stage.keys("n1") == KEYS
 
@@ -142,6 +142,16 @@ def test_copy_in_the_wal_of_an_unknown_cluster_is_recovered(cli, version, then):
         if "n1 started" in then:
             with contextlib.suppress(NodeError):
                 stage.start("n1")
+        stage.fix("n1 has the only copy")
+
+
+@pytest.mark.slow
+def test_copy_with_a_long_log_is_found_in_a_stopped_cluster(cli):
+    with staged(cli) as stage:
+        stage.call("n1", lambda api: [api.put(b"large", b"x" * 500_000, timeout=20) for _ in range(4)])
+        stage.empty_majority()
+        stage.put("n2", b"new", 3 * KEYS)
+        stage.provider.shutdown(everything=True)
         stage.fix("n1 has the only copy")
 
 
@@ -186,6 +196,23 @@ def test_accepted_loss_ends_the_alarm_and_keeps_the_good_snapshots(cli):
             stage.run("snapshot save demo --keep 1")
         assert all(Path(file).exists() for file in good)
         assert len(json.loads(stage.run("snapshot list demo -o json"))) == 4
+
+
+@pytest.mark.slow
+def test_alarm_ends_when_the_old_disks_are_back(cli):
+    with staged(cli, seen=True) as stage:
+        disks = {member.name: Path(member.data_dir) for member in stage.provider.nodes()}
+        stage.kill(*disks)
+        for name, disk in disks.items():
+            disk.rename(cli.root / name)
+        stage.start(*disks)
+        assert not any(map(stage.keys, disks))
+        assert "has lost its data" in stage.run("status demo", 1)
+        stage.wipe(*disks)
+        for name, disk in disks.items():
+            (cli.root / name).rename(disk)
+        stage.run("start-all demo --yes")
+        stage.assert_no_alarm()
 
 
 def test_last_seen_state_names_the_copy_without_access_to_disks(cli):

@@ -139,6 +139,9 @@ def members(snapshot: ClusterState) -> Iterator[Finding]:
         elif row.state is State.UNKNOWN and row.reading.read_at is None:
             # The endpoint is about to be polled, or its URL was only guessed from a host name.
             continue
+        elif snapshot.members_known and row.member is None and _start(row):
+            # The check "nodes" reports it. After a recovery it is empty, and must not just be started.
+            continue
         elif row.state in (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED) and row.endpoint:
             results.append(_not_responding(snapshot, row))
     if hidden:
