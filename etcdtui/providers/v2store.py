@@ -31,7 +31,7 @@ def judge(node: str, code: int, text: str) -> str:
     if "custom" in verdict and code:
         raise NodeError(
             f"{node}: {sanitize(verdict, 200)}: etcd 3.6 does not start with this data",
-            "migrate the keys that are needed to v3, remove --enable-v2 and restart the member once with "
+            "migrate the keys to v3 and delete them, remove --enable-v2 and restart the member once with "
             "--snapshot-count=1 (etcd.io/docs/latest/upgrades/upgrade_3_6)",
         )
     return f"{node}: {'not checked: ' if code or 'no etcdutl' in verdict else ''}{sanitize(verdict, 200)}"

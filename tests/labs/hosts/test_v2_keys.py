@@ -9,15 +9,20 @@ from tests.labs.hosts.clusters import DATA, OLDER, LabCluster
 from tests.labs.hosts.test_settings import second_network
 
 pytestmark = pytest.mark.timeout(600)
+RUN_LINKED_ETCD = r"""
+mkdir -p /etc/systemd/system/etcd.service.d
+printf '[Service]\nExecStart=\nExecStart=/opt/etcd/etcd\n' >/etc/systemd/system/etcd.service.d/older.conf
+systemctl daemon-reload
+"""
 
 
 def v2(machine, *args):
-    return machine.run("env", "ETCDCTL_API=2", "etcdctl", "--endpoints=http://127.0.0.1:2379", *args).strip()
+    return machine.run("env", "ETCDCTL_API=2", "/opt/etcd/etcdctl", "--endpoints=http://127.0.0.1:2379", *args).strip()
 
 
 def start(lab):
     cluster = LabCluster(lab, options=["--enable-v2=true"])
-    cluster.up(OLDER)
+    cluster.up(OLDER + RUN_LINKED_ETCD)
     cluster.etcdctl(lab.nodes[0], "put", "/v3", "kept")
     v2(lab.nodes[0], "set", "/pg/status", "4711")
     return cluster
