@@ -91,3 +91,28 @@ def test_history_that_is_compacted_while_it_is_read_is_reported(api, run, monkey
     compact_before_each(monkeypatch, api, ClusterMoment, "watch")
     result = run(line)
     assert result.returncode == code and "compacted its history while it was read" in result.stderr
+
+
+def test_diff_and_undelete_from_a_file_survive_compactions(api, run, cli, monkeypatch):
+    before = old_secrets(api)
+    run("purge /registry/secrets/ prod --only '*7' --yes")
+    compact_before_each(monkeypatch, api, Cursor, "next")
+    compact_before_each(monkeypatch, api, ClusterMoment, "get")
+    assert "12 deleted, 0 changed" in run(f"diff /registry/ prod --from {saved_files(cli)[0]}").stdout
+    run(f"undelete /registry/ prod --from {saved_files(cli)[0]} --yes")
+    assert stored(api) == before
+
+
+def test_undelete_uses_the_history_that_it_read_before_a_compaction(api, run, monkeypatch):
+    before = old_secrets(api)
+    api.delete(b"/registry/secrets/ci/007", 20)
+    compact_before_each(monkeypatch, api, ClusterMoment, "get")
+    run("undelete /registry/ prod --yes")
+    assert stored(api) == before
+
+
+def test_undelete_never_replaces_a_named_revision_with_the_latest(api, run, monkeypatch):
+    old_secrets(api)
+    revision = api.status(20).revision
+    compact_before_each(monkeypatch, api, Cursor, "next")
+    assert "has compacted its history" in run(f"undelete /registry/ prod --at {revision} --yes").stderr

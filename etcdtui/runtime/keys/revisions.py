@@ -69,7 +69,8 @@ class ClusterMoment:
     """All keys of a cluster at a revision.
 
     Args:
-        revision: 0 for the current one. Members that have not reached it are not asked.
+        revision: members that have not reached it are not asked. 0 for the current one; once that is
+            compacted, the keys are read at the latest revision.
     """
 
     is_whole = True
@@ -81,23 +82,42 @@ class ClusterMoment:
         if not self._reader.revision:
             # This user may read keys, but not the status.
             self._reader.read(b"\0", count_only=True)
-        self.revision = self._reader.revision
+        self.revision, self._is_pinned = self._reader.revision, bool(revision)
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
-        for page in self._reader.pages(prefix):
-            yield from page.keys
+        start, end = prefix_range(prefix)
+        try:
+            for page in self._reader.pages(prefix):
+                yield from page.keys
+                start = page.keys[-1].key + b"\0"
+        except EtcdError as error:
+            self._follow_compaction(error)
+            yield from self._reader.renew().scan(start, end)
 
     def search(self, prefix: bytes, text: bytes) -> Iterator[bytes]:
-        for progress in self._reader.search(prefix, text):
-            yield from (entry.key for entry in progress.entries)
+        last = b""
+        try:
+            for progress in self._reader.search(prefix, text):
+                for entry in progress.entries:
+                    yield (last := entry.key)
+        except EtcdError as error:
+            self._follow_compaction(error)
+            yield from (kv.key for kv in self.keys(prefix) if kv.key > last and text in kv.key)
 
     def get(self, key: bytes, revision: int = 0) -> KeyValue | None:
-        try:
-            return self._reader.get(key, revision or self.revision)
-        except EtcdError as error:
-            if revision and was_compacted(error):
-                return None
-            raise
+        while True:
+            try:
+                return next(iter(self._reader.read(key, revision=revision).keys), None)
+            except EtcdError as error:
+                if revision and was_compacted(error):
+                    return None
+                self._follow_compaction(error)
+
+    def _follow_compaction(self, error: EtcdError) -> None:
+        """Switch to the latest revision after a compaction. Raises the error if that does not apply."""
+        if self._is_pinned or not was_compacted(error):
+            raise error
+        self._reader = self._reader.renew()
 
     def is_lease_alive(self, lease: int) -> bool:
         if lease not in self._leases:
@@ -196,7 +216,11 @@ class ClusterHistory:
             if cached := self._cached.get(key):
                 return cached
             row = self._values.execute("SELECT * FROM last WHERE key = ?", (key,)).fetchone()
-        return KeyValue(*row) if row else self._cluster.get(key, deleted_at - 1)
+        kv = KeyValue(*row) if row else self._cluster.get(key, deleted_at - 1)
+        if kv is None:
+            # A compaction overtook the watch, so etcd sent the deletion without the previous value.
+            self.first = max(self.first, deleted_at)
+        return kv
 
     def _load(self, prefix: bytes) -> None:
         with self._lock:
