@@ -2,7 +2,21 @@
 
 from __future__ import annotations
 
+import re
+
 _UNITS = {"week": 604_800, "day": 86_400, "hour": 3600, "minute": 60, "second": 1}
+_SUFFIXES = {"ms": 0.001} | {unit[0]: size for unit, size in _UNITS.items()}
+_NUMBER = r"\d{1,19}(?:\.\d+)?"
+_PART = rf"({_NUMBER})\s*({'|'.join(_SUFFIXES)})\s*"
+
+
+def parse_duration(text: str) -> float | None:
+    """Return the seconds of a text such as ``90``, ``1w`` or ``1h30m``; None if it is invalid."""
+    if re.fullmatch(_NUMBER, text):
+        return float(text)
+    if not re.fullmatch(f"(?:{_PART})+", text):
+        return None
+    return sum(float(number) * _SUFFIXES[unit] for number, unit in re.findall(_PART, text))
 
 
 def spell_duration(seconds: float) -> str:

@@ -359,3 +359,9 @@ def test_user_with_one_prefix_purges_while_the_leader_dies(tmp_path, cli, monkey
         assert "250 keys deleted" in result.stdout, result.stderr
         others = [proc.client_url for proc in cluster.procs if proc is not leader]
         assert not cluster.etcdctl("get", "--prefix", "/jobs/", endpoints=others, user="root:secret")
+
+
+def test_age_accepts_weeks_and_several_units(api, run):
+    put_all(api, {"/registry/secrets/ci/a": secret("a")})
+    result = run("purge /registry/secrets/ prod --older-than 1w1h30m --dry-run")
+    assert "older than 1 week 1 hour 30 minutes" in result.stdout

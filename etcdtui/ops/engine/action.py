@@ -13,6 +13,7 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import MembersUnknown, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
@@ -53,7 +54,7 @@ class Kind(StrEnum):
     CHOICE = "choice"
     BOOL = "bool"
     DURATION = "duration"
-    """A duration in seconds, entered as ``90``, ``5m`` or ``24h``."""
+    """A duration in seconds, entered as ``90``, ``1h30m`` or ``1w``."""
     PATH = "path"
     SECRET = "secret"  # noqa: S105  # a field type, not a password
     """Text that is never displayed and never accepted on the command line."""
@@ -170,8 +171,6 @@ def member_ids(snapshot: ClusterState) -> tuple[int, ...] | None:
     return tuple(sorted(m.id for m in snapshot.members)) if snapshot.members_known else None
 
 
-_DURATION_PATTERN = re.compile(r"(\d+(?:\.\d+)?)\s*(ms|s|m|h|d|)")
-_UNITS = {"ms": 0.001, "s": 1.0, "": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 _YES, _NO = ("yes", "true", "on", "1", "y"), ("no", "false", "off", "0", "n")
 
 
@@ -252,12 +251,12 @@ def _parsed(field: Field, text: str) -> Any:
                 raise UsageError(f"{field.label}: expected a whole number, got {sanitize(text, 40)!r}")
             return int(text)
         case Kind.DURATION:
-            span = _DURATION_PATTERN.fullmatch(text)
+            span = parse_duration(text)
             if span is None:
                 raise UsageError(
                     f"{field.label}: expected a time such as 90, 5m or 24h, got {sanitize(text, 40)!r}"
                 )
-            return float(span[1]) * _UNITS[span[2]]
+            return span
         case Kind.BOOL:
             if text.lower() not in (*_YES, *_NO):
                 raise UsageError(f"{field.label}: expected yes or no, got {sanitize(text, 40)!r}")

@@ -82,7 +82,9 @@ PURGE = Action(
         Field("prefix", "Prefix", Kind.TEXT, "such as /registry/events/", required=True),
         _filter("in_namespace", "Namespaces", "only objects in one of these"),
         _filter("label", "Labels", "only objects with all of these, such as app=runner,tier!=db"),
-        _filter("older_than", "Older than", "only objects created before, such as 1h", Kind.DURATION),
+        _filter(
+            "older_than", "Older than", "only objects above this age, such as 1h30m or 1w", Kind.DURATION
+        ),
         _filter("writer", "Writers", "only objects with one of these managers in managedFields"),
         _filter("only", "Only", "keys that match one of these patterns, or have it between slashes"),
         _filter("except", "Except", "keep keys that match one of these patterns"),

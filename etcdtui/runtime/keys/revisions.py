@@ -17,6 +17,7 @@ from etcdtui import exit_codes
 from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
 from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
 from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import format_time
@@ -43,8 +44,6 @@ _MAX_CACHED_BYTES = 16 << 20
 _MAX_RECORD_GAP = 60.0
 """Seconds without a record after which the revision at a time counts as unknown."""
 _SEARCHED_SECONDS = 7 * 86_400
-_AGO = re.compile(r"(\d+)(s|m|h|d)")
-_UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _SUGGESTED = ("1m", "5m", "15m", "1h", "6h", "1d")
 LAST = "last"
 """Selects the value of each key just before its deletion."""
@@ -478,8 +477,8 @@ def parse_time(word: str, now: float) -> float:
 
     Raises UsageError.
     """
-    if ago := _AGO.fullmatch(word):
-        return now - int(ago[1]) * _UNITS[ago[2]]
+    if word[-1:].isalpha() and (ago := parse_duration(word)) is not None:
+        return now - ago
     here = datetime.fromtimestamp(now).astimezone()
     try:
         if re.fullmatch(r"\d{1,2}:\d{2}(:\d{2})?", word):
