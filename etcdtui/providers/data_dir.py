@@ -185,6 +185,9 @@ class DataFiles(Protocol):
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         """Return parts of a file. A part that extends past the end of the file is truncated."""
 
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        """Return whether a file is known to have only zeros from an offset on, without transferring them."""
+
     def may_have_v2(self) -> bool:
         """Return False if no file mentions a key of the v2 API. The files are searched where they are."""
 
@@ -201,7 +204,12 @@ def download(files: DataFiles, member: Path, *patterns: str) -> int:
             target.parent.mkdir(parents=True, exist_ok=True)
             with target.open("wb") as stream:
                 for first in range(0, -(-size // BLOCK), _DOWNLOAD_BLOCKS):
-                    stream.writelines(files.read(name, [(first, _DOWNLOAD_BLOCKS)]))
+                    (chunk,) = files.read(name, [(first, _DOWNLOAD_BLOCKS)])
+                    stream.write(chunk)
+                    # Most of the last WAL file is preallocated.
+                    if chunk.endswith(bytes(BLOCK)) and files.has_only_zeros(name, stream.tell()):
+                        stream.truncate(size)
+                        break
     except OSError as error:
         raise NodeError(f"{member}: {error.strerror}", "free some space") from None
     return len(sizes)
@@ -319,6 +327,10 @@ class LocalFiles:
         except OSError as error:
             raise NodeError(f"{self._member / name}: cannot be read: {error.strerror}") from None
 
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        del name, offset
+        return False
+
     def may_have_v2(self) -> bool:
         return ShellFiles(
             self.path, lambda argv: subprocess.run(argv, capture_output=True, check=False).stdout
@@ -369,8 +381,16 @@ class ShellFiles:
         self._sizes = {name: size for name, (size, _) in listing.items()}
         return listing
 
+    def _path(self, name: str) -> str:
+        return f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"
+
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        script = '! cmp -s -n "$3" "$1" /dev/zero "$2" 0 2>/dev/null || echo yes'
+        length = self._sizes[name] - offset
+        return self._run(["sh", "-c", script, "sh", self._path(name), str(offset), str(length)]) == b"yes\n"
+
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
-        path = f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"
+        path = self._path(name)
         output = self._run(["sh", "-c", _READ, "sh", path, *(f"{first}:{count}" for first, count in parts)])
         out, at = [], 0
         for first, count in parts:

@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.rpc import dial
-from etcdtui.providers.data_dir import LocalFiles, ShellFiles, StoredData, inspect
+from etcdtui.providers.data_dir import LocalFiles, ShellFiles, StoredData, download, inspect
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, running
 from tests.support.timeouts import scaled_timeout
@@ -85,3 +85,17 @@ def test_empty_and_damaged_data_directories_are_distinguished(tmp_path: Path) ->
     assert "written 9999-12-31" in StoredData(str(data), member_id=1, modified=1 << 60).sentence()
     # Files that etcd creates before it has joined do not count as member data.
     assert inspect("n1", LocalFiles(data)).sentence() == f"{data} holds no data"
+
+
+def test_download_skips_only_the_zeros_at_the_end(tmp_path):
+    content, received = b"first" + bytes(5 << 20) + b"after a zeroed part" + bytes(20 << 20), []
+    (tmp_path / "member/wal").mkdir(parents=True)
+    (tmp_path / "member/wal/0.wal").write_bytes(content)
+
+    def run(argv):
+        received.append(subprocess.check_output(argv))
+        return received[-1]
+
+    assert download(ShellFiles(str(tmp_path), run), tmp_path / "copy", "*") == 1
+    assert (tmp_path / "copy/wal/0.wal").read_bytes() == content
+    assert sum(map(len, received)) < 9 << 20

@@ -17,7 +17,9 @@ systemctl daemon-reload
 
 
 def v2(machine, *args):
-    return machine.run("env", "ETCDCTL_API=2", "/opt/etcd/etcdctl", "--endpoints=http://127.0.0.1:2379", *args).strip()
+    return machine.run(
+        "env", "ETCDCTL_API=2", "/opt/etcd/etcdctl", "--endpoints=http://127.0.0.1:2379", *args
+    ).strip()
 
 
 def start(lab):
