@@ -181,3 +181,25 @@ def test_database_with_a_bumped_revision_is_not_taken_for_damaged(unflushed, tmp
     subprocess.run(restore, check=True, capture_output=True)
     assert read_values(tmp_path / "new").keys() == {b"/first", b"/other"}
     assert rescue(find_files(tmp_path / "new"), tmp_path / "out.db", no_etcd).damage == ()
+
+
+def test_replay_stops_at_a_gap_unless_the_database_is_lost(tmp_path):
+    with member(tmp_path) as (cluster, writer, data_dir):
+        writer.put(pb.PutRequest(key=b"/a", value=b"old"))
+        cluster.etcdctl("defrag")
+        older = (data_dir / "member/snap/db").read_bytes()
+        writer.put(pb.PutRequest(key=b"/a", value=b"x" * 20000))
+        for _ in range(3):
+            writer.put(pb.PutRequest(key=b"/b", value=b"v"))
+        unchanged = pb.Compare(key=b"/a", target=pb.Compare.MOD, mod_revision=3)
+        assert writer.call(
+            writer.kv.Txn, pb.TxnRequest(compare=[unchanged], success=[put_op(b"/a")])
+        ).succeeded
+    (data_dir / "member/snap/db").write_bytes(older)
+    with max(data_dir.glob("member/wal/*.wal")).open("r+b") as stream:
+        os.pwrite(stream.fileno(), bytes(PAGE), 2 * PAGE)
+    for rescued, values in both_replays(data_dir, tmp_path):
+        assert values == {b"/a": b"old"} and "to get the 4 readable ones" in rescued.losses[0]
+    (data_dir / "member/snap/db").unlink()
+    for rescued, values in both_replays(data_dir, tmp_path):
+        assert values == {b"/a": b"v", b"/b": b"v"} and rescued.holes

@@ -142,6 +142,11 @@ class Wal:
             self._sql("DELETE FROM entries WHERE id >= ? AND term < ?", (index, term))
         return self._connection.total_changes > before
 
+    def cut(self, last: int) -> None:
+        """Drop the entries after an index."""
+        self._sql("DELETE FROM entries WHERE id > ?", (last,))
+        self.last, self.term = self._sql("SELECT ifnull(max(id), 0), ifnull(term, 0) FROM entries").fetchone()
+
     # -- queries ---------------------------------------------------------------------------
 
     def count_missing(self, after: int, last: int) -> int:

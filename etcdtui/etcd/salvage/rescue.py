@@ -158,6 +158,7 @@ class _Rescue:
         self.doubts: set[str] = set()
         self.is_proven = False
         """Whether the keys are the result of a WAL that begins at index 1."""
+        self._stopped_at_gap = False
         self.replayer = ""
         self.etcd: ScratchEtcd | None = None
         self._why_no_etcd = ""
@@ -181,7 +182,10 @@ class _Rescue:
         """Leave the result in `store`, and describe it."""
         identity = self.store.identity()
         self._check_members()
+        has_database = self.damage.has_end and self.store.revision > 1
         self._rebuild()
+        if has_database and not self.damage.holes:
+            self._stop_at_gap()
         self._continue()
         self.store.set_identity(identity)
         return self._summary(v2)
@@ -234,6 +238,17 @@ class _Rescue:
         self.store.close()
         self.store, self.damage, self.applied, self.is_proven = rebuilt, DatabaseDamage(), last, True
         self.sources = [_WHOLE_WAL]
+
+    def _stop_at_gap(self) -> None:
+        """Keep a state that etcd has served. After a gap, it is unknown which requests etcd rejected."""
+        wal, reach = self.wal, self.wal.reach(self.applied)
+        if reach < wal.last:
+            text = f"the WAL has a gap after raft index {reach}, so all later writes are lost"
+            if unused := sum(1 for _ in wal.writes(reach, wal.last)):
+                text += f"; to get the {unused} readable ones, salvage a copy without member/snap/db"
+            self.losses.insert(0, text)
+            self._stopped_at_gap = True
+            wal.cut(reach)
 
     def _continue(self) -> None:
         """Apply the entries that the database lacks."""
@@ -372,6 +387,8 @@ class _Rescue:
 
     def _describe_end(self) -> Iterator[str]:
         effect = f"writes after revision {self.store.revision} are lost, if there were any"
+        if self._stopped_at_gap:
+            return
         if not self.wal.last:
             yield f"there is no readable WAL: {effect}"
         elif not self.wal.has_end or self.wal.last < self.applied:
