@@ -27,7 +27,7 @@ from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_database
 from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_version
-from etcdtui.etcd.salvage.scratch import ScratchEtcd, apply_entries, database_in
+from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, database_in
 from etcdtui.etcd.salvage.store import BUCKETS, Store
 from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
 from etcdtui.etcd.storage.database import parse_peer
@@ -39,8 +39,6 @@ _MAX_GROUPS = 1000
 _STATE_BUCKETS = {b"lease": "leases", b"auth": "authentication settings", USERS: "users", ROLES: "roles"}
 _WHOLE_WAL = "the WAL from its first entry"
 _EFFECT = "keys may be missing, values may be old, and deleted keys may be back"
-FindEtcd = Callable[[str], ScratchEtcd]
-"""Returns an etcd for a cluster version, which is empty if unknown. Raises an EtcdtuiError."""
 
 
 class MemberFiles(NamedTuple):
@@ -113,18 +111,18 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
             database = DamagedFile(stream)
         wal.load(files.wal)
         job = _Rescue(stack, work, database, wal, find_etcd)
-        rescued = job.run(recover_v2(files.raft_snapshots, wal, job.etcd, work))
+        rescued = job.run(recover_v2(files.raft_snapshots, wal, find_etcd, work))
         if bump:
             job.store.bump_revision(bump)
         job.store.write(output)
         return rescued
 
 
-def rescue_v2(files: MemberFiles, etcd: ScratchEtcd | None, directory: Path) -> V2Data | None:
+def rescue_v2(files: MemberFiles, find_etcd: FindEtcd, directory: Path) -> V2Data | None:
     """Return only the v2 store; see `recover_v2`. `directory` is for temporary files. Raises NodeError."""
     with _workspace(directory) as (_, work, wal):
         wal.load(files.wal)
-        return recover_v2(files.raft_snapshots, wal, etcd, work)
+        return recover_v2(files.raft_snapshots, wal, find_etcd, work)
 
 
 @contextlib.contextmanager

@@ -37,6 +37,10 @@ class ScratchEtcd(NamedTuple):
     log. The directory then has the new content of ``member/snap``. Raises an EtcdtuiError."""
 
 
+FindEtcd = Callable[[str], ScratchEtcd]
+"""Returns an etcd for a cluster version, which is empty if unknown. Raises an EtcdtuiError."""
+
+
 def database_in(directory: Path) -> Path:
     """Create a scratch data directory, and return the path of its database."""
     directory.mkdir(mode=0o700, exist_ok=True)

@@ -15,7 +15,7 @@ from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.pages import write_database
 from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_wal import MEMBERSHIP, Wal
-from etcdtui.etcd.salvage.scratch import Entry, ScratchEtcd, absent_url, apply_entries, database_in
+from etcdtui.etcd.salvage.scratch import Entry, FindEtcd, ScratchEtcd, absent_url, apply_entries, database_in
 from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, V2Store, nodes_below, parse_snapshot
 from etcdtui.etcd.storage.wal import CONF_CHANGE
 from etcdtui.model.text import sanitize
@@ -38,20 +38,21 @@ class V2Data(NamedTuple):
     """The reason why there is no `store`, or why it may be outdated."""
 
 
-def recover_v2(snapshots: Sequence[Path], wal: Wal, etcd: ScratchEtcd | None, work: Path) -> V2Data | None:
+def recover_v2(snapshots: Sequence[Path], wal: Wal, find_etcd: FindEtcd, work: Path) -> V2Data | None:
     """Return the v2 store at the end of the WAL; None if there is no trace of a client in it."""
     start = _newest(snapshots)
     after = start.raft_index if start else 0
     paths = _written_paths(start, wal)
     if not paths and not any(b'"Path":"/1/' in file.read_bytes() for file in snapshots if start is None):
         return None
-    internal = (node["Path"] for node in nodes_below(start.store, "0")) if start else ()
+    internal = {node["Path"]: node["Value"] for node in nodes_below(start.store, "0")} if start else {}
     removed = (path.removeprefix("/0/removed_members/") for path in internal)
     position = wal.position(start.raft_term if start else 0, after, removed)
     is_whole = wal.last >= max(after, wal.committed, 1) and not wal.count_missing(after, wal.last)
     try:
-        if etcd is None or not may_have_v2_api(etcd.version):
-            raise NodeError(f"etcd {sanitize(etcd.version)} has no v2 API" if etcd else "etcd was not found")
+        etcd = find_etcd(wal.version or internal.get("/0/version", ""))
+        if not may_have_v2_api(etcd.version):
+            raise NodeError(f"etcd {sanitize(etcd.version)} has no v2 API")
         with tempfile.TemporaryDirectory(dir=work) as directory:
             store = _replay(etcd, Path(directory), start, wal, is_whole=is_whole)
     except EtcdtuiError as error:

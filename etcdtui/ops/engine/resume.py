@@ -275,7 +275,12 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: s
             steps += [*_archive_again(interrupted, step), _repeat(step)]
     if not steps:
         raise UsageError(f"no steps remain of {sanitize(plan.title)!r}", f"etcdtui forget {interrupted.id}")
-    steps = [*_start_again(interrupted, snapshot), *_stop_again(interrupted, snapshot), *steps]
+    steps = [
+        *_start_again(interrupted, snapshot),
+        *_stop_again(interrupted, snapshot),
+        *_save_v2_again(interrupted),
+        *steps,
+    ]
     gone = guards.removed_by((*interrupted.done, *happened))
     return replace(
         plan,
@@ -308,6 +313,14 @@ def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> list[St
     needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _NEED_STOPPED_NODE}
     running = {n.name for n in snapshot.nodes if n.run_state.has_process}
     return [_repeat(s) for name, s in last.items() if s.verb == "node.stop" and name in needed & running]
+
+
+def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:
+    """Return the step that saves the v2 keys, if a node still has its old data and so may have run since."""
+    pending = (step for step, mark in interrupted.open if mark is StepStatus.PENDING)
+    nodes = {step.args["node"] for step in pending if step.verb == "data.shelve"}
+    saves = [s for s in interrupted.done if s.verb == "v2.save" and nodes.intersection(s.args["nodes"])]
+    return [replace(step, guards=()) for step in saves[:1]]
 
 
 def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:

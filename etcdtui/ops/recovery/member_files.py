@@ -141,7 +141,7 @@ def local_etcd(version: str) -> ScratchEtcd:
     return on_this_machine(binary.path, binary.version)
 
 
-def node_etcd(provider: HasDataFiles, node: str, version: str = "") -> ScratchEtcd:
+def node_etcd(provider: HasDataFiles, node: str, version: str) -> ScratchEtcd:
     """Return a node's etcd. A local one of the same version is preferred, because it needs no transfer.
 
     Args:

@@ -10,6 +10,7 @@ import contextlib
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -159,11 +160,9 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
     source, results = cast("HasDataFiles", provider), []
     for node in nodes:
         if (files := source.data_files(node)).may_have_v2():
-            etcd = None
-            with contextlib.suppress(EtcdtuiError):
-                etcd = node_etcd(source, node)
+            find_etcd = partial(node_etcd, source, node)
             with work_directory(directory) as work:
-                results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), etcd, work))
+                results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), find_etcd, work))
     stores = [data for data in results if data is not None]
     positions = [data.position for data in stores]
 
@@ -183,7 +182,7 @@ def _save(args: Args, context: Context) -> str:
     ``accept_damage``, if the review has warned of it.
     """
     provider, nodes, path = context.provider, args["nodes"], Path(args["path"])
-    store, result = None, "there are no v2 keys"
+    store, position, result = None, [0, 0], "there are no v2 keys"
     is_forced = args["recovery"] and isinstance(provider, CanForceNewCluster)
     if (
         is_forced
@@ -198,7 +197,12 @@ def _save(args: Args, context: Context) -> str:
             data.store,
             "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem))),
         )
-    content = json.dumps({"format": 1, "store": store}).encode()
+        position = [data.position.term, data.position.last]
+    with contextlib.suppress(OSError, ValueError, KeyError, TypeError):
+        # In a resumed plan, the node with the newest data may be archived already.
+        if json.loads(path.read_bytes())["position"] > position:
+            return f"{path} has newer v2 keys"
+    content = json.dumps({"format": 1, "position": position, "store": store}).encode()
     with snapshots.atomic_writer(path, len(content)) as write:
         write(content)
     return result

@@ -7,7 +7,6 @@ import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.ops.engine.review import summary
-from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.aged_state import Gateway
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
@@ -55,22 +54,26 @@ def test_recovery_keeps_values_and_indexes_also_for_new_members(tmp_path, versio
         assert swap(gateway, 0)["modifiedIndex"] > node["modifiedIndex"]
 
 
-def test_resumed_restore_keeps_a_key_that_was_written_after_the_review(tmp_path):
+def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resume(tmp_path):
     with v2_cluster(tmp_path, 1) as (provider, session, gateway):
         etcdctl(provider, "snapshot", "save", str(tmp_path / "saved.db"))
         plan = prepare(session, "restore", options={"snapshot": str(tmp_path / "saved.db")})
         assert not [line for line in plan.consequences if "v2 key" in line]
         node = swap(gateway, 2)
-        cut_off(session, plan, [step.verb for step in plan.steps].index("node.restore"), "demo")
-        done(session.execute(session.resume(*session.interrupted()), override="demo"))
-        assert gateway.v2("GET", "/pg/config") == node
+        cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), "demo")
+        provider.start_node("n1")
+        ready(session, 1)
+        later = gateway.v2("PUT", "/pg/status", value="4711")
+        kill(provider, session, "n1")
+        done(session.execute(session.resume(*session.interrupted()), accept_data_loss=True))
+        assert (gateway.v2("GET", "/pg/config"), gateway.v2("GET", "/pg/status")) == (node, later)
 
 
 def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
     def first_line(action, **options):
         return summary(prepare(session, action, options=options), ())[0].text
 
-    def no_etcd(self, node):
+    def no_etcd(*args):
         raise NodeError("no etcd")
 
     with v2_cluster(tmp_path, 1) as (provider, session, gateway):
@@ -78,7 +81,7 @@ def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
         assert first_line("snapshot-save") == "a snapshot leaves out the 1 v2 key (/pg/config)"
         etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
         kill(provider, session, "n1")
-        monkeypatch.setattr(LocalProvider, "scratch_etcd", no_etcd)
+        monkeypatch.setattr("etcdtui.ops.recovery.member_files.node_etcd", no_etcd)
         assert first_line("restore", snapshot=saved).startswith("1 v2 key (/pg/config) will be lost")
         assert "all of its data" not in str(prepare(session, "recover-quorum").steps)
         Path(provider.data_files("n1").path).rename(tmp_path / "gone")
