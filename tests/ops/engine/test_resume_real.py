@@ -193,7 +193,7 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
             lambda: len(session.fresh(5).members) == 1 and bool(session.snapshot().leader_id), "it serves"
         )
         etcdctl([session.snapshot().rows[0].endpoint], "put", "later", "x")
-        refused = session.execute(session.undo(left))
-        assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
+        refused = session.execute(session.undo(left), override="demo")
+        assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
         assert "undo archives its data" in refused.message
         done(session.execute(session.resume(left), override="demo"))

@@ -230,8 +230,8 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
             ("node.stop", "n1"), ("data.shelve", "n1"), ("data.copy", "n1"), ("node.start", "n1"),
             ("wait", None), ("write.prove", None), ("data.shelve", "n2"), ("data.shelve", "n3"),
         ]  # fmt: skip
-        assert session.execute(plan).overridable
-        result = session.execute(plan, override=NAME)
+        # The others are empty, so there is no advice to start them that would need an override.
+        result = session.execute(plan)
         assert result.outcome is Outcome.DONE, result.message
         new = session.fresh(3)
         assert [m.name for m in new.members] == ["n1"]
