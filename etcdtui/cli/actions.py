@@ -94,7 +94,7 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if not args.yes:
         print("\n".join(review(plan, verdicts)), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled")
-    else:
+    elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             print(f"warning: {warning}", file=sys.stderr)
     return _run_plan(args, session, plan, **details)
@@ -142,8 +142,7 @@ def _dry_run(
     args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Verdict], **details: Any
 ) -> int:
     failed = [v for v in verdicts if not v.ok]
-    override, accept = _overrides(args, plan), args.accept_data_loss
-    refused = [v for v in failed if not v.yields(override=override, accept_data_loss=accept)]
+    refused = _refusals(args, plan, verdicts)
     if args.output == "json":
         print_outcome(
             "refused" if refused else "planned",
@@ -160,8 +159,10 @@ def _dry_run(
     return exit_codes.REFUSED if refused else 0
 
 
-def _overrides(args: argparse.Namespace, plan: Plan) -> bool:
-    return bool(args.override) and args.override == plan.cluster_name
+def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Verdict]) -> list[Verdict]:
+    """Return the failed checks that the command's flags do not lift."""
+    override = bool(args.override) and args.override == plan.cluster_name
+    return [v for v in verdicts if not v.yields(override=override, accept_data_loss=args.accept_data_loss)]
 
 
 def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
