@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.etcd.storage.database import CHUNK, File
-from etcdtui.etcd.storage.wal import ENTRY, SNAPSHOT, STATE, _frames, _integer_fields, _read_tail
+from etcdtui.etcd.storage.wal import ENTRY, SNAPSHOT, STATE, integer_fields, read_frames, read_tail
 from etcdtui.model import wire
 
 FIRST_WAL = "wal/0000000000000000-0000000000000000.wal"
@@ -56,8 +56,8 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
         file.read(0, filled + 1)  # Fills the cache in one round trip.
     log: list[bytes] = []
     committed, is_restored = 0, False
-    for frame in _frames(file, 0):
-        fields = _integer_fields(frame.data)
+    for frame in read_frames(file, 0):
+        fields = integer_fields(frame.data)
         if frame.kind == ENTRY and 0 < fields.get(3, 0) <= len(log) + 1:
             log[fields[3] - 1 :] = [_request(file.read(*frame.data_range))]
         elif frame.kind == STATE and fields.get(3, 0) <= len(log):
@@ -84,7 +84,7 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
 
 def count_writes(file: File, applied: int, last: int) -> int:
     """Return how many of the entries after the index `applied` may be client writes."""
-    _, entries = _read_tail(file, max(applied, last - MAX_READ_ENTRIES))
+    _, entries = read_tail(file, max(applied, last - MAX_READ_ENTRIES))
     frames = (frame for index, frame in entries.items() if applied < index <= last)
     return last - applied - sum(not _is_write(_request(file.read(*frame.data_range))) for frame in frames)
 

@@ -49,8 +49,8 @@ class CommitRecord(NamedTuple):
 
 def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     """Return (cluster ID, member ID, last term, last index) and the last committed index."""
-    head = {kind: data for kind, data, *_ in islice(_frames(file, 0), 3) if kind == METADATA}
-    ids = _integer_fields(head[METADATA]) if METADATA in head else {}
+    head = {kind: data for kind, data, *_ in islice(read_frames(file, 0), 3) if kind == METADATA}
+    ids = integer_fields(head[METADATA]) if METADATA in head else {}
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
     filled = file.filled()
@@ -59,7 +59,7 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
         # Verifying this frame needs the checksum of the one before it.
         start = _find_frame_before(file, start)
     for kind, data, *_ in _complete_frames(file, start):
-        fields = _integer_fields(data)
+        fields = integer_fields(data)
         if kind == ENTRY:
             term, index = fields.get(2, 0), fields.get(3, 0)
         elif kind == SNAPSHOT and fields.get(1, 0) > index:
@@ -69,7 +69,7 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     while start and not committed:
         # Many entries can follow the last HardState record, so search twice as far back.
         start = _find_frame_before(file, 2 * start - filled)
-        states = (_integer_fields(data) for kind, data, *_ in _frames(file, start) if kind == STATE)
+        states = (integer_fields(data) for kind, data, *_ in read_frames(file, start) if kind == STATE)
         committed = max((state.get(3, 0) for state in states), default=0)
     if not ids.get(1):
         raise ValueError(f"{name} has no member ID")
@@ -86,8 +86,8 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     torn write, which etcd would drop anyway. The result is None if there is nothing to commit, or if the file
     has other damage.
     """
-    frames, entries = _read_tail(file, committed)
-    log = {index: _integer_fields(frame.data) for index, frame in entries.items()}
+    frames, entries = read_tail(file, committed)
+    log = {index: integer_fields(frame.data) for index, frame in entries.items()}
     index = committed
     while index + 1 in log and not log[index + 1].get(1):
         index += 1
@@ -96,7 +96,7 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     last = frames[-1]
     if not _lacks_a_sector(file, last.end):
         return None
-    terms = (_integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
+    terms = (integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
     term = max([log[index].get(2, 0), *terms])
     state = wire.encode((1, term), (3, index))
     frame = frame_of(STATE, state, crc32c()(last.checksum, state))
@@ -109,9 +109,9 @@ def added_members(file: File, applied: int) -> list[bytes]:
     An entry counts even if it is not known to be committed, or if etcd would reject it.
     """
     members = []
-    _, entries = _read_tail(file, applied)
+    _, entries = read_tail(file, applied)
     for index, frame in entries.items():
-        if index > applied and _integer_fields(frame.data).get(1) == CONF_CHANGE:
+        if index > applied and integer_fields(frame.data).get(1) == CONF_CHANGE:
             entry = wire.decode(file.read(*frame.data_range))
             change = wire.decode(entry.get(4, b""))
             if change.get(2, ADD_VOTER) in (ADD_VOTER, ADD_LEARNER):
@@ -119,7 +119,7 @@ def added_members(file: File, applied: int) -> list[bytes]:
     return members
 
 
-def _read_tail(file: File, index: int) -> tuple[list[_Frame], dict[int, _Frame]]:
+def read_tail(file: File, index: int) -> tuple[list[_Frame], dict[int, _Frame]]:
     """Return the last frames of a file and their `_entries`, including every entry after a raft index."""
     start = filled = file.filled()
     while True:
@@ -137,7 +137,7 @@ def _entries(frames: list[_Frame]) -> dict[int, _Frame]:
     log: dict[int, _Frame] = {}
     for frame in frames:
         if frame.kind == ENTRY:
-            index = _integer_fields(frame.data).get(3, 0)
+            index = integer_fields(frame.data).get(3, 0)
             # A new leader can overwrite the uncommitted entries of an earlier term.
             while log and next(reversed(log)) >= index:
                 log.popitem()
@@ -158,13 +158,13 @@ def _find_frame_before(file: File, offset: int) -> int:
     while offset > distance:
         for match in RECORD_START.finditer(file.read(offset - distance, distance)):
             at = offset - distance + match.start() - 8
-            if at % 8 == 0 and any(frame.kind == ENTRY for frame in islice(_frames(file, at), 8)):
+            if at % 8 == 0 and any(frame.kind == ENTRY for frame in islice(read_frames(file, at), 8)):
                 return at
         distance *= 8
     return 0
 
 
-def _frames(file: File, at: int) -> Iterator[_Frame]:
+def read_frames(file: File, at: int) -> Iterator[_Frame]:
     """Yield every frame, starting at an offset."""
     while frame := _read_frame(file, at):
         yield frame
@@ -172,9 +172,9 @@ def _frames(file: File, at: int) -> Iterator[_Frame]:
 
 
 def _complete_frames(file: File, at: int) -> Iterator[_Frame]:
-    """Like `_frames`, but stop before a frame that was only partly written, as in a power failure."""
+    """Like `read_frames`, but stop before a frame that was only partly written, as in a power failure."""
     checksum = None
-    for frame in _frames(file, at):
+    for frame in read_frames(file, at):
         if (
             checksum is not None
             and frame.kind != CRC
@@ -242,7 +242,7 @@ def _varint(data: bytes, at: int) -> tuple[int, int]:
             return value, at
 
 
-def _integer_fields(data: bytes) -> dict[int, int]:
+def integer_fields(data: bytes) -> dict[int, int]:
     """Return the leading varint fields of a protobuf message, by field number."""
     fields: dict[int, int] = {}
     at = 0
