@@ -45,3 +45,4 @@ def test_plan_rebuilds_the_cluster_with_every_write_and_the_v2_keys(aged, cli):
             damage_member(aged, name, cli.demo / name, ROLLED_BACK, aged.seed)
         succeed(cli, "salvage", aged.deposed or "n1", *CONFIRMED)
         assert_serves(aged.urls, aged.state)
+        assert "data loss" not in succeed(cli, "status", "demo")

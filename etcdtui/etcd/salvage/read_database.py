@@ -26,7 +26,7 @@ class DatabaseDamage:
     buckets: set[bytes] = field(default_factory=set)
     """The other buckets that are incomplete."""
     is_earlier: bool = False
-    """Whether this may not be the last transaction, because that one or a meta page is damaged."""
+    """Whether a meta page or the last transaction is damaged, so that an earlier one may be loaded."""
     no_meta_page: bool = False
     """Whether neither meta page leads to the buckets, so that all pages were searched for them."""
 

@@ -108,7 +108,10 @@ class Wal:
 
     def _add_entry(self, index: int, term: int, is_membership: int, data: bytes) -> None:
         kind, body = (MEMBERSHIP, data) if is_membership else requests.parse_request(data)[:2]
-        self._note_version(kind, decode(body))
+        request = decode(body)
+        if kind == requests.V2 and not isinstance(request.get(3, b""), bytes):
+            raise ValueError("the path of a v2 request is not a string")
+        self._note_version(kind, request)
         row = (index, term, kind, requests.changes_database(kind, body), data)
         if self._follows_damage and self._previous[1] == 1:
             self._drop_beginning()

@@ -27,6 +27,7 @@ from etcdtui.etcd.salvage.requests import (
     parse_request,
 )
 from etcdtui.etcd.salvage.store import Store, repeated, revision_key
+from etcdtui.etcd.storage.database import key_value_fields
 from etcdtui.model.wire import decode, encode, signed
 
 # Field numbers of KeyValue.
@@ -205,6 +206,7 @@ class Replay:
         """Store a change of a key; a deletion has no fields."""
         store, revision, lease = self._store, (self.revision + 1, self._sub), fields.get(_LEASE, 0)
         data = encode((_KEY, key), *fields.items())
+        key_value_fields(data)  # Raises ValueError for a malformed request.
         row = store.add_record(*revision, key, not fields, lease, data)
         if fields:
             store.sql("REPLACE INTO live VALUES (?, ?, ?)", (key, row, signed(lease)))
@@ -229,6 +231,6 @@ class Replay:
 
 
 def _top_level(kind: int, body: bytes) -> Iterator[tuple[int, Message]]:
-    """Yield the operations of a request without those of nested transactions."""
+    """Yield the operations of a request, skipping nested transactions."""
     operations = (*branch(body, True), *branch(body, False)) if kind == TXN else ((kind, body),)
     return ((operation, decode(request)) for operation, request in operations if operation != TXN)

@@ -138,6 +138,8 @@ class SnapshotFile:
         self._index.execute("COMMIT")
         self.revision = max(int.from_bytes(self._last[:8]), 1, self.compacted)
         """The latest revision."""
+        if self.revision >> 63:
+            raise ValueError("its revision is negative")
         self.at = self.revision
         self.with_deleted = False
 

@@ -64,7 +64,7 @@ def _unarchive(args: Args, context: Context) -> str:
 
 @executor("node.restore")
 def _restore(args: Args, context: Context) -> str:
-    """Restore a snapshot on a node. Args: those of `Restorable.restore_node`; ``v2``, the saved v2 keys."""
+    """Restore a snapshot on a node. Args: see `Restorable.restore_node`; ``v2``, the saved v2 keys."""
     provider, node = context.provider, args["node"]
     result = restorable(provider).restore_node(
         node, args["snapshot"], args["initial_cluster"], args["token"], bump=args["bump"]

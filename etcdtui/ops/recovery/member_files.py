@@ -95,7 +95,7 @@ def unpacked(path: Path, member: Path) -> Path:
                 shutil.copyfileobj(source, target)
             return member
     except _ARCHIVE_ERRORS as error:
-        hint = "copy it again, or unpack what is left of it and salvage that"
+        hint = "copy it again, or unpack its readable part and salvage that directory"
         raise UsageError(f"{path}: the archive is damaged: {sanitize(str(error))}", hint) from None
     except OSError as error:
         raise UsageError(f"{error.filename or path}: {error.strerror or error}") from None

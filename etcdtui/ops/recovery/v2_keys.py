@@ -41,7 +41,7 @@ _RESTORED = f"snap/{1:016x}-"
 
 @dataclass(frozen=True, slots=True)
 class V2Transfer:
-    """What a plan that rebuilds a cluster does about v2 keys."""
+    """The step and the review lines that a plan needs for v2 keys."""
 
     save: Step | None = None
     loss: str = ""
