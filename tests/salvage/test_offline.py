@@ -34,6 +34,7 @@ def damage_value(database, value, replacement):
     database.write_bytes(database.read_bytes().replace(value[20 : 20 + len(replacement)], replacement))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("age", ["young", "restored"])
 def test_seeded_damage_never_hides_a_loss(samples, tmp_path, age):
     sample = samples(age)

@@ -11,8 +11,9 @@ from etcdtui.errors import GuardRefused
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
+from tests.salvage.samples import wal_ends_at_a_sector_boundary
 from tests.support.consoles import cluster, console, do, done, prepare, ready
-from tests.support.tools import CURRENT, OLD
+from tests.support.tools import OLD_TOO
 
 pytestmark = pytest.mark.timeout(180)
 
@@ -26,7 +27,7 @@ def damage_database(provider, name):
         os.pwrite(stream.fileno(), bytes(20 * PAGE), 2 * PAGE)
 
 
-@pytest.mark.parametrize("version", [CURRENT, pytest.param(OLD, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("version", OLD_TOO)
 def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -35,10 +36,13 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         assert "is serving clients" in session.execute(stop).message
         done(session.execute(stop, override="demo"))
         stale = prepare(session, "salvage", "n1")
-        done(do(session, "start-node", "n1"))
-        etcdctl(provider, "put", "color", "red")
-        provider.kill_node("n1")
-        wait_until(lambda: session.fresh(3).node("n1").run_state.has_ended, "n1 has exited")
+        while True:
+            done(do(session, "start-node", "n1"))
+            etcdctl(provider, "put", "color", "red")
+            provider.kill_node("n1")
+            wait_until(lambda: session.fresh(3).node("n1").run_state.has_ended, "n1 has exited")
+            if not wal_ends_at_a_sector_boundary(Path(provider.data_files("n1").path)):
+                break
         damage_database(provider, "n1")
         damaged = database_of(provider, "n1").read_bytes()
         assert "has changed since the review" in session.execute(stale).message

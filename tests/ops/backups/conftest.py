@@ -26,6 +26,9 @@ class SavedMember:
     def __init__(self, whole: bytes) -> None:
         self.whole = whole
 
+    def v2_keys(self, _timeout):
+        return ()
+
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
         yield from (self.whole[at : at + 32768] for at in range(0, len(self.whole), 32768))
 
