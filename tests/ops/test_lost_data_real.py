@@ -244,7 +244,8 @@ def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
         with console(provider, tmp_path) as session:
             done(do(session, "start-all"))
             put(provider, "n1", 20)
-            provider.shutdown(everything=True)
+        # An open session would store the stopped members' state in the background, after the deletion below.
+        provider.shutdown(everything=True)
         shutil.rmtree(paths.state_dir() / "members")
         for name in ("n1", "n2"):
             shutil.rmtree(data(provider, name))
