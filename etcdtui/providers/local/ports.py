@@ -8,6 +8,7 @@ import os
 import random
 import re
 import socket
+import time
 from collections.abc import Mapping
 from itertools import islice
 from urllib.parse import urlsplit
@@ -21,6 +22,8 @@ _RANGE = range(20000, 32000)
 """Default port range. It is below the ephemeral ports of Linux and macOS, so outgoing connections cannot take
 the ports of a stopped cluster.
 """
+_chosen_at: dict[int, float] = {}
+"""When this process last chose each port. The ports of a stopped node look free, so recent ones come last."""
 
 
 def port_range(environ: Mapping[str, str]) -> range:
@@ -47,8 +50,10 @@ def free_ports(count: int) -> list[int]:
     Raises UsageError if ``ETCDTUI_PORTS`` is invalid.
     """
     ports = port_range(os.environ)
-    free = (port for port in random.sample(ports, len(ports)) if not is_taken(port))
-    return list(islice(free, count))
+    candidates = sorted(random.sample(ports, len(ports)), key=lambda port: _chosen_at.get(port, 0))
+    chosen = list(islice((port for port in candidates if not is_taken(port)), count))
+    _chosen_at.update(dict.fromkeys(chosen, time.monotonic()))
+    return chosen
 
 
 def port_of(url: str) -> int:

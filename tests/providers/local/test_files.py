@@ -62,6 +62,13 @@ def test_ports_are_different_and_outside_the_ephemeral_range() -> None:
     assert set(ports) <= set(port_range(os.environ))
 
 
+def test_ports_of_a_stopped_cluster_are_chosen_last() -> None:
+    count = len(port_range(os.environ)) // 4
+    stopped = free_ports(count)
+    assert len(stopped) == count
+    assert not set(stopped) & set(free_ports(count))
+
+
 def test_port_range_can_be_set_in_the_environment() -> None:
     assert port_range({}) == range(20000, 32000)
     assert port_range({"ETCDTUI_PORTS": "21500-22999"}) == range(21500, 23000)
