@@ -107,7 +107,7 @@ class Writer:
             self._log(response, deleted=[key for key, held in self.lease_of.items() if held == lease])
             self.put(self._new_put(lease))
 
-    def write(self, count):
+    def write(self, count, nested=True):
         weights = {
             lambda: self.put(self._new_put()): 25,
             lambda: self.put(self._new_put(), "app"): 10,
@@ -115,6 +115,8 @@ class Writer:
             self._update: 40, self._nested: 3, self._delete: 10, self._grant: 3, self._revoke: 1,
         }  # fmt: skip
         for operation in self.random.choices(list(weights), list(weights.values()), k=count):
+            if operation == self._nested and not nested:
+                continue
             try:
                 operation()
             except grpc.RpcError as error:
@@ -226,7 +228,8 @@ def make_sample(root, version, age, writes=400):
         if age == "young":
             member = writer.call(writer.kv.Range, pb.RangeRequest(key=b"x")).header.member_id
             raise_alarm(writer.url, member, "NOSPACE")
-            writer.write(20)
+            # etcd versions differ in whether they reject a nested transaction during the alarm.
+            writer.write(20, nested=False)
             cluster.etcdctl("alarm", "disarm")
         elif age == "old":
             writer.fill_segment()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import gzip
 import os
+import random
 import shutil
 import subprocess
 import tarfile
@@ -20,7 +21,7 @@ from tests.salvage.fuzz import no_etcd
 from tests.salvage.samples import Writer, copy_data, grpc, pb
 from tests.salvage.trial import read_values
 from tests.support import tools
-from tests.support.etcd import running
+from tests.support.etcd import raise_alarm, running
 
 
 def real_etcd(version):
@@ -38,7 +39,7 @@ def member(root, version=tools.CURRENT):
     with running(
         root / "c", 1, version, extra=["--bcrypt-cost=4"], heartbeat_ms=10, election_ms=100
     ) as cluster:
-        writer = Writer(cluster.urls[0], None).connect()
+        writer = Writer(cluster.urls[0], random.Random(1)).connect()
         with writer.channel:
             yield cluster, writer, cluster.procs[0].data_dir
 
@@ -102,6 +103,32 @@ def test_transaction_that_only_older_versions_permit_is_replayed_by_them_and_rep
     (by_etcd, values), (by_us, _) = both_replays(data_dir, tmp_path, "3.4.23")
     assert values.keys() == {b"/job", b"/app/worker"}
     assert "versions differ" in by_etcd.losses[0] and "versions differ" in by_us.losses[0]
+
+
+def test_nested_transaction_during_a_nospace_alarm_is_reported(tmp_path):
+    with member(tmp_path) as (_, writer, data_dir):
+        header = writer.call(writer.kv.Put, pb.PutRequest(key=b"/a", value=b"v")).header
+        raise_alarm(writer.url, header.member_id, "NOSPACE")
+        nested = pb.RequestOp(request_txn=pb.TxnRequest(success=[put_op(b"/nested")]))
+        with contextlib.suppress(grpc.RpcError):
+            writer.call(writer.kv.Txn, pb.TxnRequest(success=[nested]))
+        served = writer.read_values()
+    (data_dir / "member/snap/db").unlink()
+    (by_etcd, values), (by_us, _) = both_replays(data_dir, tmp_path)
+    assert values == served
+    assert "during a NOSPACE alarm" in by_etcd.losses[0] and "during a NOSPACE alarm" in by_us.losses[0]
+
+
+def test_negative_compaction_revision_is_left_out(tmp_path):
+    with member(tmp_path) as (cluster, writer, data_dir):
+        writer.write(60)
+        writer.compact()
+        cluster.etcdctl("defrag")
+    content = (data_dir / "member/snap/db").read_bytes()
+    (tmp_path / "db").write_bytes(content.replace(b"scheduledCompactRev\0", b"scheduledCompactRev\x80"))
+    for rescued, values in both_replays(tmp_path / "db", tmp_path):
+        assert (values, rescued.revision) == (writer.values, writer.revision)
+        assert rescued.damage == ("the database has 1 unreadable part",)
 
 
 def test_wal_of_another_member_is_not_applied(samples, tmp_path):

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 
 from etcdtui.etcd.salvage.pages import DamagedFile, Item
-from etcdtui.etcd.salvage.store import BUCKETS, TOMBSTONE, Store
+from etcdtui.etcd.salvage.store import BUCKETS, COMPACTION_KEYS, TOMBSTONE, Store
 from etcdtui.etcd.storage.database import BUCKET, key_value_fields
 from etcdtui.model.wire import decode
 
@@ -105,6 +105,8 @@ def _applied(file: DamagedFile, headers: dict[bytes, bytes]) -> int:
 
 def _belongs_to(bucket: bytes, item: Item) -> bool:
     """Return whether an item is valid in a bucket. etcd panics on an invalid lease, user or role."""
+    if bucket == b"meta" and item.key in COMPACTION_KEYS:
+        return len(item.value) >= 17 and item.value[8:9] == b"_" and int.from_bytes(item.value[:8]) < END
     try:
         if bucket == b"lease":
             return len(item.key) == 8 and decode(item.value).get(1) == int.from_bytes(item.key)

@@ -31,6 +31,7 @@ from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, d
 from etcdtui.etcd.salvage.store import BUCKETS, Store
 from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
 from etcdtui.etcd.storage.database import parse_peer
+from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, newest_snapshot
 from etcdtui.model.kubernetes.keys import parse_key
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.wire import encode
@@ -111,7 +112,8 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
             database = DamagedFile(stream)
         wal.load(files.wal)
         job = _Rescue(stack, work, database, wal, find_etcd)
-        rescued = job.run(recover_v2(files.raft_snapshots, wal, find_etcd, work))
+        v2 = recover_v2(files.raft_snapshots, wal, find_etcd, work)
+        rescued = job.run(v2, newest_snapshot(files.raft_snapshots))
         if bump:
             job.store.bump_revision(bump)
         job.store.write(output)
@@ -176,10 +178,10 @@ class _Rescue:
             file, self._new_store, lambda after, last: not self.wal.count_missing(after, last)
         )
 
-    def run(self, v2: V2Data | None) -> Rescued:
+    def run(self, v2: V2Data | None, raft_snapshot: RaftSnapshot | None) -> Rescued:
         """Leave the result in `store`, and describe it."""
         identity = self.store.identity()
-        self._check_members()
+        self._check_members(raft_snapshot)
         has_database = self.damage.has_end and self.store.revision > 1
         self._rebuild()
         if has_database and not self.damage.holes:
@@ -188,13 +190,17 @@ class _Rescue:
         self.store.set_identity(identity)
         return self._summary(v2)
 
-    def _check_members(self) -> None:
+    def _check_members(self, raft_snapshot: RaftSnapshot | None) -> None:
         """Report other voters, and drop a WAL that does not belong to the database."""
         wal, store = self.wal, self.store
         members = {peer[0]: text for _, text in store.items(b"members") if (peer := parse_peer(text))}
         is_known = 0 < len(members) == store.count(b"members") and b"members" not in self.damage.buckets
         voters = {member for member, text in members.items() if b'"isLearner":true' not in text}
         voters = wal.voters(voters, self.applied if is_known else 0)
+        if raft_snapshot and wal.reach(raft_snapshot.raft_index) == wal.last >= self.applied:
+            # After a restore with etcd 3.4, the database still lists the members of the old cluster.
+            current = wal.voters(raft_snapshot.voters, raft_snapshot.raft_index)
+            voters = current if wal.member_id in current & voters else voters
         own = f"{wal.member_id:x}".encode()
         is_listed = store.get(b"members", own) or store.get(b"members_removed", own)
         if is_known and wal.member_id and not is_listed and wal.member_id not in voters:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
 import json
 import tempfile
@@ -16,7 +15,7 @@ from etcdtui.etcd.salvage.pages import write_database
 from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_wal import MEMBERSHIP, Wal
 from etcdtui.etcd.salvage.scratch import Entry, FindEtcd, ScratchEtcd, absent_url, apply_entries, database_in
-from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, V2Store, nodes_below, parse_snapshot
+from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, V2Store, newest_snapshot, nodes_below
 from etcdtui.etcd.storage.wal import CONF_CHANGE
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import may_have_v2_api
@@ -40,7 +39,7 @@ class V2Data(NamedTuple):
 
 def recover_v2(snapshots: Sequence[Path], wal: Wal, find_etcd: FindEtcd, work: Path) -> V2Data | None:
     """Return the v2 store at the end of the WAL; None if there is no trace of a client in it."""
-    start = _newest(snapshots)
+    start = newest_snapshot(snapshots)
     after = start.raft_index if start else 0
     paths = _written_paths(start, wal)
     if not paths and not any(b'"Path":"/1/' in file.read_bytes() for file in snapshots if start is None):
@@ -59,13 +58,6 @@ def recover_v2(snapshots: Sequence[Path], wal: Wal, find_etcd: FindEtcd, work: P
         return V2Data(_key_names(paths), None, position, False, error.message)
     problem = "" if is_whole and not wal.is_cut_off else "the WAL or a .snap file is damaged"
     return V2Data(_key_names(_paths_in(store)), store, position, is_whole, problem)
-
-
-def _newest(files: Sequence[Path]) -> RaftSnapshot | None:
-    for file in sorted(files, reverse=True):
-        with contextlib.suppress(ValueError, OSError):
-            return parse_snapshot(file.read_bytes())
-    return None
 
 
 def _paths_in(store: V2Store) -> set[str]:
@@ -104,7 +96,7 @@ def _replay(
     with database_in(directory).open("wb") as stream:
         write_database(stream, {b"key": (), b"meta": [(b"consistent_index", applied.to_bytes(8))]})
     apply_entries(etcd, directory, _entries(wal, after, is_whole), start)
-    result = _newest(list(directory.glob("member/snap/*.snap")))
+    result = newest_snapshot(list(directory.glob("member/snap/*.snap")))
     if result is None or result.raft_index < applied:
         raise NodeError("etcd did not write its v2 store")
     return result.store

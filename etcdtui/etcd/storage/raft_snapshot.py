@@ -5,12 +5,14 @@ The store is a tree in JSON. ``/0`` holds the members, ``/1`` the keys of the v2
 
 from __future__ import annotations
 
+import contextlib
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui.etcd.storage.wal import crc32c
-from etcdtui.model.wire import decode, encode
+from etcdtui.model.wire import decode, encode, fields
 
 V2Store = dict[str, Any]
 
@@ -25,6 +27,10 @@ class RaftSnapshot(NamedTuple):
     @property
     def file_name(self) -> str:
         return f"{self.raft_term:016x}-{self.raft_index:016x}.snap"
+
+    @property
+    def voters(self) -> set[int]:
+        return {member for number, _, member in fields(self.conf_state) if number == 1}
 
     def to_bytes(self) -> bytes:
         metadata = encode((1, self.conf_state), (2, self.raft_index), (3, self.raft_term))
@@ -48,6 +54,14 @@ def parse_snapshot(content: bytes) -> RaftSnapshot:
         return RaftSnapshot(json.loads(snapshot[1]), metadata[1], metadata[2], metadata[3])
     except (KeyError, TypeError, RecursionError):
         raise ValueError("it is not a raft snapshot") from None
+
+
+def newest_snapshot(files: Sequence[Path]) -> RaftSnapshot | None:
+    """Return the newest readable file."""
+    for file in sorted(files, reverse=True):
+        with contextlib.suppress(ValueError, OSError):
+            return parse_snapshot(file.read_bytes())
+    return None
 
 
 def nodes_below(store: V2Store, directory: str) -> Iterator[dict[str, Any]]:
