@@ -180,9 +180,9 @@ class Stage:
         """Kill a node and roll it back to the saved copy. Does nothing if it has no copy or no data."""
         if self._kept(node).exists() and (Path(self.node(node).data_dir) / "member").exists():
             self.kill_for_good(node)
-            self.lose_data(node)
-            # A plan that removes the node may move the directory at the same time.
+            # A plan that removes the node or archives its data may move the directory at the same time.
             with contextlib.suppress(shutil.Error, FileNotFoundError):
+                self.lose_data(node)
                 shutil.copytree(self._kept(node), self.node(node).data_dir, dirs_exist_ok=True)
 
     def _kept(self, node: str) -> Path:
