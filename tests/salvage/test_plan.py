@@ -36,6 +36,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         assert "is serving clients" in session.execute(stop).message
         done(session.execute(stop, override="demo"))
         stale = prepare(session, "salvage", "n1")
+        # Write again if the WAL ends at a sector boundary, where the verdict cannot be "complete".
         while True:
             done(do(session, "start-node", "n1"))
             etcdctl(provider, "put", "color", "red")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-import random
 import shutil
 import signal
 import subprocess
@@ -16,7 +15,7 @@ from dataclasses import dataclass, field
 from http.client import HTTPException
 from pathlib import Path
 
-from etcdtui.providers.local.ports import is_taken
+from etcdtui.providers.local.ports import choose_ports
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
 from tests.support.tools import etcd as etcd_binary
@@ -30,7 +29,6 @@ _WORKER_PORTS = range(10000 + _WORKER, 20000, _WORKERS)
 port before etcd binds it, and outside the local provider's range. Workers do not share ports, so the port of
 a killed member is not given to another worker's cluster.
 """
-_used_ports: set[int] = set()
 _DEMO_PORTS_PER_WORKER = 12000 // _WORKERS
 
 
@@ -42,14 +40,7 @@ def demo_port_range() -> str:
 
 def free_ports(count: int) -> list[int]:
     """Return random free loopback ports, preferring ports that were not returned before."""
-    chosen: list[int] = []
-    for port in sorted(random.sample(_WORKER_PORTS, len(_WORKER_PORTS)), key=_used_ports.__contains__):
-        if len(chosen) == count:
-            break
-        if not is_taken(port):
-            chosen.append(port)
-            _used_ports.add(port)
-    return chosen
+    return choose_ports(_WORKER_PORTS, count)
 
 
 @dataclass

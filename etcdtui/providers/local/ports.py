@@ -49,7 +49,11 @@ def free_ports(count: int) -> list[int]:
 
     Raises UsageError if ``ETCDTUI_PORTS`` is invalid.
     """
-    ports = port_range(os.environ)
+    return choose_ports(port_range(os.environ), count)
+
+
+def choose_ports(ports: range, count: int) -> list[int]:
+    """Return up to `count` random unused loopback ports from a range."""
     candidates = sorted(random.sample(ports, len(ports)), key=lambda port: _chosen_at.get(port, 0))
     chosen = list(islice((port for port in candidates if not is_taken(port)), count))
     _chosen_at.update(dict.fromkeys(chosen, time.monotonic()))
